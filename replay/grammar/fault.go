@@ -114,7 +114,7 @@ type Thaw struct {
 // carries it out.
 type Truncate struct {
 	Pos
-	Machine  cond.Ref // the write or the entry to lose. With it, only NoWait and Plan can be set
+	Machine  cond.Ref // the write or the entry to lose. With it, only Acknowledged, NoWait and Plan can be set
 	Node     string   // empty: the node with the shortest plan
 	From     uint64   // first index to truncate; 0: the first possible one
 	Entries  int      // the fewest entries to truncate, up to entriesMax; 0: any number
@@ -122,12 +122,26 @@ type Truncate struct {
 	NoWait   bool     // only inject the faults, which then end by themselves
 	Plan     bool     // only show the plan
 
+	// Acknowledged lets the client be told ok first. It excludes Node and From. Empty: the plan loses no acknowledged write.
+	Acknowledged LossWay
+
 	// AtOnce makes NoWait inject the faults now, even if a wait would spare older writes. It has no text: only the cockpit sets
 	// it, for a moment that it has chosen, and a run records the commands of the plan.
 	AtOnce bool
 }
 
+// LossWay is how nodes forget an entry that they have acknowledged.
+type LossWay string
+
+// The ways.
 const (
+	ByPower LossWay = "power" // disks that do not sync lose power
+	ByWipe  LossWay = "wipe"  // nodes return with empty disks under their old names
+)
+
+const (
+	acknowledgedPrefix = "acknowledged="
+
 	distinctWord = "distinct"
 	noWaitWord   = "wait=off"
 )
@@ -180,11 +194,12 @@ func (c Clear) String() string {
 
 // String returns the command as text.
 func (c Truncate) String() string {
+	how := nonempty(acknowledgedPrefix, string(c.Acknowledged)) + optional(c.NoWait, noWaitWord) + optional(c.Plan, planWord)
 	if c.Machine.Form != 0 {
-		return "truncate " + c.Machine.String() + optional(c.NoWait, noWaitWord) + optional(c.Plan, planWord)
+		return "truncate " + c.Machine.String() + how
 	}
 	return "truncate" + nonempty("", c.Node) + nonzero(fromPrefix, c.From) + nonzero(entriesPrefix, c.Entries) +
-		optional(c.Distinct, distinctWord) + optional(c.NoWait, noWaitWord) + optional(c.Plan, planWord)
+		optional(c.Distinct, distinctWord) + how
 }
 
 // String returns the command as text.

@@ -254,6 +254,7 @@ func (m maker) command() Command {
 		Cut{Left: left, Right: right, OneWay: m.yes()}, Heal{Left: left, Right: right, OneWay: m.yes()}, Heal{},
 		Bandwidth{Left: left, Right: right, OneWay: m.yes(), Rate: pick(m, 0, rateMin, 1e8, rateMax)},
 		m.fault(), m.fault(), Release{Machine: m.ref()}, Release{All: true}, Clear{Rule: 1 + m.Intn(99)}, Clear{All: true},
+		Truncate{Entries: pick(m, 0, 3), Acknowledged: pick(m, ByPower, ByWipe), NoWait: m.yes()}, Truncate{Machine: m.ref(), Acknowledged: ByWipe},
 		Truncate{}, Truncate{Node: pick(m, "", m.node()), From: pick(m, 0, m.Uint64()>>2), Entries: pick(m, 0, 3, entriesMax), Plan: m.yes()},
 		Freeze{Node: m.node()}, Disk{Node: m.node(), State: pick(m, DiskFull, DiskHeal)}, Disk{Node: m.node(), State: DiskFull, OnlyGrowth: true},
 		DiskQueue{Node: m.node(), Op: QueueAppend, N: 1 + m.Intn(queueEntriesMax)},

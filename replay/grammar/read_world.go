@@ -73,10 +73,11 @@ func (r *Reader) prefixedIndex(prefix, what string) uint64 {
 	return r.number(v, what+",", 1, IndexMax)
 }
 
-// truncate reads [NODE] [from=INDEX] [entries=N [distinct]] or MACHINE, and then [wait=off] [plan].
+// truncate reads [NODE] [from=INDEX] [entries=N [distinct]] or MACHINE, and then [acknowledged=WAY] [wait=off] [plan].
 func (r *Reader) truncate() Command {
 	c := Truncate{Pos: r.At}
 	how := func() {
+		c.Acknowledged = r.lossWay(c)
 		c.NoWait = r.Word(noWaitWord, "only inject the faults, which then end by themselves")
 		c.Plan = r.Word(planWord, "only show the plan")
 	}
@@ -108,6 +109,28 @@ func (r *Reader) truncate() Command {
 		end()
 	}
 	return c
+}
+
+// lossWay reads the optional acknowledged=WAY of a truncation, of which c is the part before it.
+func (r *Reader) lossWay(c Truncate) LossWay {
+	if c.Node != "" || c.From != 0 {
+		if w := r.Peek(); strings.HasPrefix(w.Text, acknowledgedPrefix) {
+			r.Fail(w, "no "+acknowledgedPrefix+" after a node or "+fromPrefix+", because only the leader acknowledges writes, at the end of its log")
+		}
+		return ""
+	}
+
+	v, ok := r.prefixed(acknowledgedPrefix, "WAY", "lose the write after its client is told ok")
+	if !ok {
+		return ""
+	}
+	way := LossWay(v.Text)
+	r.suggest(v, string(ByPower), "disks that do not sync lose power")
+	r.suggest(v, string(ByWipe), "nodes return with empty disks under their old names")
+	if way != ByPower && way != ByWipe {
+		r.Fail(v, "how nodes forget the write: power or wipe")
+	}
+	return way
 }
 
 // disk reads NODE full [only=growth], NODE unreadable INDEX, NODE nosync [flush=DURATION] or NODE heal [FAULT].

@@ -172,7 +172,7 @@ func init() {
 			"hold append n2 ; clear 1"},
 		{"truncate", FaultClass, (*Reader).truncate, Traits{
 			NotInSearch: "the search draws the commands of its plans one by one"},
-			"truncate [OPERATION | [NODE] [from=INDEX] [entries=N [distinct]]] [wait=off] [plan]",
+			"truncate [OPERATION | [NODE] [from=INDEX] [entries=N [distinct]]] [acknowledged=power|wipe] [wait=off] [plan]",
 			"lose a write or some new entries, by a plan of other commands",
 			"truncate n1 entries=2"},
 		{"freeze", FaultClass, readFreeze, Traits{Lasts: true, onNode: true},

@@ -14,6 +14,7 @@ var (
 
 	errWallTimeout = errors.New("timeout must stop raft to change its timer, and the wall clock cannot stop. To let the timer expire, type: cut NODE")
 	errWallCorrupt = errors.New("corrupt raft must stop raft to set a variable, and the wall clock cannot stop")
+	errWallForget  = errors.New("acknowledged= must stop the clock at the client's ok, and the wall clock cannot stop. To lose a write before its ok, type: truncate wait=off")
 	errWallNoSync  = errors.New("nosync needs a simulated disk, and the disks on the wall clock are real")
 )
 
@@ -40,6 +41,9 @@ func NotOnWallClock(c Command) error {
 			return errWallNoSync
 		}
 	case Truncate:
+		if c.Acknowledged != "" {
+			return errWallForget
+		}
 		if !c.NoWait {
 			return errWallPlan
 		}

@@ -21,6 +21,7 @@ const (
 	planStopped = "plan stopped by a breakpoint, left of it: "
 	planDepends = "and then it depends"
 	planGoal    = "and then %s loses entry %d of term %d"
+	planForgets = "once %s has acknowledged %s in term %d, a %s takes it from %s"
 )
 
 // Client is a client in the background that starts or stops. A note records it.
@@ -74,11 +75,26 @@ type Plan struct {
 	// If Loser is set, the commands only inject the faults. Once time passes, these make that node remove the entry Lost.
 	Loser string
 	Lost  Position
+
+	Forgetting Forgetting // zero unless the plan loses an acknowledged write
+}
+
+// Forgetting is how a plan loses a write after its client is told ok.
+type Forgetting struct {
+	Leader string
+	Term   uint64
+	Write  string // "exec@5"
+	Fault  string // one word: "power-cut"
+	Nodes  string // that forget the write, joined by commas
 }
 
 // String returns the note.
 func (p Plan) String() string {
 	text := strings.Join(p.Lines, " ; ")
+	if f := p.Forgetting; f.Write != "" {
+		text += "; " + fmt.Sprintf(planForgets, f.Leader, f.Write, f.Term, f.Fault, f.Nodes)
+	}
+
 	switch {
 	case p.Stopped:
 		return planStopped + text
@@ -116,6 +132,12 @@ func ParsePlan(note string) (p Plan, ok bool) {
 
 // addLine adds a command, or the goal that follows the last one.
 func (p *Plan) addLine(line string) {
+	var f Forgetting
+	if _, err := fmt.Sscanf(line, planForgets, &f.Leader, &f.Write, &f.Term, &f.Fault, &f.Nodes); err == nil {
+		p.Forgetting = f
+		return
+	}
+
 	goal := *p
 	_, err := fmt.Sscanf(line, planGoal, &goal.Loser, &goal.Lost.Index, &goal.Lost.Term)
 	if err != nil {

@@ -74,6 +74,7 @@ func TestClientDone(t *testing.T) {
 
 func TestPlans(t *testing.T) {
 	for _, p := range []catalog.Plan{
+		{Lines: []string{"heal"}, Depends: true, Forgetting: catalog.Forgetting{Leader: "n1", Term: 2, Write: "exec@5", Fault: "wipe", Nodes: "n2,n3"}},
 		{Lines: []string{"cut n1", "write n1 set a 1"}},
 		{Lines: []string{"run until leader"}, Depends: true},
 		{Lines: []string{"heal"}, Stopped: true},
