@@ -33,35 +33,57 @@ func (s *Session) inject(cmd grammar.Truncate) error {
 
 	var plan truncation.Plan
 	for range stagesMax {
-		var err error
-		plan, err = s.planAfter(plan, cmd)
+		next, err := s.planAfter(plan, cmd)
 		if err != nil {
-			return err
+			return s.undoPlan(plan, err)
 		}
+		plan = next
 		if cmd.Plan {
 			return s.Do(plan.Note(false))
 		}
 
 		stop, err := s.runPlan(plan)
 		hit = cmp.Or(hit, stop)
-		if err != nil || !plan.Incomplete {
-			return err
+		if err != nil {
+			return s.undoPlan(plan, err)
+		}
+		if !plan.Incomplete {
+			return nil
 		}
 	}
-	return planError(protocol.ClassTimeout, errors.New("the leader changed too often, so nothing is injected"))
+	return s.undoPlan(plan, planError(protocol.ClassTimeout, errors.New("the leader changed too often, so nothing is injected")))
+}
+
+// undoPlan ends the faults that a stage has left, and returns its failure.
+func (s *Session) undoPlan(failed truncation.Plan, failure error) error {
+	undo := failed.Undo(s.Timeline().View())
+	if len(undo.Commands) == 0 || s.over {
+		return failure
+	}
+
+	if _, err := s.runPlan(undo); err != nil {
+		return errors.Join(failure, err)
+	}
+	return failure
 }
 
 // planAfter returns the next stage of a truncation. last is zero for the first one.
 func (s *Session) planAfter(last truncation.Plan, cmd grammar.Truncate) (truncation.Plan, error) {
 	if last.Rest != nil {
-		return s.forApp(last.Rest(s.Timeline().View()))
+		rest, err := last.Rest(s.Timeline().View())
+		if err != nil {
+			return rest, planError(protocol.ClassRefused, err)
+		}
+		return s.forApp(rest)
 	}
 
 	v, err := window.ForCondition(context.Background(), s.Timeline().View(), window.NamedBy(cmd)...)
 	if err != nil {
 		return truncation.Plan{}, err
 	}
-	plan, err := truncation.PlanFor(truncation.ClusterAt(v.Later(s.Now())), cmd)
+	cluster := truncation.ClusterAt(v.Later(s.Now()))
+	cluster.OwnStore = s.app != nil && s.app.Store != nil
+	plan, err := truncation.PlanFor(cluster, cmd)
 	if err != nil {
 		return plan, planError(protocol.ClassRefused, err)
 	}

@@ -20,6 +20,7 @@ type Cluster struct {
 	PreVote  bool
 	Rules    int // fault rules made so far: the next one gets the next number
 
+	OwnStore     bool // the app has its own log store. The events do not show that, so ClusterAt leaves it false
 	OnlyReadLogs bool // the view's timeline hides a node's log until that has started
 
 	pending bool // another truncation is in progress

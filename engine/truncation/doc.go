@@ -12,5 +12,7 @@
 // outside the cluster, so steps, breakpoints, branches and recordings need no state for it. The plan's note names its [Goal].
 // A [Tracker] finds that note, and derives the [Progress] at any later moment.
 //
+// With acknowledged=, both forms first let the client be told ok, and make nodes forget the entry: see plan_forget.go.
+//
 // The package runs nothing. The cluster runs the first form, engine.Session the second, and the cockpit's menu words it.
 package truncation

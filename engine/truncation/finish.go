@@ -27,13 +27,15 @@ func (in Injection) Finish(from replay.View) func(replay.View) grammar.Command {
 
 // IsFinished reports whether the truncation has ended at a moment, or a fault has interrupted it since an earlier one.
 func (in Injection) IsFinished(from, v replay.View) bool {
-	return in.awaited(v) == nil || in.isInterruptedSince(v, from.Events())
+	return in.awaited(v) == nil || in.at(v).isInterruptedSince(v, from.Events())
 }
 
 // awaited returns what must happen next for the truncation to end. After the removal, that is the write of the entries that
 // take the place of the old ones. It is nil if nothing is left.
 func (in Injection) awaited(v replay.View) (next cond.Cond) {
 	switch p := in.Progress(v); {
+	case p.Fate == replay.FateUndecided && p.forgets():
+		next = p.awaitedAfterOK()
 	case p.Fate == replay.FateUndecided:
 		next = cond.CommitTerm{Op: cond.Greater, N: in.Term}
 		for _, node := range slices.Compact(slices.Sorted(slices.Values(append(p.Holders, in.Node)))) {
@@ -54,13 +56,16 @@ func (in Injection) awaited(v replay.View) (next cond.Cond) {
 // endOfStage waits until the nodes have removed or replaced the entry, or a fault interrupts one of them.
 func (p *Progress) endOfStage(v replay.View) (end cond.Cond) {
 	nodes := working(v, p.Holders)
-	if p.Stage == Replacing {
+	switch {
+	case p.Stage == Replacing:
 		nodes = p.workers(v)
 		for _, node := range nodes {
 			end = either(end, oneMore(v, catalog.Append, node, catalog.Done))
 			end = either(end, oneMore(v, catalog.Install, node, catalog.Done))
 		}
-	} else {
+	case p.forgets():
+		end = removedAfterCommit(v, p.Position, nodes)
+	default:
 		end = removed(v, p.entry(v).Machine, nodes)
 	}
 

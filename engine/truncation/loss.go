@@ -14,7 +14,7 @@ import (
 // them. It is zero if a long run has forgotten some, because a part would be taken for all.
 type Loss struct {
 	Labels []string // in the order of their entries
-	ToldOK int      // how many had succeeded, which only a bug allows
+	ToldOK int      // how many had succeeded, which takes a bug, or nodes that forget
 }
 
 // lostEntries returns the lost entries of the goal's term. The goal's own entry must be lost. One leader wrote them all, so each

@@ -3,6 +3,7 @@ package truncation
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -30,7 +31,10 @@ type Plan struct {
 
 	// Incomplete: the commands only prepare the cluster. Once they have run, call Rest, or plan again if that is nil.
 	Incomplete bool
-	Rest       func(replay.View) Plan
+	Rest       func(replay.View) (Plan, error)
+	Later      []grammar.Command // what Rest is expected to begin with; may be empty
+
+	forgetting forgetting // its way is empty unless the plan loses an acknowledged write
 
 	injects   bool           // it does not wait for its goal
 	endsHolds bool           // of the user
@@ -46,7 +50,16 @@ func (p Plan) Note(runs bool) grammar.Note {
 		note.Loser = p.Goal.Node
 		note.Lost = p.Goal.Position
 	}
-	for _, cmd := range p.Commands {
+	if runs && p.injects {
+		note.Forgetting = p.forgetting.note()
+	}
+
+	commands := p.Commands
+	if !runs && len(p.Later) > 0 {
+		commands = slices.Concat(commands, p.Later)
+		note.Depends = !p.injects // the last wait names the entry
+	}
+	for _, cmd := range commands {
 		note.Lines = append(note.Lines, cmd.String())
 	}
 	return grammar.Note{Text: note.String()}
@@ -87,6 +100,9 @@ func PlanFor(c Cluster, cmd grammar.Truncate) (Plan, error) {
 
 // choosePlan is PlanFor without the ends of holds.
 func choosePlan(c Cluster, cmd grammar.Truncate) (Plan, error) {
+	if cmd.Acknowledged != "" {
+		return planForgetting(c, cmd)
+	}
 	if cmd.Machine.Form != 0 {
 		return planLoss(c, cmd, cmd.Machine)
 	}

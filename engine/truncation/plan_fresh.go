@@ -121,16 +121,20 @@ func (p *planner) electedAlone(pl *Plan, node, leader string, from uint64) {
 
 // favor returns a cut and then some rules, under which only one node can win an election.
 func (p *planner) favor(node, leader string) []grammar.Command {
+	faults := []grammar.Command{grammar.Cut{Left: []string{leader}, Right: p.rest(leader)}}
+	for _, other := range p.others(node) {
+		if other != leader {
+			faults = append(faults, p.silence(other))
+		}
+	}
+	return faults
+}
+
+// silence returns a rule under which a node cannot win an election, but still votes.
+func (p *planner) silence(node string) grammar.Fault {
 	kind := "prevote-rpc"
 	if !p.PreVote {
 		kind = "vote-rpc"
 	}
-
-	faults := []grammar.Command{grammar.Cut{Left: []string{leader}, Right: p.rest(leader)}}
-	for _, other := range p.others(node) {
-		if other != leader {
-			faults = append(faults, grammar.Fault{Verb: grammar.Drop, Ops: grammar.Ops{Kind: kind, From: other, To: cond.AllNodes}, Chance: 1})
-		}
-	}
-	return faults
+	return grammar.Fault{Verb: grammar.Drop, Ops: grammar.Ops{Kind: kind, From: node, To: cond.AllNodes}, Chance: 1}
 }

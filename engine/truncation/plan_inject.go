@@ -145,7 +145,7 @@ func (p *planner) cutAndWrite(node, leader string) Plan {
 
 	pl := write(p.View)
 	if p.View.Timeline().WallClock() { // the log grows meanwhile, so the index is only known once the cut is in place
-		pl = Plan{Incomplete: true, Rest: write}
+		pl = Plan{Incomplete: true, Rest: func(v replay.View) (Plan, error) { return write(v), nil }}
 	}
 	pl.Commands = slices.Insert(pl.Commands, 0, grammar.Command(p.isolate(side, term)))
 	pl.takeover.Losers = side
@@ -162,12 +162,12 @@ func (p *planner) electAndCut(node, leader string, from uint64) Plan {
 	}
 	pl.add(runUntil(wins))
 
-	pl.Rest = func(v replay.View) Plan {
+	pl.Rest = func(v replay.View) (Plan, error) {
 		noOp := catalog.Position{Term: v.Node(node).Term, Index: from}
 		rest := Plan{Goal: Goal{node, noOp}, injects: true}
 		rest.add(p.isolate([]string{node}, noOp.Term))
 		rest.add(p.lostWrites(node, p.entries-1)...)
-		return rest
+		return rest, nil
 	}
 	return pl
 }

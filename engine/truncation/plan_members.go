@@ -48,9 +48,11 @@ func (p *planner) missingVoters(node string) (missing []facts.Unable) {
 	return missing
 }
 
-// isAble reports whether a node can vote and store entries. A plan that waits has always counted on a full disk.
+// isAble reports whether a node can vote and store entries. A plan that waits has always counted on a full disk,
+// unless it loses an acknowledged write.
 func (p *planner) isAble(node string) bool {
-	return p.runs(node) && !p.IsFrozen(node) && !(p.injects && p.IsFull(node))
+	mindsFull := p.injects || p.way != ""
+	return p.runs(node) && !p.IsFrozen(node) && !(mindsFull && p.IsFull(node))
 }
 
 // whyUnable is for a node that is not able.

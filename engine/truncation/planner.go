@@ -25,10 +25,11 @@ type planner struct {
 	distinct bool                 // each lost write has another value
 	injects  bool                 // see plan_inject.go
 	atOnce   bool                 // it does not wait to spare older writes
+	way      grammar.LossWay      // see plan_forget.go
 }
 
 func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
-	mindsLoad := cmd.NoWait || cmd.Entries > 0 // other scenarios keep their plans and digests
+	mindsLoad := cmd.NoWait || cmd.Entries > 0 || cmd.Acknowledged != "" // other scenarios keep their plans and digests
 	p := &planner{
 		Cluster:  c,
 		config:   c.View.Configuration(),
@@ -37,6 +38,7 @@ func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
 		distinct: cmd.Distinct,
 		injects:  cmd.NoWait,
 		atOnce:   cmd.AtOnce,
+		way:      cmd.Acknowledged,
 		blocked:  slices.ContainsFunc(injected.ActiveForPlans(c.View), blocks),
 	}
 

@@ -17,9 +17,11 @@ type Stage uint8
 
 // The stages, in their usual order. The zero Progress has none.
 const (
-	Cutting    Stage = iota + 1
-	Electing         // a leader of a later term
-	Committing       // an entry of that leader, which decides the fate
+	Cutting       Stage = iota + 1
+	Acknowledging       // the client's ok. Only the loss of an acknowledged write has this stage and the next
+	Forgetting
+	Electing   // a leader of a later term
+	Committing // an entry of that leader, which decides the fate
 	Healing
 	Removing
 	Replacing // the new entries, on a node that has crashed right after its removal
@@ -67,6 +69,9 @@ func (p Progress) InProgress() bool { return p.Stage != 0 && p.Stage != Ended }
 
 // Awaits reports whether the next stage depends on a node. An empty name stands for the whole cluster.
 func (p Progress) Awaits(node string) bool {
+	if p.awaitsOK {
+		return !slices.Contains(p.bypassed(), node)
+	}
 	if p.Fate == replay.FateUndecided {
 		return !slices.Contains(p.CutOff, node)
 	}
@@ -93,21 +98,20 @@ func (p Progress) needsNewPlan() bool {
 
 // Progress reads from the events how far the truncation has come at a later moment.
 func (in Injection) Progress(v replay.View) Progress {
+	in = in.at(v)
 	p := Progress{Injection: in, Healer: in.healer(v), Loaded: v.RunningClients() > 0}
 	p.Fate = in.fate(v)
 	if p.Fate == "" {
 		return p
 	}
 
-	if entry := in.entry(v); entry.Known() {
-		if call := facts.Requester(v, entry.Machine); call.Known() {
-			p.Call = call.ID()
+	if call := in.call(v); call.Known() {
+		p.Call = call.ID()
 
-			// A long run soon forgets such a write, and the result should not depend on that.
-			isRoutine := facts.IsCommitted(p.Fate) && v.Client(call.Machine) > 0
-			if !isRoutine {
-				p.Label = strings.Clone(call.Label())
-			}
+		// A long run soon forgets such a write, and the result should not depend on that.
+		isRoutine := facts.IsCommitted(p.Fate) && v.Client(call.Machine) > 0
+		if !isRoutine {
+			p.Label = strings.Clone(call.Label())
 		}
 	}
 	p.Holders = in.holders(v)
@@ -128,6 +132,21 @@ func (in Injection) Progress(v replay.View) Progress {
 	return p
 }
 
+// outline returns the part of the progress that is cheap to read.
+func (in Injection) outline(v replay.View) Progress {
+	p := Progress{Injection: in, Fate: in.fate(v), Holders: in.holders(v), Unreplaced: in.unreplaced(v), Healer: in.healer(v)}
+	p.Stage = p.stage(v)
+	return p
+}
+
+// call returns the request of the goal's entry, or the zero view.
+func (in Injection) call(v replay.View) replay.MachineView {
+	if entry := in.entry(v); entry.Known() {
+		return facts.Requester(v, entry.Machine)
+	}
+	return v.Find(in.write)
+}
+
 // entry returns a copy of the goal's entry, or the zero view.
 func (g Goal) entry(v replay.View) replay.MachineView { return v.Entry("", g.Term, g.Index) }
 
@@ -136,6 +155,10 @@ func (g Goal) Fate(v replay.View) string { return v.Fate(g.entry(v).Machine) }
 
 // fate is Goal.Fate, also for an entry that is not made yet, or that a long run has forgotten.
 func (in Injection) fate(v replay.View) string {
+	if in.forgets() {
+		return in.fateAfterOK(v)
+	}
+
 	canMakeIt := func(node string) bool {
 		n := v.Node(node)
 		return n.Up && n.Role == catalog.Leader && n.Term == in.Term && n.Last < in.Index
@@ -155,6 +178,10 @@ func (in Injection) fate(v replay.View) string {
 }
 
 func (p *Progress) stage(v replay.View) Stage {
+	if p.awaitsOK {
+		return p.stageBeforeFaults(v)
+	}
+
 	leader := p.newLeader(v)
 	removers := working(v, p.Holders)
 	isRemoving := p.Fate == replay.FateLost && len(removers) > 0
@@ -176,26 +203,30 @@ func (p *Progress) stage(v replay.View) Stage {
 }
 
 // newLeader returns the leader, if it lacks the entry and has a later term.
-func (g Goal) newLeader(v replay.View) string {
+func (in Injection) newLeader(v replay.View) string {
 	leader := v.NewestLeader()
-	if leader == "" || v.Node(leader).Term <= g.Term || g.isOn(v, leader) {
+	if leader == "" || v.Node(leader).Term <= in.Term || in.isOn(v, leader) {
 		return ""
 	}
 	return leader
 }
 
 // isOn reports whether a node has the entry on its disk, or is writing it.
-func (g Goal) isOn(v replay.View, node string) bool {
-	own := v.Entry(node, g.Term, g.Index)
+func (in Injection) isOn(v replay.View, node string) bool {
+	own := v.Entry(node, in.Term, in.Index)
+	if in.forgets() {
+		return in.keepsCommitted(v, own)
+	}
+
 	isWriting := facts.IsIn(own, catalog.Created) && own.Open()
 	return isWriting || facts.IsIn(own, catalog.Stored)
 }
 
 // holders leaves out a node that has left the cluster, because no leader will send it entries.
-func (g Goal) holders(v replay.View) (nodes []string) {
+func (in Injection) holders(v replay.View) (nodes []string) {
 	members := v.Configuration()
 	for _, node := range v.Roster() {
-		if members.Of(node) != replay.Outside && g.isOn(v, node) {
+		if members.Of(node) != replay.Outside && in.isOn(v, node) {
 			nodes = append(nodes, node)
 		}
 	}
@@ -209,6 +240,10 @@ func working(v replay.View, nodes []string) []string {
 
 // healer returns who has ended the cut, or a part of it.
 func (in Injection) healer(v replay.View) Healer {
+	if in.awaitsOK {
+		return NotHealed
+	}
+
 	t := v.Timeline()
 	all := v.CutCommands()
 	first, _ := slices.BinarySearch(all, uint32(in.Event))
@@ -247,6 +282,10 @@ func (in Injection) isCut(v replay.View) bool {
 
 // atStake returns the entries of the goal's node that the new leader lacks, or before that all nodes beyond the cut.
 func (in Injection) atStake(v replay.View) catalog.Range {
+	if in.awaitsOK { // the other nodes may still catch up with older entries
+		return catalog.Range{First: in.Index, Last: in.Index}
+	}
+
 	rivals := in.others
 	if leader := in.newLeader(v); leader != "" {
 		rivals = []string{leader}

@@ -21,6 +21,7 @@ import (
 
 // StopsAfter reports whether a step stops after what happens between two moments.
 func (in Injection) StopsAfter(before, after replay.View) bool {
+	in = in.at(after)
 	mayDiffer := false
 	for i := before.Events(); i < after.Events(); i++ {
 		e := after.Timeline().Event(i)
@@ -38,7 +39,14 @@ func (in Injection) StopsAfter(before, after replay.View) bool {
 			}
 		}
 	}
-	return in.timesOverdue(before) != in.timesOverdue(after) || mayDiffer && in.situation(before) != in.situation(after)
+	return in.timesOverdue(before) != in.timesOverdue(after) || mayDiffer && in.situationChanges(before, after)
+}
+
+func (in Injection) situationChanges(before, after replay.View) bool {
+	if in.forgets() {
+		return in.milestones(before) != in.milestones(after)
+	}
+	return in.situation(before) != in.situation(after)
 }
 
 // touchesSituation reports whether an event can change the situation. Most events of an election cannot, and comparing is slow.
@@ -49,6 +57,8 @@ func (in Injection) touchesSituation(v replay.View, e *sm.Event) bool {
 
 	switch m := v.Machine(e.Machine); {
 	case !m.Known(): // a command, or a machine that a long run has forgotten
+		return true
+	case in.forgets() && (facts.Is(m, catalog.Vote) || facts.Is(m, catalog.Install) || facts.Is(m, catalog.Truncate)):
 		return true
 	case facts.IsMessage(m):
 		return e.Type == sm.Born && e.Node == in.Node
@@ -135,6 +145,8 @@ func (in Injection) campaign(v replay.View) (newest replay.MachineView) {
 // Watches reports whether a step stops at the next move of an operation.
 func (in Injection) Watches(v replay.View, op replay.MachineView) bool {
 	switch {
+	case in.forgets():
+		return in.isRepair(v, op)
 	case isEmptyRequest(op) && facts.IsIn(op, catalog.Sent) && op.Due() == 0 && !op.IsHeld(): // it is lost, and will time out
 		return false
 	case facts.Is(op, catalog.Append):
@@ -153,6 +165,9 @@ func isEmptyRequest(op replay.MachineView) bool {
 
 // isRepair reports whether an operation removes a copy of the entry, or is a request of the new leader to the goal's node.
 func (in Injection) isRepair(v replay.View, op replay.MachineView) bool {
+	if in.forgets() {
+		return in.isOwnRemoval(v, op)
+	}
 	if !facts.IsReplication(op) {
 		return facts.Is(op, catalog.Truncate) && in.isOn(v, op.Node())
 	}

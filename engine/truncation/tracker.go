@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
@@ -17,7 +18,14 @@ type Injection struct {
 	CutOff  []string // may be empty
 	Crashed []string // the nodes that it has crashed and restarted
 
-	others []string // the nodes on the other side of the cut
+	// These are set if it loses an acknowledged write. The goal's index is 0 until the write has an entry.
+	Way        grammar.LossWay
+	Forgetters []string
+
+	others   []string // the nodes on the other side of the cut
+	write    cond.Ref // the acknowledged one
+	awaitsOK bool     // the faults that follow the ok are still to come, and so is the cut of CutOff
+	givenUp  bool     // they never came
 }
 
 // Tracker finds the truncations that were injected into a run. It reads each command once, so keep it between calls. The zero
@@ -61,14 +69,13 @@ func (t *Tracker) OnCourse(v replay.View) (in Injection, ok bool) {
 		return in, false
 	}
 
-	p := Progress{Injection: in, Fate: in.fate(v), Holders: in.holders(v), Unreplaced: in.unreplaced(v), Healer: in.healer(v)}
-	p.Stage = p.stage(v)
+	p := in.outline(v)
 	return in, p.Stage != Ended && !p.needsNewPlan() && !p.Held(v).Known()
 }
 
 // newest returns the last injection up to a moment.
 func (t *Tracker) newest(v replay.View) (_ Injection, ok bool) {
-	if len(v.CutCommands())+len(v.Faults()) == 0 {
+	if len(v.CutCommands())+len(v.Faults()) == 0 && !endsWithPlan(v) {
 		return Injection{}, false
 	}
 	t.follow(v)
@@ -77,7 +84,18 @@ func (t *Tracker) newest(v replay.View) (_ Injection, ok bool) {
 	if n == 0 {
 		return Injection{}, false
 	}
-	return t.all[n-1], true
+	return t.all[n-1].at(v), true
+}
+
+// endsWithPlan reports whether the newest command is the note of a plan, whose faults are still to come.
+func endsWithPlan(v replay.View) bool {
+	all := v.Commands()
+	if len(all) == 0 {
+		return false
+	}
+
+	_, isPlan := v.Timeline().CommandAt(int(all[len(all)-1])).Plan()
+	return isPlan
 }
 
 func (t *Tracker) hasEnded(in Injection, v replay.View) bool {
@@ -128,11 +146,16 @@ func (t *Tracker) read(event int) {
 			crashed = append(crashed, c.Node)
 		}
 	}
-	if plan.Loser != "" {
-		t.all = append(t.all, Injection{
-			Goal: Goal{plan.Loser, plan.Lost}, Event: event, At: t.run.Event(event).At,
-			CutOff: t.cut.Left, Crashed: crashed, others: t.cut.Right,
-		})
+
+	in := Injection{
+		Goal: Goal{plan.Loser, plan.Lost}, Event: event, At: t.run.Event(event).At,
+		CutOff: t.cut.Left, Crashed: crashed, others: t.cut.Right,
+	}
+	switch {
+	case plan.Forgetting.Write != "":
+		t.all = append(t.all, in.withForgetting(plan))
+	case plan.Loser != "":
+		t.all = append(t.all, in)
 	}
 	if !plan.Depends {
 		t.cut = grammar.Cut{}

@@ -17,6 +17,8 @@ import (
 const (
 	namedMax = 9  // how many requests a sentence names
 	labelMax = 24 // characters of a request's label
+
+	endsHolds = "ends your holds of disk writes"
 )
 
 // Explain says in sentences what a plan for the moment v does, and what it loses besides a request, which may be the zero view.
@@ -27,6 +29,9 @@ func (p Plan) Explain(v replay.View, own replay.MachineView) string {
 
 	if losers := p.takeover.Losers; len(losers) > 0 {
 		entries := "the new entries"
+		if p.forgetting.way != "" && own.Known() {
+			entries = "it"
+		}
 		if p.Goal.entry(v).Known() && lost.Entries.First > 0 {
 			entries = lost.Entries.Entries()
 		}
@@ -73,7 +78,9 @@ func Warning(v replay.View) string {
 
 // steps words the commands, and what follows them.
 func (p Plan) steps(v replay.View) (steps []string) {
-	const endsHolds = "ends your holds of disk writes"
+	if p.forgetting.way != "" {
+		return p.forgettingSteps()
+	}
 	if p.MustLead() {
 		if p.endsHolds {
 			steps = append(steps, endsHolds)

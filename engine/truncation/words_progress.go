@@ -13,6 +13,10 @@ import (
 
 // Subject names what the truncation is about: "set x 1", "entries 439–451".
 func (p Progress) Subject() string {
+	if p.Label == "" && p.Index == 0 {
+		return "a write"
+	}
+
 	isOneOfMany := p.Loaded && p.Entries.Last > p.Entries.First
 	if p.Label == "" || isOneOfMany {
 		return p.Entries.Entries()
@@ -23,6 +27,8 @@ func (p Progress) Subject() string {
 // Words names a stage. It is empty for one that this truncation lacks.
 func (p Progress) Words(s Stage) string {
 	switch hasCut := len(p.CutOff) > 0; {
+	case s < Electing && p.forgets():
+		return p.wordsOfForgetting(s)
 	case s == Cutting:
 		return p.faults()
 	case s == Electing:
@@ -40,6 +46,9 @@ func (p Progress) Words(s Stage) string {
 	node := p.Node
 	if len(p.Holders) > 0 && !slices.Contains(p.Holders, node) && p.Stage == Removing {
 		node = p.Holders[0]
+	}
+	if p.Index == 0 {
+		return node + " removes it"
 	}
 	if p.Loaded && p.Entries.Last > p.Entries.First { // the subject has their range
 		return node + " removes them"

@@ -15,6 +15,8 @@ func (p Progress) NextStep(v replay.View) string {
 	switch {
 	case p.Hindrance != nil, facts.IsOpen(v.Newest(catalog.Truncate, p.Node)):
 		return ""
+	case p.forgets() && p.Stage != Replacing:
+		return p.nextMilestone(v)
 	case p.Stage == Electing && old != "":
 		return p.nextOfOldLeader(v, old)
 	case leader == "" && facts.IsOpen(p.campaign(v)):

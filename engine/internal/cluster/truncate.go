@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftscope/engine/internal/fault"
 	"raftscope/engine/truncation"
@@ -25,7 +26,7 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 	// A plain truncate first waits for equal logs, and the digests of scenarios depend on that. A heavy load rarely allows them,
 	// but only the wait can tell. With entries=, a plan does without.
 	err := w.runStages(cmd)
-	isPlain := cmd.Entries == 0 && cmd.From == 0 && cmd.Machine.Form == 0
+	isPlain := cmd.Entries == 0 && cmd.From == 0 && cmd.Machine.Form == 0 && cmd.Acknowledged == ""
 	if errors.As(err, new(unprepared)) && isPlain && w.Timeline().View().RunningClients() > 0 {
 		cmd.Entries = 1
 		return w.runStages(cmd)
@@ -53,6 +54,10 @@ func (w *World) runStages(cmd grammar.Truncate) error {
 			return err
 		}
 
+		if p.Rest != nil {
+			return w.runLinked(p)
+		}
+
 		stopped, err := w.runPlan(p)
 		if errors.Is(err, ErrTimeout) && p.Incomplete {
 			err = unprepared{err}
@@ -70,13 +75,46 @@ func (w *World) runStages(cmd grammar.Truncate) error {
 	return unprepared{fmt.Errorf("%w: the leader changed too often, so no plan worked", ErrTimeout)}
 }
 
+// runLinked runs a stage whose note is recorded, and then those that it leads to.
+func (w *World) runLinked(p truncation.Plan) error {
+	stopped, err := w.runPlan(p)
+	switch {
+	case errors.Is(err, ErrTimeout):
+		return w.undoPlan(p, truncation.WithOtherFaults(err, w.Timeline().View()))
+	case err != nil:
+		return w.undoPlan(p, err)
+	case stopped || !p.Incomplete:
+		return nil
+	}
+
+	next, err := p.Rest(w.Timeline().View())
+	if err != nil {
+		return w.undoPlan(p, refused(err))
+	}
+	if err := w.Do(next.Note(true)); err != nil {
+		return w.undoPlan(p, err)
+	}
+	return w.runLinked(next)
+}
+
+// undoPlan ends the faults that a stage has left, and returns its failure.
+func (w *World) undoPlan(failed truncation.Plan, failure error) error {
+	undo := failed.Undo(w.Timeline().View())
+	for _, line := range slices.Concat([]grammar.Command{undo.Note(true)}, undo.Commands) {
+		if err := w.Do(line); err != nil {
+			return errors.Join(failure, err)
+		}
+	}
+	return failure
+}
+
 // runPlan runs the commands of a plan. stopped means that a breakpoint has left some of them.
 func (w *World) runPlan(p truncation.Plan) (stopped bool, err error) {
 	for i, line := range p.Commands {
 		if err := w.Do(line); err != nil {
 			return false, fmt.Errorf("line %d of the plan, %s: %w", i+1, line, err)
 		}
-		if rest := p.Commands[i+1:]; w.watch.atBreak() && len(rest) > 0 {
+		if rest := slices.Concat(p.Commands[i+1:], p.Later); w.watch.atBreak() && len(rest) > 0 {
 			return true, w.leave(rest)
 		}
 	}
@@ -141,8 +179,8 @@ func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
 
 	p, err := truncation.PlanFor(truncation.Cluster{
 		View: t.View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
-		OnlyReadLogs: isShort,
-		PreVote:      !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
+		OnlyReadLogs: isShort, OwnStore: w.app.refuses(grammar.Disk{State: grammar.DiskNoSync}) != nil,
+		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	random := w.stream(fmt.Sprint("plan ", int64(w.Now())))
 	for i, line := range p.Commands {
