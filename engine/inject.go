@@ -81,9 +81,7 @@ func (s *Session) planAfter(last truncation.Plan, cmd grammar.Truncate) (truncat
 	if err != nil {
 		return truncation.Plan{}, err
 	}
-	cluster := truncation.ClusterAt(v.Later(s.Now()))
-	cluster.OwnStore = s.app != nil && s.app.Store != nil
-	plan, err := truncation.PlanFor(cluster, cmd)
+	plan, err := truncation.PlanFor(truncation.ClusterAt(v.Later(s.Now())), cmd)
 	if err != nil {
 		return plan, planError(protocol.ClassRefused, err)
 	}

@@ -102,6 +102,7 @@ var hintCases = []hintCase{
 	{open: runOfGo126, line: "share"},
 	{options: "clock=wall", line: "step"},
 	{options: "clock=wall", line: "truncate plan"},
+	{options: "clock=wall", line: "truncate acknowledged=wipe wait=off"},
 	{options: "clock=wall", line: "break election"},
 	{options: "clock=wall", line: "print raft n1"},
 	{options: "clock=wall", line: "share"},

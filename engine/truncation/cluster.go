@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"raftscope/engine/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -20,7 +21,6 @@ type Cluster struct {
 	PreVote  bool
 	Rules    int // fault rules made so far: the next one gets the next number
 
-	OwnStore     bool // the app has its own log store. The events do not show that, so ClusterAt leaves it false
 	OnlyReadLogs bool // the view's timeline hides a node's log until that has started
 
 	pending bool // another truncation is in progress
@@ -43,6 +43,17 @@ func ClusterAt(v replay.View) Cluster {
 		Rules:    len(v.Injected().Rules()),
 		pending:  earlier.BlocksAnother(),
 	}
+}
+
+// hasOwnStore reports whether the cluster's app has its own log store.
+func (c Cluster) hasOwnStore() bool {
+	name := facts.OptionsOf(c.View).App
+	if name == "" {
+		return false
+	}
+
+	a, err := app.Lookup(name)
+	return err == nil && a.Store != nil // a program without the app runs no plan
 }
 
 // heldByUser returns the held operations, without those that only a freeze holds.

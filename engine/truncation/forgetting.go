@@ -177,9 +177,9 @@ type milestones struct {
 	fate   string
 	healer Healer
 
-	onLeader     bool // the entry is stored there
-	onForgetters bool // on all of them
-	deposed      bool
+	onLeader     bool  // the entry is stored there
+	onForgetters bool  // on all of them
+	deposed      bool  // the old leader has stepped down, or that no longer matters
 	campaigns    bool  // a node beyond the cut
 	vote         sm.ID // the newest that a forgetter has granted
 	leader       string
@@ -196,11 +196,11 @@ func (in Injection) milestones(v replay.View) milestones {
 		stage: p.Stage, fate: p.Fate, healer: p.Healer,
 		onLeader:     !lacks(in.Node),
 		onForgetters: !slices.ContainsFunc(in.Forgetters, lacks),
-		deposed:      in.oldLeader(v) == "",
 		campaigns:    in.hasCampaign(v),
 		leader:       in.newLeader(v),
 		running:      len(working(v, v.Roster())),
 	}
+	m.deposed = m.campaigns || in.oldLeader(v) == ""
 	if m.leader == "" { // a late vote decides nothing
 		for _, node := range in.Forgetters {
 			m.vote = max(m.vote, newestVote(v, node))

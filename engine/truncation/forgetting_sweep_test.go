@@ -8,9 +8,11 @@ import (
 	"testing"
 
 	"raftscope/engine/truncation"
+	"raftscope/internal/explain/injected"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/faultlist"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -39,7 +41,8 @@ func loseAcknowledgedAtRandom(t *testing.T, seed int) {
 	options := fmt.Sprintf("seed=%d nodes=%d nonvoters=%d %s %s %s", seed, voters+nonvoters, nonvoters,
 		pick("", "disk-mode=pipelined"),
 		pick("", "", "SnapshotInterval=200ms SnapshotThreshold=10 TrailingLogs=5"),
-		pick("", "", "", "PreVoteDisabled=true", "inflight=8", "MaxAppendEntries=2", "rpc-timeout=10s retransmit=on"))
+		pick("", "", "", "PreVoteDisabled=true", "inflight=8", "MaxAppendEntries=2", "rpc-timeout=10s retransmit=on",
+			"fsm=disk", "log-store=monotonic", "log-cache=16 fsm-batch=on"))
 	t.Log(options)
 
 	c := start(t, options)
@@ -65,6 +68,10 @@ func loseAcknowledgedAtRandom(t *testing.T, seed int) {
 		if p.Stage != truncation.Ended || !(replay.Outcome{Fate: p.Fate}).IsGone() {
 			t.Errorf("the entry is %s in stage %d. %s", p.Fate, p.Stage, p.Trouble(""))
 		}
+	}
+
+	if rules := injected.Active(c.view()).Of(faultlist.Rule); len(rules) > 0 {
+		t.Errorf("rule %d is left", rules[0].Rule)
 	}
 
 	raw := c.readRaw(from)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftscope/engine"
 	"raftscope/engine/truncation"
 	"raftscope/internal/debugger/stops"
 	"raftscope/internal/explain/facts"
@@ -96,6 +97,49 @@ func TestFailedLossOfAnAcknowledgedWriteLeavesNoFault(t *testing.T) {
 		if p := c.progress(); p.InProgress() {
 			t.Errorf("the truncation is still in progress, in stage %d", p.Stage)
 		}
+	}
+}
+
+// Without the plan's rules, n1 would compact the entries, and the idle leader would never get past them.
+func TestAcknowledgedWritesStayOutOfSnapshots(t *testing.T) {
+	tier.Slow(t)
+	for _, way := range []string{"power", "wipe"} {
+		c := start(t, "SnapshotInterval=5ms SnapshotThreshold=10 TrailingLogs=5")
+		c.must("truncate entries=100 acknowledged=" + way)
+		enginetest.Expect(t, c.session.Timeline(), "count exec DONE = 100", "count entry n1 TRUNCATED = 100")
+	}
+}
+
+func TestAcknowledgedWriteIsLostInALongRun(t *testing.T) {
+	tier.Slow(t)
+	t.Setenv("RAFTSCOPE_WINDOW", "3000")
+	for _, way := range []string{"power", "wipe"} {
+		c := start(t, "")
+		c.must("client rate=300 set=1 ; advance 1s ; truncate acknowledged=" + way + " wait=off")
+		if p := c.finish(); p.Stage != truncation.Ended || p.Fate != replay.FateTruncated || c.session.Timeline().FirstEvent() == 0 {
+			t.Errorf("%s: the entry is %q in stage %d, with the events from %d on", way, p.Fate, p.Stage, c.session.Timeline().FirstEvent())
+		}
+	}
+}
+
+func TestLossOfAnAcknowledgedWriteRepeats(t *testing.T) {
+	tier.Slow(t)
+	for _, how := range []string{"power", "wipe wait=off ; advance 4s"} {
+		c := start(t, "nodes=5")
+		c.must("client rate=50 ; advance 100ms ; truncate entries=3 acknowledged=" + how)
+		journal, err := engine.JournalOf(c.view())
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		again, err := engine.Resume(t.Context(), journal, engine.SessionOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, want := again.Timeline().Events(), c.view().Events(); got != want {
+			t.Errorf("%s: the repetition has %d events, want %d", how, got, want)
+		}
+		again.Close()
 	}
 }
 

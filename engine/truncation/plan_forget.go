@@ -10,8 +10,10 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/injected"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/faultlist"
 	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
@@ -32,6 +34,7 @@ type forgetting struct {
 	unsynced   []string // the forgetters whose syncs the plan stops, unlike those that the user has stopped
 
 	writes []cond.Ref // to lose
+	rules  int        // how many there were before the plan
 }
 
 // faultNames are the ways in a plan's note, so they must not change.
@@ -55,7 +58,7 @@ func planForgetting(c Cluster, cmd grammar.Truncate) (Plan, error) {
 	switch {
 	case c.View.Timeline().WallClock():
 		return Plan{}, grammar.NotOnWallClock(cmd)
-	case cmd.Acknowledged == grammar.ByPower && c.OwnStore:
+	case cmd.Acknowledged == grammar.ByPower && c.hasOwnStore():
 		return Plan{}, human.Advise(errors.New("a power cut needs raft.db, but the app has its own log store"), "Use acknowledged=wipe")
 	case cmd.Machine.Form != 0:
 		return newPlanner(c, cmd).forgetSent(cmd.Machine)
@@ -137,7 +140,7 @@ func (p *planner) cast(leader string) forgetting {
 	storing := followers[:p.majority()-1]
 	missingVotes := p.majority() - (len(followers) - len(storing))
 	f := forgetting{
-		way: p.way, leader: leader, term: p.View.Node(leader).Term,
+		way: p.way, leader: leader, term: p.View.Node(leader).Term, rules: p.Rules,
 		forgetters: p.inOrder(storing[:missingVotes]),
 		keepers:    p.inOrder(append([]string{leader}, storing[missingVotes:]...)),
 	}
@@ -156,6 +159,7 @@ func (p *planner) acknowledge(f forgetting, sends []grammar.Command) Plan {
 	for _, node := range f.unsynced {
 		faults = append(faults, grammar.Disk{Node: node, State: grammar.DiskNoSync})
 	}
+	faults = append(faults, p.stopSnapshots(f)...)
 	if !p.healthy(p.Nodes) {
 		faults = append(faults, grammar.Heal{})
 	}
@@ -163,6 +167,33 @@ func (p *planner) acknowledge(f forgetting, sends []grammar.Command) Plan {
 	storing := p.inOrder(slices.Concat(f.keepers, f.forgetters))
 	faults = append(faults, grammar.Cut{Left: p.rest(storing...), Right: storing})
 	return p.awaitOK(f, slices.Concat(faults, sends))
+}
+
+// stopSnapshots returns the rules that keep the entry out of the nodes' own snapshots, if these are near. A snapshot outlasts a
+// power cut. And a node that has compacted the entry cannot truncate it, while an idle leader has no snapshot to replace it.
+func (p *planner) stopSnapshots(f forgetting) (rules []grammar.Command) {
+	stop := func(node string, until cond.Cond) {
+		if !snapshotIsNear(p.View, node) {
+			return
+		}
+		rules = append(rules, grammar.Timed{
+			Command: grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Snapshot.Name(), Node: node}, With: "EIO", Chance: 1},
+			For:     deadlineRounds * electionRound(p.View),
+			Until:   either(until, oneMore(p.View, catalog.Install, node, "")), // the rule would also hit a snapshot from the leader
+		})
+	}
+
+	if f.way == grammar.ByPower {
+		for _, node := range f.forgetters {
+			stop(node, cond.NodeState{Node: node, Role: catalog.Crashed})
+		}
+	}
+	if snapshotMayReplace(p.View, p.View.Node(f.leader).Last+1) {
+		for _, node := range f.keepers {
+			stop(node, oneMore(p.View, catalog.Truncate, node, catalog.Done))
+		}
+	}
+	return rules
 }
 
 // awaitOK returns a stage that runs some commands, and then waits for the answer to a write.
@@ -218,14 +249,16 @@ func (p *planner) forget(f forgetting) (Plan, error) {
 		}
 	}
 
-	entry := v.Outcome(v.Find(f.awaited()).Machine).Entry
-	pl := p.forgettingPlan(f)
-	pl.Goal.Node = f.leader
-	pl.Goal.Term, pl.Goal.Index, _ = entry.Position()
-	if err := p.checkCopies(f, pl.Goal); err != nil {
+	var indexes []uint64 // the writes can reach the log in any order
+	for _, write := range f.writes {
+		indexes = append(indexes, facts.IndexOf(v.Outcome(v.Find(write).Machine).Entry))
+	}
+	if err := p.checkCopies(f, slices.Min(indexes)); err != nil {
 		return Plan{}, err
 	}
 
+	pl := p.forgettingPlan(f)
+	pl.Goal = Goal{f.leader, catalog.Position{Term: f.term, Index: slices.Max(indexes)}}
 	pl.add(p.forgetCommands(f)...)
 	if !p.injects {
 		pl.add(runUntil(removedAfterCommit(v, pl.Goal.Position, f.keepers)))
@@ -234,15 +267,15 @@ func (p *planner) forget(f forgetting) (Plan, error) {
 }
 
 // checkCopies returns an error if an acknowledged entry has a copy that the plan cannot take.
-func (p *planner) checkCopies(f forgetting, goal Goal) error {
+func (p *planner) checkCopies(f forgetting, index uint64) error {
 	for _, node := range p.bypassed(f) {
-		if p.View.Entry(node, goal.Term, goal.Index).Known() {
-			return fmt.Errorf("entry %d has reached %s despite the partition", goal.Index, node)
+		if p.View.Entry(node, f.term, index).Known() {
+			return fmt.Errorf("entry %d has reached %s despite the partition", index, node)
 		}
 	}
 	for _, node := range f.forgetters {
-		if f.way == grammar.ByPower && p.durableEnd(node) >= goal.Index {
-			return fmt.Errorf("%s has synced entry %d, so a power cut cannot take it", node, goal.Index)
+		if f.way == grammar.ByPower && p.durableEnd(node) >= index {
+			return fmt.Errorf("%s has synced entry %d, so a power cut cannot take it", node, index)
 		}
 	}
 	return nil
@@ -310,7 +343,7 @@ func removedAfterCommit(v replay.View, entry catalog.Position, nodes []string) (
 	return all
 }
 
-// Undo returns a plan that ends what a failed stage has left at a moment: its cut, its unsynced disks and its crashes. It has
+// Undo returns a plan that ends what a failed stage has left at a moment: its cut, unsynced disks, rules and crashes. It has
 // no commands unless the stage was to lose an acknowledged write.
 func (p Plan) Undo(v replay.View) (undo Plan) {
 	f := p.forgetting
@@ -322,6 +355,11 @@ func (p Plan) Undo(v replay.View) (undo Plan) {
 	for _, node := range f.unsynced {
 		if v.Cache(node).NoSync {
 			undo.add(grammar.SyncAgain(node, v.Roster()))
+		}
+	}
+	for _, fault := range injected.Active(v).Of(faultlist.Rule) {
+		if fault.Rule > f.rules {
+			undo.add(grammar.Clear{Rule: fault.Rule})
 		}
 	}
 	for _, node := range f.forgetters {

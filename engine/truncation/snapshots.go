@@ -20,3 +20,10 @@ func snapshotMayReplace(v replay.View, from uint64) bool {
 		return isCompacted || mayCompact
 	})
 }
+
+// snapshotIsNear reports whether a node may take a snapshot before a takeover has ended.
+func snapshotIsNear(v replay.View, node string) bool {
+	n := v.Node(node)
+	settings, _ := v.Settings(node)
+	return n.Last+takeoverEntriesMax >= n.Snapshot+settings.SnapshotThreshold
+}

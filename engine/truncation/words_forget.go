@@ -40,7 +40,7 @@ func (in Injection) wordsOfForgetting(s Stage) string {
 	case s == Cutting:
 		return cut(in.bypassed())
 	case s == Acknowledging:
-		return "told ok"
+		return "client's ok"
 	case in.Way == grammar.ByPower:
 		return forgetters + human.Pick(len(in.Forgetters), " loses", " lose") + " power, " + cut(in.CutOff)
 	}
@@ -60,10 +60,10 @@ func (p Progress) nextMilestone(v replay.View) string {
 		return "the client is told ok"
 	case p.Stage == Forgetting:
 		return fmt.Sprintf("%s %s entry %d", forgetters, human.Pick(len(p.Forgetters), "forgets", "forget"), p.Index)
-	case p.Stage == Electing && p.Healer != NotHealed:
+	case p.Stage == Ended, p.Stage == Electing && p.Healer != NotHealed:
 		return ""
-	case p.Stage == Electing && !m.deposed && !m.campaigns:
-		return p.Node + " steps down, because it reaches no majority"
+	case p.Stage == Electing && !m.deposed:
+		return p.Node + " steps down, or another node starts an election"
 	case p.Stage == Electing && !m.campaigns:
 		return "a node that hears from no leader starts an election"
 	case p.Stage == Electing:

@@ -17,11 +17,15 @@ func (p Progress) Subject() string {
 		return "a write"
 	}
 
-	isOneOfMany := p.Loaded && p.Entries.Last > p.Entries.First
-	if p.Label == "" || isOneOfMany {
+	if p.Label == "" || p.isOneOfMany() {
 		return p.Entries.Entries()
 	}
 	return human.Clip(p.Label, labelMax)
+}
+
+// isOneOfMany reports whether the goal is only one of the entries of a load. An acknowledged write stands out among these.
+func (p Progress) isOneOfMany() bool {
+	return p.Loaded && p.Entries.Last > p.Entries.First && !p.forgets()
 }
 
 // Words names a stage. It is empty for one that this truncation lacks.
@@ -50,7 +54,7 @@ func (p Progress) Words(s Stage) string {
 	if p.Index == 0 {
 		return node + " removes it"
 	}
-	if p.Loaded && p.Entries.Last > p.Entries.First { // the subject has their range
+	if p.isOneOfMany() { // the subject has their range
 		return node + " removes them"
 	}
 	return node + " removes " + p.Entries.Entries()

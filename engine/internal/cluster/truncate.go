@@ -179,8 +179,8 @@ func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
 
 	p, err := truncation.PlanFor(truncation.Cluster{
 		View: t.View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
-		OnlyReadLogs: isShort, OwnStore: w.app.refuses(grammar.Disk{State: grammar.DiskNoSync}) != nil,
-		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
+		OnlyReadLogs: isShort,
+		PreVote:      !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	random := w.stream(fmt.Sprint("plan ", int64(w.Now())))
 	for i, line := range p.Commands {
