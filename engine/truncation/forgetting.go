@@ -67,7 +67,7 @@ func (in Injection) at(v replay.View) Injection {
 		if len(next.all) > 0 {
 			return next.all[0].at(v)
 		}
-		if hasEnded := len(next.cut.Left) == 0; hasEnded {
+		if isUndone := len(next.cut.Left) == 0; isUndone {
 			in.givenUp = true
 			return in
 		}
@@ -161,7 +161,7 @@ func (p Progress) awaitedAfterOK() (next cond.Cond) {
 		if p.Stage == Forgetting { // on a branch without the next stage
 			return nil
 		}
-		return either(cond.MachineIs{Machine: p.write, State: catalog.Done}, cond.MachineIs{Machine: p.write, State: catalog.Failed})
+		return hasEnded(p.write)
 	}
 
 	next = cond.CommitTerm{Op: cond.Greater, N: p.Term}

@@ -63,6 +63,7 @@ func TestRefusalsOfAnAcknowledgedWrite(t *testing.T) {
 		{"", "write n1 set x 1 ; run until n1:2/3 stored", "exec@1", "n1 has stored the entry of exec"},
 		{"", "write n1 set x 1 wait", "exec@1", "n1 has stored the entry of exec"},
 		{"", "write n2 set x 1 ; advance 10ms", "exec@1", "has ended, so its client cannot be told ok"},
+		{"nodes=4 voters=3", "add voter n4 ; write n1 set x 1", "exec@1", "the members are changing"},
 		{"", "truncate wait=off", "wait=off", "another truncation is in progress"},
 	} {
 		c := start(t, k.options)
@@ -108,6 +109,13 @@ func TestAcknowledgedWritesStayOutOfSnapshots(t *testing.T) {
 		c.must("truncate entries=100 acknowledged=" + way)
 		enginetest.Expect(t, c.session.Timeline(), "count exec DONE = 100", "count entry n1 TRUNCATED = 100")
 	}
+}
+
+func TestAcknowledgedWriteWaitsForAChangeOfMembers(t *testing.T) {
+	tier.Slow(t)
+	c := start(t, "nodes=4 voters=3")
+	c.must("add voter n4 ; truncate acknowledged=wipe")
+	enginetest.Expect(t, c.session.Timeline(), "exec@1 DONE", "fate exec@1 truncated")
 }
 
 func TestAcknowledgedWriteIsLostInALongRun(t *testing.T) {

@@ -76,7 +76,12 @@ func (p *planner) forgetFresh() (Plan, error) {
 	if err := p.canForget(cmp.Or(leader, voters[0])); err != nil {
 		return Plan{}, err
 	}
-	if prepare := p.prepare(leader); len(prepare.Commands) > 0 {
+
+	prepare := p.prepare(leader)
+	for _, change := range p.View.Unfinished(catalog.ConfigChange) { // it may have no entry yet
+		prepare.add(runUntil(hasEnded(change.Ref())))
+	}
+	if len(prepare.Commands) > 0 {
 		prepare.forgetting.way = p.way
 		return prepare, nil
 	}
@@ -105,7 +110,7 @@ func (p *planner) forgetSent(named cond.Ref) (Plan, error) {
 		return Plan{}, fmt.Errorf("%s has ended, so its client cannot be told ok anymore", named)
 	case call.Node() != p.View.Leader():
 		return Plan{}, fmt.Errorf("%s does not lead, so it cannot acknowledge %s", call.Node(), named)
-	case p.config.Pending():
+	case p.config.Pending() || len(p.View.Unfinished(catalog.ConfigChange)) > 0:
 		return Plan{}, errors.New("the members are changing, so it is not known which majority will store the write")
 	}
 	if err := p.canForget(call.Node()); err != nil {
@@ -198,9 +203,7 @@ func (p *planner) stopSnapshots(f forgetting) (rules []grammar.Command) {
 
 // awaitOK returns a stage that runs some commands, and then waits for the answer to a write.
 func (p *planner) awaitOK(f forgetting, first []grammar.Command) Plan {
-	var answered cond.Cond = cond.MachineIs{Machine: f.awaited(), State: catalog.Done}
-	answered = either(answered, cond.MachineIs{Machine: f.awaited(), State: catalog.Failed})
-	answered = either(answered, cond.Not{C: cond.Leader{Node: f.leader}})
+	answered := either(hasEnded(f.awaited()), cond.Not{C: cond.Leader{Node: f.leader}})
 
 	pl := p.forgettingPlan(f)
 	pl.add(first...)
@@ -209,6 +212,11 @@ func (p *planner) awaitOK(f forgetting, first []grammar.Command) Plan {
 	pl.Later = p.forgetCommands(f)
 	pl.Rest = func(v replay.View) (Plan, error) { return p.at(v).forget(f) }
 	return pl
+}
+
+// hasEnded holds once a call has its answer.
+func hasEnded(call cond.Ref) cond.Cond {
+	return either(cond.MachineIs{Machine: call, State: catalog.Done}, cond.MachineIs{Machine: call, State: catalog.Failed})
 }
 
 // at returns the planner for a later stage of the same plan.
