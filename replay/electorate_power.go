@@ -18,11 +18,14 @@ import (
 // still can, and contested.go has what a lost commit does to the data.
 
 // TrustsCommits reports whether a commit proves that a majority will keep the entry. A leader also counts a copy that is only in
-// a cache, and never takes back one that a follower has forgotten (commitment.go, match).
+// a cache, and never takes back one that a follower has forgotten (commitment.go, match), or lost with its files.
 func (v View) TrustsCommits() bool {
 	isDirty := func(c nodeCache) bool { return c.IsDirty }
-	return !v.hasCorruptions() && len(v.PowerCuts()) == 0 && !slices.ContainsFunc(v.allCaches(), isDirty)
+	return !v.hasCorruptions() && !v.HasLostStorage() && !slices.ContainsFunc(v.allCaches(), isDirty)
 }
+
+// HasLostStorage reports whether a power cut or a user has taken from a node what it had stored.
+func (v View) HasLostStorage() bool { return len(v.PowerCuts()) > 0 || v.Rewrites() > 0 }
 
 // withPower adds what a power cut would do to a node, or has done.
 func (e elector) withPower(n election.Node) election.Node {

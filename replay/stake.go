@@ -48,7 +48,7 @@ func (v View) isCommitted(entry stake) bool {
 
 // isCommittedTooEarly reports whether a node can win without a committed entry, with no further power cut.
 func (v View) isCommittedTooEarly(entry *Machine) bool {
-	if !v.hasCorruptions() && len(v.PowerCuts()) == 0 {
+	if !v.hasCorruptions() && !v.HasLostStorage() {
 		return false
 	}
 	safety := v.electorate(stakeOf(entry)).Safety()

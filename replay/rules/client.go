@@ -46,7 +46,7 @@ func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
 		return
 	}
 	p := w.placeOf(x.entry.index)
-	isReused := len(w.cuts) > 0 && p.acked != nil && p.acked.born != x.entry.born // the index of a lost write
+	isReused := p.acked != nil && p.acked.born != x.entry.born && w.hasPowerCuts() // the index of a lost write
 	if w.unedited(p.acked) != nil && !isReused {
 		return
 	}

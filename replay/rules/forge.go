@@ -74,6 +74,9 @@ func (w *Watcher) note(text string) {
 
 // forged handles new files of a node.
 func (n *node) forged(w *Watcher, f forgeCommand) {
+	if f.empty {
+		w.addWipe(n)
+	}
 	if f.log || f.vote {
 		n.votes = nil
 	}

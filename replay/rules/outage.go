@@ -9,11 +9,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Outage is what a verdict says about a PowerCut. It needs no timeline, so the invariants can name it.
+// Outage is what a verdict says about a PowerCut, or about the wipe of a voter. It needs no timeline, so the invariants can name it.
 type Outage struct {
 	Node string  `json:"node"`
 	At   sm.Time `json:"at"`
 	Seq  uint64  `json:"seq"` // of its note
+
+	IsWipe bool `json:"is_wipe,omitempty"`
 
 	// What the node has forgotten. Each can be zero.
 	Entries  catalog.Range `json:"entries,omitzero"`
@@ -72,7 +74,7 @@ func entriesIn(r catalog.Range) string {
 	return fmt.Sprintf("entries %d–%d", r.First, r.Last)
 }
 
-// Outages are some power cuts, in order.
+// Outages are some power cuts and wipes, in order.
 type Outages []Outage
 
 // instantsMax is how many times of power cuts a sentence names.
@@ -80,6 +82,18 @@ const instantsMax = 3
 
 // String returns a clause: "n2 lost power at 1.418 s, and had not synced entry 3".
 func (all Outages) String() string {
+	cuts, wipes := all.Breaking(DisksSync), all.Breaking(VotersKeepDisks)
+	switch {
+	case len(wipes) == 0:
+		return cuts.cutsClause()
+	case len(cuts) == 0:
+		return wipes.wipesClause()
+	}
+	return cuts.cutsClause() + ". Also, " + wipes.wipesClause()
+}
+
+// cutsClause is String for power cuts.
+func (all Outages) cutsClause() string {
 	var parts []string
 	rest := all
 	for len(rest) > 0 && len(parts) < instantsMax {

@@ -112,15 +112,20 @@ func (n *node) bake(x *entry) {
 	}
 }
 
-// blame adds to a violation the newest override that can explain it. It reports false if the
-// violation only repeats an earlier one.
-func (f *finding) blame() bool {
-	var newest *override
+// newestOverride returns the newest one that can explain a violation, or nil.
+func (f *finding) newestOverride() (newest *override) {
 	for c := range causes {
 		if o := &f.w.overrides[c]; o.seq > 0 && c.explains(f) && (newest == nil || o.seq > newest.seq) {
 			newest = o
 		}
 	}
+	return newest
+}
+
+// blame adds to a violation the newest override that can explain it. It reports false if the
+// violation only repeats an earlier one.
+func (f *finding) blame() bool {
+	newest := f.newestOverride()
 	if newest == nil {
 		return true
 	}

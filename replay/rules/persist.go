@@ -312,7 +312,7 @@ func (d *cache) persist(c *persist.Codec) {
 func (p *powerCut) persist(c *persist.Codec) {
 	persistOutage(&p.Outage, c)
 	persistNode(&p.node, c)
-	persist.Ints(c, &p.missingFrom, &p.revived.First, &p.revived.Last, &p.revivedTerm)
+	persist.Ints(c, &p.missingFrom, &p.lostSnapshot, &p.revived.First, &p.revived.Last, &p.revivedTerm)
 	persist.Slice(c, &p.termEnds, persistPosition)
 	persistPosition(&p.end, c)
 	persistPosition(&p.snapshot, c)
@@ -324,6 +324,7 @@ func (p *powerCut) persist(c *persist.Codec) {
 func persistOutage(o *Outage, c *persist.Codec) {
 	persist.Strings(c, &o.Node)
 	persist.Ints(c, &o.At)
+	persist.Bools(c, &o.IsWipe)
 	persist.Ints(c, &o.Seq, &o.Entries.First, &o.Entries.Last, &o.Removal.First, &o.Removal.Last, &o.Term, &o.FromTerm, &o.VoteTerm)
 }
 

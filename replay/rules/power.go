@@ -123,7 +123,7 @@ func (n *node) checkForgotten(w *Watcher, had *log) {
 
 // checkCounted checks the copies behind an ok. A leader never lowers a follower's match index (commitment.go, match).
 func (x *exec) checkCounted(w *Watcher) {
-	if !slices.ContainsFunc(w.cuts, func(c *powerCut) bool { return c.took(x.entry.position()) }) {
+	if !slices.ContainsFunc(w.cuts, func(c *powerCut) bool { return !c.IsWipe && c.took(x.entry.position()) }) {
 		return
 	}
 	holders, _ := w.holders(x.entry, nil)

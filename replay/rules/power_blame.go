@@ -27,7 +27,7 @@ import (
 //     entry with a lower term than the snapshot before it. That also explains later panics and wrong reads.
 //  5. The node is involved in the violation, and has not caught up since its cut.
 
-// powerCut follows a node that has lost its cache.
+// powerCut follows a node that has lost its cache, or its whole disk (wipe.go).
 type powerCut struct {
 	Outage
 	node *node
@@ -37,6 +37,8 @@ type powerCut struct {
 	end         catalog.Position   // of what it had
 	snapshot    catalog.Position   // which it keeps
 	isBehind    bool               // it has stored nothing since that is as new as that
+
+	lostSnapshot uint64 // the last index in the snapshot that a wipe has taken
 
 	revived     catalog.Range // the entries that it had removed or replaced, also below its snapshot
 	revivedTerm uint64        // of the last one
@@ -61,13 +63,22 @@ func (w *Watcher) addCut(n *node, note *sm.Event, cut PowerCut) {
 	c.revivedTerm = cut.Cache.Durable.End.Term
 
 	c.missingFrom = max(cut.Cache.From, cut.Snapshot.Index+1)
-	for x := range n.log.after(c.missingFrom - 1) {
-		if last := len(c.termEnds) - 1; last >= 0 && c.termEnds[last].Term == x.term {
-			c.termEnds = c.termEnds[:last]
-		}
-		c.termEnds = append(c.termEnds, x.position())
-	}
+	c.termEnds = n.termEndsFrom(c.missingFrom)
+	w.keepCut(c)
+}
 
+// termEndsFrom returns the last entry of each term in the node's log, from an index on.
+func (n *node) termEndsFrom(index uint64) (ends []catalog.Position) {
+	for x := range n.log.after(index - 1) {
+		if last := len(ends) - 1; last >= 0 && ends[last].Term == x.term {
+			ends = ends[:last]
+		}
+		ends = append(ends, x.position())
+	}
+	return ends
+}
+
+func (w *Watcher) keepCut(c *powerCut) {
 	if len(w.cuts) == cutsMax {
 		oldest := max(0, slices.IndexFunc(w.cuts, func(c *powerCut) bool { return !c.hasSplit && !c.isBehind }))
 		w.cuts = slices.Delete(w.cuts, oldest, oldest+1)
@@ -78,7 +89,8 @@ func (w *Watcher) addCut(n *node, note *sm.Event, cut PowerCut) {
 // took reports whether the node has lost an entry in this cut, and has not got it again.
 func (c *powerCut) took(p catalog.Position) bool {
 	i := slices.IndexFunc(c.termEnds, func(end catalog.Position) bool { return p.Index <= end.Index })
-	return p.Index >= c.missingFrom && i >= 0 && c.termEnds[i].Term == p.Term
+	wasInLog := i >= 0 && c.termEnds[i].Term == p.Term
+	return p.Index >= c.missingFrom && (wasInLog || p.Index <= c.lostSnapshot)
 }
 
 // storedAfterCuts handles an entry that raft has just stored.
@@ -127,8 +139,12 @@ func (f *finding) cutsBehind() []*powerCut {
 		return nil
 	}
 
+	suspects := f.w.cuts
+	if f.newestOverride() != nil { // after a recovery, wiping the other nodes is the right thing to do
+		suspects = slices.DeleteFunc(slices.Clone(suspects), func(c *powerCut) bool { return c.IsWipe })
+	}
 	for _, isLinked := range f.links() {
-		found := slices.DeleteFunc(slices.Clone(f.w.cuts), func(c *powerCut) bool { return !isLinked(c) })
+		found := slices.DeleteFunc(slices.Clone(suspects), func(c *powerCut) bool { return !isLinked(c) })
 		if len(found) > 0 {
 			return found
 		}
@@ -184,6 +200,7 @@ func splitHistory(c *powerCut) bool { return c.hasSplit }
 var splittingRules = []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, OneConfiguration}
 
 // blameCuts adds to a violation the power cuts that explain it. It reports false if they have all broken its rule in this way before.
+// A wipe is no violation by itself, so all that it leads to is news.
 func (f *finding) blameCuts() (isNews bool) {
 	cuts := f.cutsBehind()
 	if len(cuts) == 0 {
@@ -195,7 +212,7 @@ func (f *finding) blameCuts() (isNews bool) {
 	f.reason.SplitsHistory = haveAllSplit || slices.Contains(splittingRules, f.v.Rule)
 	for _, c := range cuts {
 		isFirst := addNew(&c.reported, f.v.Rule+" "+string(f.reason.Cause))
-		isNews = isNews || isFirst
+		isNews = isNews || isFirst || c.IsWipe
 		c.hasSplit = c.hasSplit || f.reason.SplitsHistory
 		f.reason.Tampering.Outages = append(f.reason.Tampering.Outages, c.Outage)
 		f.event(c.Seq, nil)

@@ -15,6 +15,6 @@ type Reason struct {
 
 	Tampering Tampering `json:"tampering,omitzero"` // its Postscript ends both sentences
 
-	// SplitsHistory means that power cuts have left the nodes with different histories, so they also explain what follows.
+	// SplitsHistory means that power cuts or wipes have left the nodes with different histories, so they also explain what follows.
 	SplitsHistory bool `json:"splits_history,omitempty"`
 }

@@ -16,7 +16,7 @@ type Tampering struct {
 	Assignments []Assignment  `json:"assignments,omitempty"` // the newest ones, in order
 	Older       int           `json:"older,omitempty"`       // how many more there were
 
-	// Outages are only those power cuts that have led to the harm at hand. Unlike the others, they excuse nothing else.
+	// Outages are only those power cuts and wipes that have led to the harm at hand. Unlike the others, they excuse nothing else.
 	Outages Outages `json:"outages,omitempty"`
 }
 
@@ -74,6 +74,9 @@ func (t Tampering) Postscript() (text string) {
 	}
 	if t.Older > 0 {
 		text += ", after " + human.Count(t.Older, "other change")
+	}
+	if len(t.Outages) > 0 {
+		text += ". " + t.Outages.Advice()
 	}
 	return text
 }
