@@ -125,6 +125,7 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 	if s.savedScenario {
 		s.left, err = d.pool.SavedScenario(ctx, work.Main().Run, s.marks, s.path, force)
 		s.sum = sumOf(s.path)
+		s.violations = len(work.Main().Run.BrokenRules())
 		if errors.Is(err, window.ErrStale) {
 			d.saver.busy.Lock()
 			defer d.saver.busy.Unlock()
@@ -165,10 +166,23 @@ type saving struct {
 	savedScenario bool              // the file gets a scenario
 	left          []Mark            // that the scenario lacks
 	sum           [sha256.Size]byte // of the scenario
+	violations    int               // that the scenario expects
 
 	read   reader // nil unless the branch is unread
 	events int    // of the file
 	advice string // see howToOpen
+}
+
+// expectations says what the scenario expects, or returns "".
+func (s *saving) expectations() string {
+	var all []string
+	if len(s.marks) > 0 {
+		all = append(all, human.Count(len(s.marks), "expectation"))
+	}
+	if s.violations > 0 {
+		all = append(all, human.Count(s.violations, "expected violation"))
+	}
+	return human.JoinAnd(all)
 }
 
 // withRun returns the work with the run of its recorded branch. An unread one stays so, because all of them would not fit.
@@ -225,12 +239,12 @@ func savedText(all []saving, c SaveRequest) (text string, err error) {
 		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", human.Count(len(left), "mark"), left[0].Cond)
 	case len(all) > 1:
 		text = "saved " + human.JoinAnd(paths)
-	case all[0].savedScenario && len(all[0].marks) == 0:
+	case all[0].savedScenario && all[0].expectations() == "":
 		text = "saved, but it expects nothing. To make it a test, use expect where it matters, and type: " + c.String()
 	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
 		text = "saved" // a shell needs quotes, so the command is printed at the end
 	case all[0].savedScenario:
-		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", human.Count(len(all[0].marks), "expectation"), paths[0])
+		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", all[0].expectations(), paths[0])
 	default:
 		text = "saved. " + all[0].advice + paths[0]
 	}
