@@ -208,8 +208,9 @@ func (c *checkJSON) write(w io.Writer) error {
 			b.WriteString(name + ": " + line + "\n")
 		}
 	}
+	var list narrate.ViolationList
 	for _, v := range c.Violations {
-		say(human.Instant(v.At) + "  " + human.Clean(v.String()))
+		say(human.Instant(v.At) + "  " + human.Clean(list.Next(v).String()))
 	}
 	say(knownbugs.Summary(c.diagnoses)...)
 	if knownbugs.SuspectsCopy(c.raft, c.diagnoses) {

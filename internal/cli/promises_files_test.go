@@ -100,8 +100,11 @@ func TestPromiseNotesOfACache(t *testing.T) {
 			}
 		}
 
-		if _, out, _ := command(t, "check", path); strings.Count(strings.Join(strings.Fields(out), " "), "lost power") < 5 {
+		if _, out, _ := command(t, "check", "--json", path); strings.Count(out, "lost power") < 5 {
 			t.Errorf("%s: want five violations that name the power cut:\n%s", name, out)
+		}
+		if _, out, _ := command(t, "check", path); strings.Count(strings.Join(strings.Fields(out), " "), "Raft cannot prevent that") != 1 {
+			t.Errorf("%s: want the broken assumption once:\n%s", name, out)
 		}
 	}
 }

@@ -18,7 +18,7 @@ func (r *runner) tellBroken(v replay.View) {
 		return
 	}
 	for _, b := range v.BrokenRules()[r.toldBroken:] {
-		r.w.printf("! %s  %s\n", human.Seconds(b.At), human.Clean(narrate.BrokenLine(b)))
+		r.w.printf("! %s  %s\n", human.Seconds(b.At), human.Clean(narrate.BrokenLine(r.violations.Next(b))))
 		r.toldBroken++
 	}
 }

@@ -152,8 +152,9 @@ type runner struct {
 	repeats     repeats
 	totals      totals
 	history     history.Long
-	twoLeaders  string   // the bug that let two nodes lead at once, if one did
-	told        int      // events printed so far
+	twoLeaders  string // the bug that let two nodes lead at once, if one did
+	told        int    // events printed so far
+	violations  narrate.ViolationList
 	toldBroken  int      // violations printed so far
 	expects     []string // rules that the scenario expects to be broken; "" means any
 	planned     bool     // the command is a plan, whose commands are printed

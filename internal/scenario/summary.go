@@ -29,6 +29,7 @@ func (s *totals) add(ctx context.Context, p window.Part) error {
 	s.clients.add(p)
 	s.answers.Add(p.View, p.From)
 	s.ignored.Add(p.View, p.From)
+	s.run.OmitsOutages = true // the lines of the violations name them
 	return s.run.Add(ctx, p)
 }
 

@@ -31,10 +31,7 @@ func (q *inquiry) powerCuts() (all []rules.PowerCut) {
 
 	isLost := q.attempt.Known() && isTakenBack(q.v, q.attempt)
 	isHarmed := isLost || !facts.IsCommitted(q.v.Fate(q.entry))
-	sealed := q.v.Events() // a later cut changes nothing
-	if rival := q.v.CommittedInstead(q.entry); rival != nil {
-		sealed = facts.FirstCopy(q.v, rival).BornEvent()
-	}
+	sealed := q.sealed()
 
 	named := q.namedByViolations()
 	for _, cut := range cuts {

@@ -43,7 +43,7 @@ type Progress struct {
 
 	Extent Extent // of its loss. Only ProgressOfCall sets it
 
-	HasLostMajority bool // a power cut has taken a copy, and the others are no majority
+	HasLostMajority bool // a power cut or a wipe has taken a copy, and the others are no majority
 }
 
 // ProgressOf returns the progress of a write or a configuration change. ok is false for other machines.
@@ -97,7 +97,7 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	p.findMajority(v, entry)
 
 	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
-		if len(v.PowerCuts()) > 0 { // a cut can take the entry, but not what the leader has done with it
+		if v.HasLostStorage() { // a power cut or a wipe can take the entry, but not what the leader has done with it
 			p.Committed = entered(entry, catalog.Committed)
 			p.Applied = entered(entry, catalog.Applied)
 		}

@@ -32,7 +32,7 @@ const (
 
 	// These claim less, because the events prove none of the others.
 	VerdictUncommitted      // its risk is unknown
-	VerdictCommittedAtRisk  // a node can win without it, although no copy is cached. That takes a power cut or a changed variable
+	VerdictCommittedAtRisk  // a node can win without it, although no copy is cached. That takes a lost disk write or a changed variable
 	VerdictCommittedInDoubt // the same, but its risk is unknown
 	VerdictUnrecorded       // the recordings do not show its fate
 )
@@ -51,14 +51,14 @@ func VerdictOf(v replay.View, call Call, p *Progress) Verdict {
 
 func verdictOfAttempts(v replay.View, call Call, p *Progress) Verdict {
 	// A node that is cut off can still have an entry as applied, although the only leader has forgotten it.
-	mayBeTakenBack := p.Told == catalog.ToldOK && len(v.PowerCuts()) > 0 && len(call.Applied) <= 1
+	mayBeTakenBack := p.Told == catalog.ToldOK && v.HasLostStorage() && len(call.Applied) <= 1
 
 	switch {
 	case p.Fate == "", isAppliedUncommitted(v, p.Outcome):
 		return NoVerdict
 	case p.Fate == replay.FateNeverStored:
 		return VerdictNeverStored
-	case p.IsGone(), mayBeTakenBack && p.Entry == v.Outcome(call.Last().Machine).Entry && IsTakenBack(v, v, call.Last().Machine):
+	case p.IsGone(), mayBeTakenBack && p.Entry == v.Outcome(call.Last().Machine).Entry && IsBeyondRescue(v, call.Last().Machine):
 		return VerdictLost
 	case p.Fate == replay.FateUnknown:
 		return VerdictUnrecorded

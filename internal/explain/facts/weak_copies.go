@@ -1,8 +1,6 @@
 package facts
 
 import (
-	"slices"
-
 	"raftscope/replay"
 	"raftscope/replay/election"
 )
@@ -16,13 +14,14 @@ func IsForgotten(v replay.View, entry *replay.Machine) bool {
 type WeakCopies struct {
 	Cached    []string // they have it in their caches
 	Forgotten []string // they have lost it in a power cut, and not got it again
+	Erased    []string // the same, but a user has wiped or replaced their files
 }
 
 // Exist reports whether there are any.
-func (w WeakCopies) Exist() bool { return len(w.Cached)+len(w.Forgotten) > 0 }
+func (w WeakCopies) Exist() bool { return len(w.Cached)+len(w.Forgotten)+len(w.Erased) > 0 }
 
-// MayHaveWeakCopies reports whether any write is only cached, or was lost in a power cut.
-func MayHaveWeakCopies(v replay.View) bool { return IsAnyCacheDirty(v) || len(v.PowerCuts()) > 0 }
+// MayHaveWeakCopies reports whether any write is only cached, or was lost from a disk.
+func MayHaveWeakCopies(v replay.View) bool { return IsAnyCacheDirty(v) || v.HasLostStorage() }
 
 // WeakCopiesOf returns those of an entry, which may be nil.
 func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
@@ -30,18 +29,23 @@ func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
 		return w
 	}
 
-	var losers []string
+	lostBy := map[string]replay.Way{} // the newest loss of each node
 	for c := range copiesOf(v, v.Of(entry)) {
-		if IsForgotten(v, c.Machine) {
-			losers = append(losers, c.Node())
+		if _, isKnown := lostBy[c.Node()]; isKnown || !v.HasLostStorage() {
+			continue
+		}
+		if way := v.Departure(c.Machine).Way; way == replay.LeftByPowerCut || way == replay.LeftByForge {
+			lostBy[c.Node()] = way
 		}
 	}
 	for _, n := range v.Electorate(entry).Nodes {
 		switch {
 		case n.Disk.Has && IsCached(v, n.Name, IndexOf(entry)):
 			w.Cached = append(w.Cached, n.Name)
-		case !n.Disk.Has && slices.Contains(losers, n.Name):
+		case !n.Disk.Has && lostBy[n.Name] == replay.LeftByPowerCut:
 			w.Forgotten = append(w.Forgotten, n.Name)
+		case !n.Disk.Has && lostBy[n.Name] == replay.LeftByForge:
+			w.Erased = append(w.Erased, n.Name)
 		}
 	}
 	return w
@@ -50,7 +54,7 @@ func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
 // findWeakCopies sets Weak and HasLostMajority.
 func (p *Progress) findWeakCopies(v replay.View) {
 	p.Weak = WeakCopiesOf(v, p.Entry)
-	if len(p.Weak.Forgotten) > 0 {
+	if len(p.Weak.Forgotten)+len(p.Weak.Erased) > 0 {
 		s := SafetyOf(v, p.Entry)
 		p.HasLostMajority = len(s.Holders) < election.Majority(s.Voters)
 	}

@@ -57,8 +57,8 @@ func TestLiveViewNamesTheCauseOfAllLostWrites(t *testing.T) {
 	tier.Slow(t)
 	const cause = `^\d+ acknowledged writes were lost\. Raft cannot prevent that: n\d, n\d and n\d lost power at [\d.]+ s`
 	for _, c := range []struct{ name, more, want string }{
-		{"one power cut", "", cause + `, and had not synced entries \d+–\d+\.$`},
-		{"two", "; crash all power for=1s; advance 6s", cause + ` and n\d, n\d and n\d at [\d.]+ s, with unsynced writes\.$`},
+		{"one power cut", "", cause + `, and had not synced entries \d+–\d+\. To be safe, sync before acknowledging\.$`},
+		{"two", "; crash all power for=1s; advance 6s", cause + ` and n\d, n\d and n\d at [\d.]+ s, with unsynced writes\. To be safe, sync before acknowledging\.$`},
 		{"and a restore", "; snapshot n1 wait; restore from=n1 wait; advance 1s", `^\d+ acknowledged writes were lost\.$`},
 	} {
 		t.Run(c.name, func(t *testing.T) {

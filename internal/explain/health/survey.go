@@ -24,6 +24,8 @@ type Survey struct {
 
 	OldViolations int // how many of the run's first violations it leaves out, with their bugs
 
+	OmitsOutages bool // the outcome only quotes the commands behind a violation, because its reader is told the cause elsewhere
+
 	// These are complete after the last part, and so is Table.
 	Outcome outcome.Outcome
 	State

@@ -137,6 +137,9 @@ func isSetLastEntry(b rules.Violation) bool { return b.Rule == rules.CachedLastE
 func (s *Survey) violation(v replay.View) outcome.Item {
 	first := worstOf(s.Violations)
 	x := outcome.Item{Kind: outcome.Violation, From: first.At, To: first.At, Count: len(s.Violations)}
+	if s.OmitsOutages {
+		first = narrate.WithoutOutages(first)
+	}
 	x.Finding = narrate.Violation(narrate.WithoutAssignments(narrate.SpelledOut(first)))
 	x.HeldStall, _ = facts.HeldStallOf(first)
 	x.Place = s.violated.Place

@@ -189,6 +189,7 @@ func (in *inspector) weakCopies(entry *replay.Machine) {
 	w := facts.WeakCopiesOf(in.v, entry)
 	in.addText("only cached on", strings.Join(w.Cached, " "))
 	in.addText("lost in a power cut on", strings.Join(w.Forgotten, " "))
+	in.addText("lost with the files of", strings.Join(w.Erased, " "))
 }
 
 // effect returns the first effect of a machine with a role, or the zero view.

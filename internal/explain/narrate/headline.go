@@ -128,7 +128,7 @@ func completed(v replay.View, f finding, w replay.MachineView) finding {
 	f = withAnswers(v, f, w)
 	f = withPanic(v, f, w)
 	f = withViolation(v, f, w)
-	return withPowerLoss(v, f, w)
+	return withLoss(v, f, w)
 }
 
 func withViolation(v replay.View, f finding, w replay.MachineView) finding {

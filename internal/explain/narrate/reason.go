@@ -57,7 +57,7 @@ func ReasonOf(v replay.View, r *blame.Reason) Reason {
 		t.tellMiscount()
 	}
 	t.tellRetry()
-	return formsOf(t.statements)
+	return t.withAdvice(formsOf(t.statements))
 }
 
 func (t *teller) add(c ...statement) { t.statements = append(t.statements, c...) }

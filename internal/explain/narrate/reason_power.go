@@ -11,39 +11,61 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// withPowerLoss puts the loss of a write and the power cuts behind it into the headline. That says more than a violation, which moves
-// to the explanation.
-func withPowerLoss(v replay.View, f finding, write replay.MachineView) finding {
-	if len(v.PowerCuts()) == 0 || !blame.Explains(v, write) || facts.IsRetried(write) || facts.ExtentOf(v, write) == facts.AttemptLost {
-		return f
-	}
-	o := v.Outcome(write.Machine)
-	isTakenBack := o.Told == catalog.ToldOK && facts.IsTakenBack(v, v, write.Machine)
-	if !isTakenBack && !o.IsGone() {
+// withLoss puts the loss of a write and the outages behind it into the headline. That says more than a violation. The reason of an
+// acknowledged write tells the rest: see withAdvice.
+func withLoss(v replay.View, f finding, write replay.MachineView) finding {
+	outages := blame.OutagesBehindLoss(v, write)
+	if len(outages) == 0 || facts.IsRetried(write) || facts.ExtentOf(v, write) == facts.AttemptLost {
 		return f
 	}
 
-	var nodes []string
-	for _, cut := range blame.PowerCutsBehind(v, write) {
-		nodes = append(nodes, cut.Node)
-	}
-	if len(nodes) == 0 {
-		return f
-	}
-	slices.Sort(nodes)
-	nodes = slices.Compact(nodes)
-
-	if f.Broken != nil {
-		f.Why = JoinSentences(Violation(SpelledOut(*f.Broken)), f.Why)
-		f.Broken = nil
-	}
 	lost := " is lost"
-	if isTakenBack {
+	switch isAcknowledged := v.Outcome(write.Machine).Told == catalog.ToldOK; {
+	case isAcknowledged:
 		lost = " was acknowledged and is lost"
+		f.Lead, f.Why = "", ""
+	case f.Broken != nil:
+		f.Why = JoinSentences(Violation(SpelledOut(*f.Broken)), f.Why)
 	}
-	f.Text = called(write) + lost + ", after a power cut on " + List(nodes) + human.Pick(len(nodes), ", whose disk", ", whose disks") + " did not sync."
+	f.Broken = nil
+	f.Text = called(write) + lost + ", after " + outageNouns(outages) + "."
 	f.More = ""
 	return onlyFate(f)
+}
+
+// outageNouns names some outages: "a power cut on n2, whose disk did not sync".
+func outageNouns(all rules.Outages) string {
+	var nouns []string
+	if nodes := nodesOfOutages(all.Breaking(rules.VotersKeepDisks)); len(nodes) > 0 {
+		nouns = append(nouns, "a wipe of the "+human.Pick(len(nodes), "voter ", "voters ")+List(nodes))
+	}
+	if nodes := nodesOfOutages(all.Breaking(rules.DisksSync)); len(nodes) > 0 {
+		nouns = append(nouns, "a power cut on "+List(nodes)+human.Pick(len(nodes), ", whose disk", ", whose disks")+" did not sync")
+	}
+	return human.JoinAnd(nouns)
+}
+
+func nodesOfOutages(all rules.Outages) (nodes []string) {
+	for _, o := range all {
+		nodes = append(nodes, o.Node)
+	}
+	slices.Sort(nodes)
+	return slices.Compact(nodes)
+}
+
+// withAdvice ends the reason of an acknowledged write that outages have lost with what prevents that.
+func (t *teller) withAdvice(r Reason) Reason {
+	outages := blame.OutagesBehindLoss(t.v, t.Attempt)
+	if len(outages) == 0 || t.v.Outcome(t.Attempt.Machine).Told != catalog.ToldOK {
+		return r
+	}
+
+	const blameless = "Raft cannot prevent that."
+	advice := outages.Advice() + "."
+	r.Full = JoinSentences(r.Full, blameless, advice)
+	r.Plain = JoinSentences(r.Plain, blameless, advice)
+	r.Brief = JoinSentences(r.Brief, advice)
+	return r
 }
 
 // withForgotten adds what a power cut has done to the entry. ok is false if it has only acted as a crash.

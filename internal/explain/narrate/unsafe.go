@@ -9,7 +9,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// This file has the words for an entry that is committed, but not safe, because a disk does not sync.
+// This file has the words for an entry that is committed, but not safe, because a disk does not sync, or has lost it.
 
 // IfPowerFails begins a sentence about a candidate that needs power cuts: "If n2 loses power".
 func IfPowerFails(nodes []string) string { return "If " + LosePower(nodes) }
@@ -24,6 +24,10 @@ func weakWords(w facts.WeakCopies, it string) string {
 		all = append(all, listDoes(w.Forgotten, " has lost ", " have lost ")+it+" in a power cut")
 		it = "it"
 	}
+	if len(w.Erased) > 0 {
+		all = append(all, listDoes(w.Erased, " has lost "+it+" with its files", " have lost "+it+" with their files"))
+		it = "it"
+	}
 	if len(w.Cached) > 0 {
 		all = append(all, listDoes(w.Cached, " has", " have")+" only cached "+it)
 	}
@@ -31,7 +35,7 @@ func weakWords(w facts.WeakCopies, it string) string {
 }
 
 // whyUnsafe says that an entry is not safe, without the last period, and in a sentence who can win without it. Both are empty if
-// it is safe, or if no cache is involved. The entry may be nil.
+// it is safe, or if every disk keeps what it stores. The entry may be nil.
 func whyUnsafe(v replay.View, entry *replay.Machine) (claim, rival string) {
 	if entry == nil || !facts.MayHaveWeakCopies(v) {
 		return "", ""
@@ -74,6 +78,7 @@ func countedWeakly(v replay.View, leader string, index uint64) string {
 	isUncounted := func(node string) bool { return node != leader && !slices.Contains(confirmed(v, leader, index), node) }
 	w.Cached = slices.DeleteFunc(w.Cached, isUncounted)
 	w.Forgotten = slices.DeleteFunc(w.Forgotten, isUncounted)
+	w.Erased = slices.DeleteFunc(w.Erased, isUncounted)
 	return weakWords(w, "entry "+itoa(index))
 }
 

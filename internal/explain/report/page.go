@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
@@ -47,7 +48,11 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	h, why := narrate.Describe(v, m, nil)
 	title := prose(strings.TrimSuffix(h.Text, "."))
 	fmt.Fprintf(&b, "## %s\n", title)
-	paragraph(&b, prose(h.More+" "+why)+answer(v, m))
+	story := wordByWord(h.More + " " + why)
+	if titleHasAnswer := len(blame.OutagesBehindLoss(v, v.Of(m))) > 0 && isTakenBack; !titleHasAnswer {
+		story += answer(v, m)
+	}
+	paragraph(&b, story)
 	if _, first, last := subjects(v, m); !isLoaded(v, first, last) {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
@@ -168,8 +173,10 @@ func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 		whose = "the invariants for an application"
 	}
 	b.WriteString("\n**This run breaks " + whose + ":**\n\n")
+	var list narrate.ViolationList
+	list.Follows(b.String())
 	for _, broken := range all[:min(len(all), brokenMax)] {
-		fmt.Fprintf(b, "- %s: %s\n", prose(broken.Rule), prose(broken.Sentence))
+		fmt.Fprintf(b, "- %s: %s\n", prose(broken.Rule), prose(list.Next(broken).Sentence))
 	}
 	if n := len(all) - brokenMax; n > 0 {
 		fmt.Fprintf(b, "- %d more\n", n)

@@ -25,6 +25,7 @@ type Survey struct {
 // Add adds the next part of a run. It fails like health.Survey.Add.
 func (s *Survey) Add(ctx context.Context, p window.Part) (err error) {
 	s.run.WantsBugs = true
+	s.run.OmitsOutages = true
 	s.run.Top = 1
 	if err := s.run.Add(ctx, p); err != nil || !p.Last {
 		return err

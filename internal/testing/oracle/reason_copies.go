@@ -16,6 +16,7 @@ var copyForms = []form{
 	formOf(`NODES got a snapshot without ENTRY`, func(s *scene, c claim) bool { return s.movesCopy(c, "REPLACED") }),
 	formOf(`NODES overwrote (?:its|their) old ENTRY`, func(s *scene, c claim) bool { return s.movesCopy(c, "OVERWRITTEN") }),
 	formOf(`NODE still counted (?P<owners>OWNERS) cop(?:y|ies), and committed ENTRY`, provesMiscount),
+	formOf(`Raft cannot prevent that|To be safe, sync before acknowledging`, byCommand(`crash n\d power`)),
 }
 
 // movesCopy reports whether the claim's event puts its node's copy of the write into a state.
