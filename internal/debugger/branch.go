@@ -45,6 +45,9 @@ type Branch struct {
 	again      int     // the page of a scenario that it starts again, from 1; 0: none
 	onTrial    bool    // it was started for a command that has not run yet. If that is refused, it is taken back
 
+	detour   *detour // nil unless it is one, or began in one
+	comeback comeback
+
 	misfits        []save.Misfit   // one for each With in its ancestry that made another experiment
 	unseen         stretch         // the events whose commands ran elsewhere, so that refusals may lack some
 	typed          []save.Typed    // in order, without overlaps
@@ -147,6 +150,9 @@ func (b *Branch) sprout(number int, run *replay.Timeline, p Process) *Branch {
 	child.typed = slices.DeleteFunc(slices.Clone(b.typed), func(t save.Typed) bool { return t.To > n })
 	child.misfits = slices.DeleteFunc(slices.Clone(b.misfits), func(m save.Misfit) bool { return m.Event >= n })
 	child.marks = slices.DeleteFunc(slices.Clone(b.marks), func(k Mark) bool { return k.Events > n || k.At > child.began })
+	if b.detour != nil && n > b.detour.from {
+		child.detour = b.detour
+	}
 	child.focusOn(b.focus)
 	return child
 }

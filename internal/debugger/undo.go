@@ -17,8 +17,12 @@ import (
 // ErrNoRedo means that the current branch did not begin with an undo, or that the user has acted since.
 var ErrNoRedo = errors.New("there is nothing to redo")
 
-// Undo starts a branch before the last n actions up to the moment.
+// Undo starts a branch before the last n actions up to the moment. If those are a whole detour, it returns from that instead.
 func (d *Debugger) Undo(n int) (Task, error) {
+	if d.EndsDetour(n) {
+		return d.endDetour(n)
+	}
+
 	from, at, number := d.current, d.window.views.At, d.nextNumber()
 	seen := *from // the task's own copy
 	actions, err := seen.lastActions(at, n)
@@ -83,6 +87,9 @@ func (b *Branch) lastActions(at replay.View, n int) ([]action, error) {
 
 // Undone returns the branch that Redo moves along, or nil if there is nothing to redo.
 func (d *Debugger) Undone() *Branch {
+	if left := d.leftDetour(); left != nil {
+		return left
+	}
 	if b := d.current; b.undone && len(b.actionsAfter(b.shared, 1)) == 0 {
 		return b.parent
 	}
@@ -91,6 +98,10 @@ func (d *Debugger) Undone() *Branch {
 
 // Redo repeats the next action that was undone, with everything that followed it up to the action after that.
 func (d *Debugger) Redo() (Task, error) {
+	if left := d.leftDetour(); left != nil {
+		return d.resumeDetour(left)
+	}
+
 	b, parent := d.current, d.current.parent
 	switch {
 	case d.Undone() == nil:
@@ -103,13 +114,7 @@ func (d *Debugger) Redo() (Task, error) {
 	if len(actions) > 1 {
 		return d.forkUndone(parent, actions[1], d.nextNumber(), said), d.CanFork(actions[1].before)
 	}
-	return func(context.Context) Commit {
-		return func(bool) (string, error) {
-			parent.moveTo(Moment{End: true})
-			d.Switch(parent)
-			return said, nil
-		}
-	}, nil
+	return d.switching(parent, said, func() { parent.moveTo(Moment{End: true}) }), nil
 }
 
 // forkUndone starts a branch just before an action of another one.
