@@ -75,7 +75,7 @@ func (st *status) urgentKeys() (all []hint) {
 	if isAnyHeld && st.ask("H").words == releaseWords {
 		all = append(all, hintFor("H"))
 	}
-	if st.truncates && st.Present && !st.Wall {
+	if st.truncates && st.Live && !st.Wall {
 		all = append(all, hintFor("u"))
 	}
 	return all

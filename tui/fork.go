@@ -90,16 +90,22 @@ func goingBack(from *branch) job { return job{label: "going back", forks: true, 
 func (m *Model) undo(n int, then sequel) {
 	from := m.branch()
 	var left sm.Time
+	var endsDetour bool
 	begin := func() (debugger.Task, error) {
-		left = m.scene.View.Now()
+		left, endsDetour = m.scene.View.Now(), m.dbg.EndsDetour(n)
 		return m.dbg.Undo(n)
 	}
 
-	m.perform(goingBack(from), begin, func() {
-		m.recoverSubject(&from.subjects)
-		m.message.say(m.message.text + rewindWords(left, m.scene.End.Now()) + ". Press U to redo" + m.wayToLeftRun(from.of))
+	undone := func() {
+		if endsDetour {
+			m.message.say(m.message.text + ". Press U to redo")
+		} else {
+			m.recoverSubject(&from.subjects)
+			m.message.say(m.message.text + rewindWords(left, m.scene.End.Now()) + ". Press U to redo" + m.wayToLeftRun(from.of))
+		}
 		then()
-	})
+	}
+	m.whenRead(func() { m.perform(goingBack(from), begin, undone) }, m.dbg.DetourOrigin())
 }
 
 // noticeableRewind is how far an undo must turn the clock back for its message to say so.

@@ -61,7 +61,7 @@ func init() {
 		{keys: "x", short: "faults", is: acts | onRequest, do: offers(faultsKey),
 			help: "cause a fault on the selected node, message, disk write or request"},
 		{keys: "X", short: "truncate", is: acts, ask: truncateKey,
-			help: "lose this write, or new entries, by a truncation"},
+			help: "lose this write, or new entries, by a truncation: before the ok, or after it"},
 		{keys: "H", short: "hold", is: usesCluster | onRequest, ask: holdKey,
 			help: "hold the selected operation, or release it"},
 		{keys: "b", is: usesCluster | onSelected | onRequest, notOnWall: errWallBreak, do: func(m *Model) { m.prompt(breakLike(m.scene.Machine())) },

@@ -37,26 +37,40 @@ func truncateKey(m *Model) intent {
 func (m *Model) hasNothingToLose() bool {
 	stake, hasStake := dialog.StakeAt(&m.scene)
 	isGone := stake.Fate == replay.FateNeverStored || replay.Outcome{Fate: stake.Fate}.IsGone()
-	if hasStake && !isGone || m.timePasses() || m.queue.busy {
+	hasWrite := hasStake && !isGone || dialog.AcknowledgedAt(&m.scene).Known()
+	if hasWrite || m.timePasses() || m.queue.busy {
 		return false
 	}
 	return !m.branch().canLoseNew.of(m.scene.View, dialog.CanLoseNewEntries)
 }
 
-// offerTruncations opens the menu. If the selected write has no plan, it first finds a moment at which it had one.
+// offerTruncations opens the menu. It first finds the earlier moments at which the selected write could be lost.
 func (m *Model) offerTruncations() {
 	v := m.scene.View
 	offer := dialog.Truncations{Running: m.runsInRealTime()}
-	open := offers(func(m *Model) *dialog.Menu { return dialog.TruncationMenu(&m.scene, offer) })
+	open := offers(func(m *Model) *dialog.Menu {
+		if offer.Sent.Write.Known() && offer.Sent.Err == nil {
+			offer.Sent.Err = m.dbg.CanFork(offer.Sent.At)
+		}
+		return dialog.TruncationMenu(&m.scene, offer)
+	})
 
-	stake, ok := dialog.StakeAt(&m.scene)
-	if !ok || offer.Running || !stake.NeedsRewind(v) {
+	stake, hasStake := dialog.StakeAt(&m.scene)
+	needsRewind := hasStake && !offer.Running && stake.NeedsRewind(v)
+	acknowledged := dialog.AcknowledgedAt(&m.scene)
+	needsSending := acknowledged.Known() && !offer.Running
+	if !needsRewind && !needsSending {
 		open(m)
 		return
 	}
 
 	search := func(ctx context.Context) debugger.Seek {
-		offer.Chance, offer.NoChance = truncation.LastChance(ctx, v, stake.Entry)
+		if needsRewind {
+			offer.Chance, offer.NoChance = truncation.LastChance(ctx, v, stake.Entry)
+		}
+		if needsSending {
+			offer.Sent = sendingOf(ctx, v, acknowledged)
+		}
 		return debugger.Seek{Then: func() { open(m) }}
 	}
 	if m.current().Whole().Long() {
@@ -80,6 +94,15 @@ func (m *Model) holdsPace() bool {
 
 // chooseTruncation injects what the user has chosen in the menu. It keeps the pace and the view.
 func (m *Model) chooseTruncation(a pane.Truncate) {
+	if a.Sent.Timeline() != nil {
+		m.loseSentWrite(a)
+		return
+	}
+	if a.Goal.Acknowledged != "" {
+		m.whenLoaded(func() { m.here(func() { m.loseNewWrites(a) }) })
+		return
+	}
+
 	switch {
 	case a.Subject == 0:
 	case m.display.view == viewTree:

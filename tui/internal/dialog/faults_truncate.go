@@ -20,6 +20,8 @@ type Truncations struct {
 	// If the write at the cursor has no plan, and no time passes: the result of truncation.LastChance.
 	Chance   truncation.Chance
 	NoChance error
+
+	Sent Sending // of the write at the cursor, if that is acknowledged, and no time passes
 }
 
 // TruncationMenu returns the menu that asks what to truncate: the write or the entry at the cursor, or new entries on a node.
@@ -42,13 +44,16 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 		it.times = b.newEntries(s.Node).times
 		items = append(items, it)
 	}
+	items = append(items, b.acknowledgedWrite(offer.Sent)...)
 
 	marked := 0
 	if s.Node != "" {
 		marked = len(items)
 		items = append(items, b.newEntriesNear(s.Node)...)
 	}
-	items = append(items, b.nodeChoice(), b.interruptOnAny(s.Node))
+	items = append(items, b.nodeChoice())
+	items = append(items, b.acknowledgedNewEntries()...)
+	items = append(items, b.interruptOnAny(s.Node))
 
 	alignRemarks(items)
 	menu := NewMenu(Page{Title: "truncate what?", Columns: []Column{{Items: items}}})

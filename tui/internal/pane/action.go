@@ -85,6 +85,8 @@ type (
 		Goal    grammar.Truncate
 		Subject sm.ID // the request or the entry to follow; may be 0
 		Back    int   // if it is too late now: the number of events at the moment for it
+
+		Sent replay.View // for a write that is acknowledged already: the moment just after it was sent
 	}
 )
 
