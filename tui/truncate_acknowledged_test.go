@@ -105,6 +105,19 @@ func TestMenuOffersBothLossesAfterTheRewind(t *testing.T) {
 	}
 }
 
+// The longest text has many nodes, other faults and a load.
+func TestLossAfterTheOKWarnsOfOtherFaults(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := afterItsOK(t, 9).types("slow n3 5ms ; drop append-rpc n1>n2 ; client rate=5 set=1 ; advance 10ms")
+	for _, choice := range lossChoices {
+		c.marks("new entries, after their ok", choice.row).says(choice.assumption)
+		c.says("Other faults may prevent this")
+		c.says("What the background clients write meanwhile is lost too.")
+		c.keys("esc")
+	}
+}
+
 func TestOnlyAnAcknowledgedWriteIsLostAfterItsOK(t *testing.T) {
 	t.Parallel()
 	c := atRisk(t).keys("X")
@@ -120,6 +133,7 @@ func TestStepThroughTheLossOfAnAcknowledgedWrite(t *testing.T) {
 			c := afterItsOK(t, 5)
 			write := c.subject().ID()
 			c.marks("this write, after its ok", choice.row).keys("enter").isAtStartOf(write)
+			c.matches(`● told ok +○ (n\d loses power|wipe n\d)`)
 
 			var seen []string
 			note := func(what string, holds bool) {
@@ -229,8 +243,10 @@ func TestLoseNewEntriesAfterTheirOK(t *testing.T) {
 			c := afterItsOK(t, 3)
 			before := c.run().Events()
 			c.marks("new entries, after their ok", choice.row).keys("3")
-			write := c.run().NextWrite(before, 1).ID()
-			c.isAtStartOf(write)
+			write := c.subject().ID()
+			if c.isAtStartOf(write); c.subject().BornEvent() < before {
+				t.Fatalf("the open write is an old one:\n%s", c.screen())
+			}
 			c.keys("f").showsRemovalOf(write)
 			if lost := c.truncation().Loss.ToldOK; lost != 3 {
 				t.Errorf("%d acknowledged writes are lost, want 3", lost)

@@ -150,15 +150,19 @@ func (d *display) wayOn(p truncation.Progress) string {
 }
 
 // progressRow returns the line of stages for w columns. Without room, it leaves out the links, then the finished stages, and then those
-// before the last one. Crashes decide the fate, and nobody expects them. So their stage goes last, after the final one.
+// before the last one. Crashes decide the fate, and nobody expects them. So their stage goes last, after the final one. The same goes for the
+// stage in which nodes forget an acknowledged write, until it has come.
 func (d *display) progressRow(p truncation.Progress, w int) []styledText {
 	link := " " + strings.Repeat(string(theme.Shaft), 2) + " "
 	final := max(truncation.Removing, p.Stage)
 	first, last := truncation.Cutting, final-1
-	hasCrashes := len(p.Crashed) > 0
+	decisive, hasDecisive := truncation.Cutting, len(p.Crashed) > 0
+	if p.Stage == truncation.Acknowledging {
+		decisive, hasDecisive = truncation.Forgetting, true
+	}
 	hasFinal := true
 	isShown := func(s truncation.Stage) bool {
-		return first <= s && s <= last || s == p.Stage || s == truncation.Cutting && hasCrashes || s == final && hasFinal
+		return first <= s && s <= last || s == p.Stage || s == decisive && hasDecisive || s == final && hasFinal
 	}
 
 	for {
@@ -177,10 +181,10 @@ func (d *display) progressRow(p truncation.Progress, w int) []styledText {
 			first++
 		case last > p.Stage:
 			last--
-		case hasCrashes && hasFinal:
+		case hasDecisive && hasFinal:
 			hasFinal = false
-		case hasCrashes:
-			hasCrashes = false
+		case hasDecisive:
+			hasDecisive = false
 		default:
 			return row
 		}

@@ -82,7 +82,8 @@ func (b *builder) lossOfSent(write replay.MachineView, w lossWay) Item {
 
 	return Item{
 		Action: pane.Truncate{Goal: goal, Subject: write.ID(), Sent: b.View},
-		Effect: w.breaks + " Forks where the write was sent. " + b.sentences(plan.Explain(b.View, write)),
+		Effect: "Forks where the write was sent. " + b.sentences(plan.Explain(b.View, write)),
+		breaks: w.breaks,
 	}
 }
 
@@ -101,7 +102,7 @@ func (b *builder) acknowledgedEntries(w lossWay, n int) Item {
 	goal := grammar.Truncate{Entries: n, Acknowledged: w.way, NoWait: true}
 	it, _ := b.planned(pane.Truncate{Goal: goal}, replay.MachineView{})
 	if it.Refused == "" {
-		it.Effect = w.breaks + " " + it.Effect
+		it.breaks = w.breaks
 	}
 	return it
 }

@@ -22,6 +22,7 @@ type Item struct {
 	Action  pane.Action // or
 	Menu    *Menu       // a menu that it opens
 
+	breaks string           // the assumption of raft that it breaks; may be empty. It precedes Effect, and takes none of its rows
 	remark string           // see alignRemarks
 	times  func(n int) Item // what the digits choose while it is marked; may be nil
 	does   grammar.Command  // what Command says, if that is a single fault; else nil. Its node may be a list: see group.word

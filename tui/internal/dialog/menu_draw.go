@@ -140,14 +140,16 @@ type footLine struct {
 // there is room.
 func (it *Item) foot(w int) (lines []footLine) {
 	command, says := it.Command, cmp.Or(it.Refused, it.Effect)
-	if grid.Fits(says, w) && grid.Fits(command, w-footGap-grid.Width(says)) {
+	if it.breaks == "" && grid.Fits(says, w) && grid.Fits(command, w-footGap-grid.Width(says)) {
 		return []footLine{{command, says}}
 	}
 	for _, line := range grid.Wrap(command, w, footRows) {
 		lines = append(lines, footLine{command: line})
 	}
-	for _, line := range grid.Wrap(says, min(w, pane.ProseWidth), footRows) {
-		lines = append(lines, footLine{says: line})
+	for _, text := range []string{it.breaks, says} {
+		for _, line := range grid.Wrap(text, min(w, pane.ProseWidth), footRows) {
+			lines = append(lines, footLine{says: line})
+		}
 	}
 	return lines
 }
