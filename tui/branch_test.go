@@ -135,7 +135,7 @@ func TestMenuWarnsOfNoSpentRule(t *testing.T) {
 		c := written(t, 120, 36)
 		c.command(rule + " ; write leader set z 3 ; advance 8s")
 
-		c.keys("[", "X", "down", "enter") // new entries need no rewind to a moment before the rule was spent
+		c.keys("[").marks("new entries on…", "").keys("enter") // new entries need no rewind to a moment before the rule was spent
 		if isSpent {
 			c.hides("rule 1 (")
 		} else {

@@ -31,8 +31,19 @@ func afterItsOK(t *testing.T, nodes int) *cockpit {
 // marks opens the menu of truncations, and moves down to the row with a label and a remark.
 func (c *cockpit) marks(label, remark string) *cockpit {
 	c.t.Helper()
-	lines := strings.Split(c.keys("X").screen(), "\n")
-	title := slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, "truncate what?") })
+	return c.keys("X").marksBelow("truncate what?", label, remark)
+}
+
+// marksNew is marks for a way to lose new entries after their ok.
+func (c *cockpit) marksNew(how string) *cockpit {
+	c.t.Helper()
+	return c.marks("new entries, after their ok…", "").keys("enter").marksBelow("lose new entries after their ok", how, "")
+}
+
+func (c *cockpit) marksBelow(heading, label, remark string) *cockpit {
+	c.t.Helper()
+	lines := strings.Split(c.screen(), "\n")
+	title := slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, heading) })
 	row := slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, label) && strings.Contains(l, remark) })
 	if title < 0 || row <= title {
 		c.t.Fatalf("the menu has no row %q with %q:\n%s", label, remark, c.screen())
@@ -94,14 +105,13 @@ func TestMenuOffersBothLossesAfterTheRewind(t *testing.T) {
 	c.keys("esc")
 
 	for _, choice := range lossChoices {
-		for _, label := range []string{"this write, after its ok", "new entries, after their ok"} {
-			c.marks(label, choice.row).says(choice.assumption)
-			c.shows("this write  ", "interrupt it…")
-			if foot := c.line(-2) + c.line(-3); strings.Contains(foot, "…") {
-				t.Errorf("the text is cut:\n%s", c.screen())
-			}
-			c.keys("esc")
-		}
+		c.marks("this write, after its ok", choice.row).says(choice.assumption)
+		c.says("then remove it.")
+		c.shows("this write  ", "interrupt it…")
+
+		c.keys("esc").marksNew(choice.row).says(choice.assumption)
+		c.says("then remove the new entries.")
+		c.keys("esc", "esc")
 	}
 }
 
@@ -111,10 +121,10 @@ func TestLossAfterTheOKWarnsOfOtherFaults(t *testing.T) {
 	t.Parallel()
 	c := afterItsOK(t, 9).types("slow n3 5ms ; drop append-rpc n1>n2 ; client rate=5 set=1 ; advance 10ms")
 	for _, choice := range lossChoices {
-		c.marks("new entries, after their ok", choice.row).says(choice.assumption)
+		c.marksNew(choice.row).says(choice.assumption)
 		c.says("Other faults may prevent this")
 		c.says("What the background clients write meanwhile is lost too.")
-		c.keys("esc")
+		c.keys("esc", "esc")
 	}
 }
 
@@ -133,7 +143,7 @@ func TestStepThroughTheLossOfAnAcknowledgedWrite(t *testing.T) {
 			c := afterItsOK(t, 5)
 			write := c.subject().ID()
 			c.marks("this write, after its ok", choice.row).keys("enter").isAtStartOf(write)
-			c.matches(`● told ok +○ (n\d loses power|wipe n\d)`)
+			c.matches(`● client's ok +○ (n\d loses power|wipe n\d)`)
 
 			var seen []string
 			note := func(what string, holds bool) {
@@ -242,7 +252,7 @@ func TestLoseNewEntriesAfterTheirOK(t *testing.T) {
 		t.Run(choice.way, func(t *testing.T) {
 			c := afterItsOK(t, 3)
 			before := c.run().Events()
-			c.marks("new entries, after their ok", choice.row).keys("3")
+			c.marksNew(choice.row).keys("3")
 			write := c.subject().ID()
 			if c.isAtStartOf(write); c.subject().BornEvent() < before {
 				t.Fatalf("the open write is an old one:\n%s", c.screen())
@@ -265,7 +275,7 @@ func TestLoseAcknowledgedWritesUnderLoad(t *testing.T) {
 	for _, choice := range lossChoices {
 		t.Run(choice.way, func(t *testing.T) {
 			c := liveCockpit(t, "cluster nodes=5 seed=7", 80, 24, "run until leader").withLoad()
-			c.marks("new entries, after their ok", choice.row).keys("enter", "f")
+			c.marksNew(choice.row).keys("enter", "f")
 			if p := c.truncation(); p.InProgress() || p.Loss.ToldOK == 0 {
 				t.Errorf("no acknowledged write is lost:\n%s", c.screen())
 			}
@@ -278,12 +288,10 @@ func TestImpossibleLossIsDimWithItsCause(t *testing.T) {
 	t.Parallel()
 	c := afterItsOK(t, 1)
 	before := c.standing()
-	for _, choice := range lossChoices {
-		for _, label := range []string{"this write, after its ok", "new entries, after their ok"} {
-			c.marks(label, choice.row).keys("enter").says("Not possible")
-			c.says("voter")
-			c.keys("esc").standsAt(before)
-		}
+	for _, row := range [][2]string{{"this write, after its ok", "power"}, {"this write, after its ok", "empty"}, {"new entries, after their ok…", ""}} {
+		c.marks(row[0], row[1]).keys("enter").says("this takes 3 voters, and the cluster has 1")
+		c.matches(`› · +` + row[0])
+		c.keys("esc").standsAt(before)
 	}
 }
 
@@ -295,7 +303,7 @@ func TestLossAfterTheOKKeepsThePaceAndTheView(t *testing.T) {
 			c := settled(t).keys("L", "1")
 			c.until(func() bool { return c.at().Calls() >= 5 })
 
-			c.marks("new entries, after their ok", choice.row).keys("enter")
+			c.marksNew(choice.row).keys("enter")
 			for c.truncation().Stage != truncation.Ended {
 				if c.one(); !c.running() || c.scene().Traffic == nil || !c.m.current().AtPresent() {
 					t.Fatalf("the live view has stopped:\n%s", c.screen())

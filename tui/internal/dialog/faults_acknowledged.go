@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"slices"
+
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
@@ -19,7 +21,7 @@ var lossWays = []lossWay{
 
 type lossWay struct {
 	way    grammar.LossWay
-	remark string
+	how    string
 	breaks string
 }
 
@@ -64,7 +66,7 @@ func (b *builder) acknowledgedWrite(sent Sending) (items []Item) {
 			it = then.lossOfSent(sent.At.Machine(sent.Write.ID()), w)
 		}
 
-		it.Label, it.remark = "this write, after its ok", w.remark
+		it.Label, it.remark = "this write, after its ok", w.how
 		it.times = func(n int) Item { return b.acknowledgedEntries(w, n) }
 		items = append(items, it)
 	}
@@ -87,15 +89,26 @@ func (b *builder) lossOfSent(write replay.MachineView, w lossWay) Item {
 	}
 }
 
-// acknowledgedNewEntries offers both ways to lose one new entry after its ok, or as many as a digit says.
-func (b *builder) acknowledgedNewEntries() (items []Item) {
+// wayChoice opens a menu that has both ways to lose one new entry after its ok, or as many as a digit says. Their long texts would
+// hide the tree of a write that is still at risk.
+func (b *builder) wayChoice() Item {
+	var items []Item
 	for _, w := range lossWays {
 		it := b.acknowledgedEntries(w, 1)
-		it.Label, it.remark = "new entries, after their ok", w.remark
+		it.Label = w.how
 		it.times = func(n int) Item { return b.acknowledgedEntries(w, n) }
 		items = append(items, it)
 	}
-	return items
+
+	choice := Item{
+		Label:  "new entries, after their ok…",
+		Effect: "Choose how nodes forget them: by a power cut, or by a wiped disk.",
+		Menu:   NewMenu(Page{Title: "lose new entries after their ok", Columns: []Column{{Items: items}}}),
+	}
+	if !slices.ContainsFunc(items, func(it Item) bool { return it.Refused == "" }) {
+		choice.Refused = items[0].Refused
+	}
+	return choice
 }
 
 func (b *builder) acknowledgedEntries(w lossWay, n int) Item {

@@ -51,9 +51,7 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 		marked = len(items)
 		items = append(items, b.newEntriesNear(s.Node)...)
 	}
-	items = append(items, b.nodeChoice())
-	items = append(items, b.acknowledgedNewEntries()...)
-	items = append(items, b.interruptOnAny(s.Node))
+	items = append(items, b.nodeChoice(), b.wayChoice(), b.interruptOnAny(s.Node))
 
 	alignRemarks(items)
 	menu := NewMenu(Page{Title: "truncate what?", Columns: []Column{{Items: items}}})

@@ -146,7 +146,11 @@ func (it *Item) foot(w int) (lines []footLine) {
 	for _, line := range grid.Wrap(command, w, footRows) {
 		lines = append(lines, footLine{command: line})
 	}
-	for _, text := range []string{it.breaks, says} {
+	texts := []string{says}
+	if it.breaks != "" {
+		texts = []string{it.breaks, says}
+	}
+	for _, text := range texts {
 		for _, line := range grid.Wrap(text, min(w, pane.ProseWidth), footRows) {
 			lines = append(lines, footLine{says: line})
 		}
