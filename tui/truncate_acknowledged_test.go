@@ -316,3 +316,28 @@ func TestLossAfterTheOKKeepsThePaceAndTheView(t *testing.T) {
 		})
 	}
 }
+
+func TestUndoOfALossWhoseOriginIsDropped(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := afterItsOK(t, 3)
+	c.marks("this write, after its ok", lossChoices[1].row).keys("enter")
+	c.command("branch 1 drop")
+
+	c.keys("u").shows("undid truncate", "set x 1 can still be lost")
+	if got := c.actions(); len(got) != 1 || !c.m.current().AtPresent() {
+		t.Errorf("u leaves %q:\n%s", got, c.screen())
+	}
+}
+
+func TestBreakpointKeepsTheScreenOfALoss(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := afterItsOK(t, 3).types("break commit")
+	write, before := c.subject().ID(), c.standing()
+	c.marks("this write, after its ok", lossChoices[0].row).keys("enter").shows("breakpoint 1")
+
+	c.types("delete 1").keys("end").types(fmt.Sprintf("root exec#%d", write))
+	c.keys("f").showsRemovalOf(write)
+	c.keys("u").standsAt(before)
+}
