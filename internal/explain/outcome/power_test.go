@@ -46,3 +46,15 @@ func TestOutcomeNamesPowerCuts(t *testing.T) {
 		})
 	}
 }
+
+func TestOutcomeNamesWhatAPlanHasBroken(t *testing.T) {
+	for way, want := range map[string]string{"power": "the power cut of n2", "wipe": `"forge n2 empty"`} {
+		t.Run(way, func(t *testing.T) {
+			run := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader\ntruncate acknowledged="+way)
+			first := outcomeOf(t, run.View()).Texts()[0]
+			if !strings.Contains(first, "was acknowledged and then lost") || !strings.Contains(first, want) {
+				t.Errorf("the loss by %s is missing in: %s", want, first)
+			}
+		})
+	}
+}

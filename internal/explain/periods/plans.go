@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 
@@ -17,7 +18,9 @@ func (l *Log) markPlanned(t *replay.Timeline, commands []uint32, events []Event)
 			l.plan.Loser = detached(plan.Loser)
 		} else if len(l.plan.Lines) > 0 && l.plan.Lines[0] == t.Event(int(position)).Text {
 			l.plan.Lines = l.plan.Lines[1:]
-			planned[i] = new(l.plan)
+			if !breaksAssumption(t.CommandAt(int(position)).Typed) {
+				planned[i] = new(l.plan)
+			}
 		}
 	}
 
@@ -31,6 +34,20 @@ func (l *Log) markPlanned(t *replay.Timeline, commands []uint32, events []Event)
 			e.lost = planned[next-1].Lost.Index
 		}
 	}
+}
+
+// breaksAssumption reports whether a command takes from raft what it relies on. That is the cause of an acknowledged write's
+// loss, so it keeps its name although it belongs to a plan.
+func breaksAssumption(c grammar.Command) bool {
+	switch c := c.(type) {
+	case grammar.Crash:
+		return c.Power
+	case grammar.Disk:
+		return c.State == grammar.DiskNoSync
+	case grammar.Forge:
+		return true
+	}
+	return false
 }
 
 // WithoutFailedPlans returns a copy of some events in which only those are IsPlanned whose truncation has happened. The others are
