@@ -19,6 +19,8 @@ type lastCause struct {
 	request sm.ID
 	read    int // the position at which it continues
 	all     []awaited
+
+	planned []string // the rest of a plan that loses an acknowledged write. Its election is only a means
 }
 
 // subject returns what that command has caused by a moment, or the zero view. request is the newest one, and may be the zero view.
@@ -48,6 +50,13 @@ func (c *lastCause) subject(v replay.View, request replay.MachineView) replay.Ma
 // add reads the command at a position.
 func (c *lastCause) add(t *replay.Timeline, event int) {
 	cmd := t.CommandAt(event)
+	if plan, ok := cmd.Plan(); ok && plan.Forgetting != (catalog.Forgetting{}) {
+		c.planned = plan.Lines
+	}
+	if len(c.planned) > 0 && c.planned[0] == t.Event(event).Text {
+		c.planned = c.planned[1:]
+		return
+	}
 	if cmd.Class.Passive() || !t.IsGiven(event) {
 		return
 	}

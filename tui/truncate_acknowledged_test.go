@@ -341,3 +341,24 @@ func TestBreakpointKeepsTheScreenOfALoss(t *testing.T) {
 	c.keys("f").showsRemovalOf(write)
 	c.keys("u").standsAt(before)
 }
+
+// The faults remove the leader of a safe write, which would open the election otherwise.
+func TestRecordedLossAfterTheOKStaysOnItsWrite(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	for _, choice := range lossChoices {
+		c := liveCockpit(t, "cluster nodes=5 seed=7", 80, 24, "run until leader", "advance 100ms", "write leader set x 1",
+			"truncate exec@1 acknowledged="+choice.way+" wait=off", "advance 10s")
+		write := c.at().LastExec()
+		c.jump(c.run().EndOfInstant(write.BornEvent()))
+		if c.chosenSubject() != 0 {
+			t.Fatalf("%s: the write is chosen, so the commands do not decide", choice.way)
+		}
+
+		for c.shows("◆ losing"); c.truncation().InProgress(); c.keys("]") {
+			if c.scene().Subject != write.ID() {
+				t.Fatalf("%s: the write is not open:\n%s", choice.way, c.screen())
+			}
+		}
+	}
+}
