@@ -22,7 +22,7 @@ func (f *File) Mark() (m wire.Mark, ok bool) {
 
 var errOtherEvents = errors.New("the recording does not have the marked events")
 
-// CopyEvents gives a recording without events those of another one up to a mark, and does not decode them. It fails unless they
+// CopyEvents copies another recording's events up to a mark into an empty recording, without decoding them. It fails unless they
 // are intact. The recording may have some of them then, and is useless.
 func (f *File) CopyEvents(recording io.Reader, upTo wire.Mark) error {
 	f.mu.Lock()

@@ -166,7 +166,7 @@ func (r Report) endsWait() bool {
 	return hasFailed || atBreak || r.Interrupted
 }
 
-// run runs the commands of a key, and then those of its script, which may be nil. If a wait misses, only that one is taken back.
+// run runs a key's commands, and then the commands of its script, which may be nil. Only the wait that misses is taken back.
 func (w Wait) run(ctx context.Context, p Process, whole *window.Run, commands []grammar.Command, next Script) waited {
 	if resting, ok := p.(*unstarted); ok {
 		if r, ok := resting.await(ctx); !ok {

@@ -111,7 +111,7 @@ func (r *Reader) truncate() Command {
 	return c
 }
 
-// lossWay reads the optional acknowledged=WAY of a truncation, of which c is the part before it.
+// lossWay reads the optional acknowledged=WAY of a truncation. c has the words before it.
 func (r *Reader) lossWay(c Truncate) LossWay {
 	if c.Node != "" || c.From != 0 {
 		if w := r.Peek(); strings.HasPrefix(w.Text, acknowledgedPrefix) {
