@@ -79,7 +79,6 @@ func TestJournalLeavesOutAKill(t *testing.T) {
 }
 
 func TestOwnDeathsAreNoAccidents(t *testing.T) {
-	tier.Slow(t)
 	for name, die := range map[string]func(*testing.T, *Session){
 		"a hang": func(_ *testing.T, s *Session) {
 			s.opt.stuck = 2 * lookEvery
@@ -89,6 +88,7 @@ func TestOwnDeathsAreNoAccidents(t *testing.T) {
 		"our own choice": func(_ *testing.T, s *Session) { s.Kill() },
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			s := beforeDeath(t, SessionOptions{Restarts: true})
 			die(t, s)
 

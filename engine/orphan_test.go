@@ -1,5 +1,3 @@
-//go:build slow
-
 package engine
 
 import (
@@ -17,10 +15,10 @@ import (
 
 // The test runs itself again, as the parent of an app that never returns.
 func TestLoopingAppEndsWithItsParent(t *testing.T) {
-	tier.Slow(t)
 	const inner = "RAFTSCOPE_TEST_LOOP"
 	for _, process := range []string{"original", "copy"} {
 		t.Run(process, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if process == "copy" && !CanCheckpoint {
 				t.Skip("this system has no checkpoints")
 			}

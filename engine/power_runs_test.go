@@ -302,7 +302,7 @@ func (p *powerRun) checkWindows() {
 }
 
 func TestPowerCutsAgainstFiles(t *testing.T) {
-	tier.Slow(t)
+	tier.OneShard(t)
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
@@ -315,6 +315,7 @@ func TestPowerCutsAgainstFiles(t *testing.T) {
 	}
 	for _, seed := range seeds {
 		t.Run(fmt.Sprint("cuts", seed), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			p := &powerRun{T: t, noSync: true, cutsPower: true}
 			p.play(seed)
 			p.checkWindows()
@@ -323,6 +324,7 @@ func TestPowerCutsAgainstFiles(t *testing.T) {
 			safe += len(p.safeAt)
 		})
 		t.Run(fmt.Sprint("control", seed), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			p := &powerRun{T: t, noSync: seed%2 == 0, cutsPower: seed%2 == 1}
 			p.play(seed)
 			if n := p.lost(); n > 0 {

@@ -36,15 +36,16 @@ func nothingLeft(t *testing.T, p *parent) {
 
 // However a parent ends, its debuggee ends as well and removes its folder.
 func TestParentEnds(t *testing.T) {
-	tier.Slow(t)
 	for _, does := range []string{parentIdle, parentRunning} {
 		t.Run("killed while "+does, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			p := startParent(t, does)
 			p.cmd.Process.Kill()
 			p.cmd.Wait()
 			nothingLeft(t, p)
 		})
 		t.Run("interrupted while "+does, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			p := startParent(t, does)
 			// like Ctrl-C in a terminal: to the whole process group
 			if err := syscall.Kill(-p.cmd.Process.Pid, syscall.SIGINT); err != nil {

@@ -47,7 +47,6 @@ func confirmed(t *testing.T, a App, length time.Duration) (s *search, said strin
 func portInUse() (raft.FSM, error) { return nil, errors.New("port in use") }
 
 func TestFailureThatPassesAlone(t *testing.T) {
-	tier.Slow(t)
 	for name, disturbed := range map[string]func() (raft.FSM, error){
 		"at the start": portInUse,
 		"in Apply":     func() (raft.FSM, error) { return panicking("file in use"), nil },

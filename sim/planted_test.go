@@ -87,10 +87,10 @@ func TestPlantedBugsAreFound(t *testing.T) {
 }
 
 func TestCorrectAppsPass(t *testing.T) {
-	tier.SlowSweep(t)
 	for i, a := range planted.Correct() {
 		t.Run(a.Name, func(t *testing.T) {
 			tier.SampleFew(t, i)
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			Test(t, public(a), *length)
 		})

@@ -330,7 +330,6 @@ func TestCommandsStayOnTheirBranch(t *testing.T) {
 
 // Whatever a user presses, and however fast, the branches stay a tree.
 func TestImpatientTraveler(t *testing.T) {
-	tier.SlowSweep(t)
 	keys := strings.Fields("u u U U | enter esc esc d D D 1 2 up [ [ { end s f w x c D H m enter space <")
 	lines := []string{"crash n1", "restart n1", "write leader set x 1 wait", "branch 2 drop", "undo 2 ; heal", "break kind:append", "diff ; step"}
 	seeds := 3
@@ -340,6 +339,7 @@ func TestImpatientTraveler(t *testing.T) {
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.Sample(t, seed)
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			r, c := rand.New(rand.NewPCG(uint64(seed), 0)), written(t, 100, 30).lookIntoRaft()
 			for range tier.Size(300) {

@@ -13,7 +13,6 @@ import (
 
 // The matrix looks at three moments. These runs judge the table at each step, and at each of its widths.
 func TestTableAtEveryStep(t *testing.T) {
-	tier.Slow(t)
 	t.Parallel()
 	setups := []matrixSetup{
 		{Nodes: 3, Width: 120, Height: 36, Writes: 1},

@@ -56,7 +56,6 @@ func (c *cockpit) cursorFault() error {
 
 // A user loses a write, and then presses random keys. Every third one does so in the recording of that run.
 func TestCursorIsOnTheSelectionAfterEveryKey(t *testing.T) {
-	tier.SlowSweep(t)
 	t.Parallel()
 	starts := []string{"X down enter enter f", "w enter s s X enter", "w enter w enter w enter f X enter f", "w enter s s s s s s s X enter"}
 	moves := strings.Split("s,s,s s s s,[,[,[ [ [ [ [ [,],j,j,j j j,k,G,g,h,l,l j,enter,backspace,f,end,resize,resize,u,H,w enter,X enter,5 k k 1,3 k 1", ",")

@@ -23,9 +23,9 @@ const detourStride = 53
 //
 //	go test ./tui -v -run TestDetours/truncate-f/8-esc
 func TestDetours(t *testing.T) {
-	tier.SlowSweep(t)
 	for _, p := range keyPaths {
 		t.Run(p.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			straight := followPath(t, p, detour{})
 			if straight.lie != nil || !p.goal(straight) {
 				t.Errorf("the path fails without a detour: %v\n%s", straight.lie, straight.screen())

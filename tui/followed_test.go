@@ -246,13 +246,13 @@ func (c *cockpit) retracesWrite(stops []string) {
 }
 
 func TestStepsStayOnAWrite(t *testing.T) {
-	tier.SlowSweep(t)
 	const seeds = 4
 	for i := range seeds * len(followedCases) {
 		k := followedCases[i%len(followedCases)]
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			tier.QuickIf(t, i < len(followedCases))
 			tier.SlowIf(t, i > 0)
+			tier.SlowAfterFirst(t)
 			t.Log(k)
 			follow := func() (_ *cockpit, stops []string) {
 				c := loadedCockpit(t, fmt.Sprint("seed=", i, " ", k.cluster), k.load+" ; advance 1s")

@@ -23,7 +23,6 @@ func (c *cockpit) steadyColumns(count int) (all []string) {
 }
 
 func TestFooterKeysKeepTheirColumns(t *testing.T) {
-	tier.Slow(t)
 	const (
 		live   = "w enter s s j H H k X enter s s s [ [ ] end j enter backspace s s f f j j enter tab tab i i 2 3 4 5 1 space space u"
 		replay = "s s [ [ j enter backspace f R space home s end 2 3 4 5 1"
@@ -239,7 +238,6 @@ func TestWrongLookOfAKeyIsFound(t *testing.T) {
 }
 
 func TestDimKeysRefuseAndBrightOnesAct(t *testing.T) {
-	tier.SlowSweep(t)
 	// These change the selection and the moment. The last row is then asked about each result.
 	moves := []string{"j", "j j j", "k", "enter", "backspace", "[ [ [", "home", "end", "s s", "f", "tab", "1", "1", "2", "3", "4", "5"}
 	actions := []string{"w enter", "w enter s s", "w enter s s X enter"}

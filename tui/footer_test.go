@@ -56,12 +56,12 @@ func TestDoubleClickPressesNoKeyOfADialog(t *testing.T) {
 
 // Each key that moves time is clicked again and again, past the end of a write or a truncation.
 func TestKeysStayUnderThePointer(t *testing.T) {
-	tier.SlowSweep(t)
 	starts := []string{"", "j j", "X enter", "X enter s s s [ [", "X enter f", "f x c"}
 	for i, size := range [][2]int{{80, 24}, {60, 16}, {120, 36}, {200, 50}} {
 		for j, start := range starts {
 			t.Run(fmt.Sprint(size, start), func(t *testing.T) {
 				tier.SlowIf(t, i != 2 || j != 2)
+				tier.SlowAfterFirst(t)
 				t.Parallel()
 				for text, widthMin := range map[string]int{"s step": 60, "f finish": 60, "[ back": 80, "] next": 120} {
 					if size[0] < widthMin {

@@ -27,7 +27,6 @@ var sessionSeeds = flag.Int("session-seeds", 8, "how many sessions TestEveryKind
 // message, dialog and tree of a write. Servers' recordings and a trace of dqlite only get the inputs that read.
 // The debugger's TestModel plays such sessions without the cockpit.
 func TestEveryKindOfRun(t *testing.T) {
-	tier.SlowSweep(t)
 	for i, kind := range runtest.Kinds {
 		input := kind.Source(t)
 		for seed := range *sessionSeeds {

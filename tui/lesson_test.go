@@ -95,13 +95,13 @@ func withoutCode(screens string) string {
 // it prints all pages. The slides of the first learner at 80x24 are golden: if one changes, check that its picture still
 // shows what its text says.
 func TestEveryLesson(t *testing.T) {
-	tier.SlowSweep(t)
 	files, _ := fs.Glob(scenario.ShippedLessons, "*.txt")
 	for i, file := range files {
 		name := strings.TrimSuffix(file, ".txt")
 		for j, size := range [][2]int{{80, 24}, {120, 36}} {
 			for k, right := range []bool{true, false} {
 				t.Run(fmt.Sprintf("%s-%dx%d-%v", name, size[0], size[1], right), func(t *testing.T) {
+					tier.SlowAfterFirst(t)
 					isGolden := j == 0 && right
 					tier.QuickIf(t, isGolden || tier.Has(i+2*j+k)) // the other variants take turns
 					tier.SlowIf(t, i > 0)

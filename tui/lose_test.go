@@ -23,11 +23,11 @@ func (c *cockpit) hasTruncated(write sm.ID) {
 }
 
 func TestLoseTheWriteAtEveryStep(t *testing.T) {
-	tier.SlowSweep(t)
 	t.Parallel()
 	for steps := range 14 {
 		t.Run(fmt.Sprint(steps), func(t *testing.T) {
 			tier.SlowIf(t, steps != 2)
+			tier.SlowAfterFirst(t)
 			c := liveCockpit(t, "cluster seed=7", 80, 24, "run until leader", "advance 100ms").keys("w", "enter", strings.Repeat("s", steps))
 			write, before := c.subject().ID(), c.run().Events()
 			isSafe := strings.Contains(c.screen(), "✓ safe") || strings.Contains(c.screen(), "It was safe at")
@@ -52,10 +52,10 @@ func TestLoseTheWriteAtEveryStep(t *testing.T) {
 }
 
 func TestLoseAnOldWriteAtItsLastStep(t *testing.T) {
-	tier.SlowSweep(t)
 	for _, kind := range []runtest.Kind{runtest.Replayed, runtest.Live, runtest.Resumed} {
 		t.Run(string(kind), func(t *testing.T) {
 			tier.SlowIf(t, kind != runtest.Replayed)
+			tier.SlowAfterFirst(t)
 			runtest.Compare(t, func(s *runtest.Session) {
 				c := newCockpit(s.T, sourceOf(s.T, kind, nil, 1), 120, 36)
 				c.command("goto end ; root exec@3")

@@ -30,7 +30,6 @@ var plantedLies = []struct{ name, truth, lie string }{
 }
 
 func TestMatrixOracleRejectsLies(t *testing.T) {
-	tier.Slow(t)
 	t.Parallel()
 	cell := matrixCell{matrixSetup: baseSetup, Steps: 2, Faults: []string{"cut n2 | n1 n3"}}
 	trial := trialOf(t, cell, playCell(t, cell).seen)
@@ -41,6 +40,7 @@ func TestMatrixOracleRejectsLies(t *testing.T) {
 
 	for _, c := range plantedLies {
 		t.Run(c.name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			wrapped := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(c.truth), " ", `\s+`))
 			screen := wrapped.ReplaceAllLiteralString(trial.Looks[last].Screen, c.lie)
 			if screen == trial.Looks[last].Screen {

@@ -45,7 +45,6 @@ var (
 //	go test ./tui -v -run 'TestMatrix$' -matrix-failed /tmp/all.jsonl   # the cells that failed
 //	go test ./tui -v -run 'TestMatrix$/pairs' -matrix-seed 2 -matrix-pairs 300
 func TestMatrix(t *testing.T) {
-	tier.Slow(t)
 	t.Parallel()
 	if *matrixFailed != "" || *matrixMaterial != "" {
 		rerunMatrix(t)
@@ -129,7 +128,6 @@ func runCell(t *testing.T, report *matrixReport, cell matrixCell) {
 
 // These are the controls on real screens. They also fail if the oracle can no longer read the layout.
 func TestMatrixOracleRejects(t *testing.T) {
-	tier.Slow(t)
 	t.Parallel()
 	play := func(steps int, fault string) *oracle.Trial {
 		cell := matrixCell{matrixSetup: baseSetup, Steps: steps, Faults: []string{fault}}
@@ -163,6 +161,7 @@ func TestMatrixOracleRejects(t *testing.T) {
 		for shown, other := range byFate {
 			if shown != fate {
 				t.Run(fate+" shown as "+shown, func(t *testing.T) {
+					tier.SlowAfterFirst(t)
 					rejects(t, trial, other.Looks[2].Screen, other.Outcome, "wrong fate", "outcome: wrong fate")
 				})
 			}

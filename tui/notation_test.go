@@ -119,7 +119,6 @@ func (r reader) replay(w, h int) {
 }
 
 func TestReadmePathHasNoPrivateNotation(t *testing.T) {
-	tier.SlowSweep(t)
 	paths := map[string]func(r reader){
 		"truncation": func(r reader) {
 			r.walk("w", "enter")
@@ -177,6 +176,7 @@ func TestReadmePathHasNoPrivateNotation(t *testing.T) {
 		for _, size := range [][2]int{{120, 36}, {80, 24}} {
 			t.Run(fmt.Sprint(name, " ", size[0]), func(t *testing.T) {
 				tier.SlowIf(t, size[0] == 80 || name != "truncation")
+				tier.SlowAfterFirst(t)
 				t.Parallel()
 				r := reader{liveCockpit(t, "cluster seed=7", size[0], size[1], "run until leader ; advance 200ms"), t}
 				path(r)

@@ -16,7 +16,6 @@ var usersBreaks = []string{"election", "kind:truncate", "commit ignore=2", "kind
 
 // The user's breakpoints stop at each of their hits, and the scenario still gives the same events as with raftscope run.
 func TestBreakpointsLeaveScenariosAlone(t *testing.T) {
-	tier.SlowSweep(t)
 	files, _ := fs.Glob(scenario.Shipped, "*.txt")
 	// Together, these wait with run, run until, advance, step N, finish, wait and truncate.
 	quick := []string{"breakpoints", "truncation"}

@@ -27,13 +27,13 @@ func TestSearchAndStepsOnTheWallClock(t *testing.T) {
 }
 
 func TestStepsStayOnAWriteOnARealClock(t *testing.T) {
-	tier.Slow(t)
 	const stored = "../testdata/recordings/steps/"
 	servers, err := filepath.Glob(stored + "servers-load/*.rsc")
 	must(t, err)
 
 	for name, src := range map[string]Source{"wall": readSource(t, stored+"wall-load.rsc"), "servers": runSource(servertest.Join(t, servers...))} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			c := newCockpit(t, src, 140, 50)
 			for _, write := range c.run().View().ByKind(catalog.Exec)[5:15] {
 				c.jump(narrate.EndOfStep(c.run(), write.BornEvent()))

@@ -23,7 +23,6 @@ func (c *cockpit) isOn(subject sm.ID) {
 }
 
 func TestScreenStaysOnAnOpenWrite(t *testing.T) {
-	tier.Slow(t)
 	const stored = "hold message n1>all ; advance 10ms ; "
 	for _, fault := range []string{"cut n1 | n2 n3", "freeze n1", stored + "crash n1", "crash n2 ; crash n3"} {
 		t.Run(fault, func(t *testing.T) {

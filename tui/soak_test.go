@@ -60,7 +60,6 @@ func TestSoakRecording(t *testing.T) {
 
 // TestSoakEveryKindOfRun does not wait for loads, so it also draws frames while a moment is missing.
 func TestSoakEveryKindOfRun(t *testing.T) {
-	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("resuming needs equal runs")
 	}
@@ -68,6 +67,7 @@ func TestSoakEveryKindOfRun(t *testing.T) {
 	for i, kind := range runtest.Kinds {
 		t.Run(string(kind), func(t *testing.T) {
 			tier.SlowIf(t, kind != runtest.Replayed)
+			tier.SlowAfterFirst(t)
 			input := kind.Source(t)
 			for _, inWindows := range []bool{false, true} {
 				runtest.Sized(t, inWindows, func(t *testing.T) {

@@ -161,11 +161,11 @@ func (c *cockpit) retraces(frames []stopFrame) {
 }
 
 func TestAllWaysShareTheirStops(t *testing.T) {
-	tier.SlowSweep(t)
 	for i, k := range stopCases {
 		for _, nodes := range []int{3, 4 + i%4} {
 			t.Run(fmt.Sprint(k.name, " ", nodes), func(t *testing.T) {
 				tier.SlowIf(t, nodes > 3 || i != 1)
+				tier.SlowAfterFirst(t)
 				if nodes > 3 && i%3 != 0 {
 					tier.FullOnly(t)
 				}

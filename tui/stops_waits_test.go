@@ -20,7 +20,6 @@ func countStops(stops []string, words string) (n int) {
 }
 
 func TestStepsFollowWhatTheWriteWaitsFor(t *testing.T) {
-	tier.SlowSweep(t)
 	const behind = "advance 200ms ; cut n3 ; client rate=200 set=100 ; advance 1300ms ; "
 	for name, k := range map[string]struct {
 		options, line string
@@ -32,6 +31,7 @@ func TestStepsFollowWhatTheWriteWaitsFor(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tier.SlowIf(t, name != "catch-up")
+			tier.SlowAfterFirst(t)
 			follow := func() (_ *cockpit, stops []string) {
 				c := liveCockpit(t, "cluster leader=n1 seed=30 "+k.options, 140, 50, "run until leader")
 				c.command(k.line + " ; set mine 1")

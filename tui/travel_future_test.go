@@ -22,7 +22,6 @@ func (c *cockpit) does(input string) *cockpit {
 
 // A wait ends at the same time, whether or not its beginning is recorded already.
 func TestWaitsContinueBeyondThePresent(t *testing.T) {
-	tier.Slow(t)
 	t.Parallel()
 	for i, test := range []struct{ before, wait string }{
 		{"set x 1", "f"},

@@ -27,7 +27,6 @@ func (c *cockpit) hasLostItsWrite() {
 }
 
 func TestTruncationContinuesAfterDetours(t *testing.T) {
-	tier.SlowSweep(t)
 	t.Parallel()
 	for name, detour := range map[string]func(*cockpit){
 		"step":    func(c *cockpit) { c.keys("s", "f") },
@@ -45,6 +44,7 @@ func TestTruncationContinuesAfterDetours(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tier.SlowIf(t, name != "step" && name != "breakpoint")
+			tier.SlowAfterFirst(t)
 			c := losing(t)
 			detour(c)
 			c.hasLostItsWrite()

@@ -34,7 +34,6 @@ var (
 //   - A plan that does not wait leaves no cut behind.
 //   - After the advice of a refusal, there is a plan.
 func TestTruncateAnywhere(t *testing.T) {
-	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("it needs equal runs")
 	}
@@ -45,6 +44,7 @@ func TestTruncateAnywhere(t *testing.T) {
 		t.Run(fmt.Sprint("seed-", seed), func(t *testing.T) {
 			tier.Sample(t, i)
 			tier.SlowIf(t, i >= 24)
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			newSituation(t, seed, forms[seed%len(forms)]).check()
 		})

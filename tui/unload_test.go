@@ -29,10 +29,10 @@ func triedWrites(t *testing.T, writes int) (c *cockpit, left []weak.Pointer[repl
 }
 
 func TestLeftBranchesLeaveTheMemory(t *testing.T) {
-	tier.SlowSweep(t)
 	for name, size := range map[string]int{"short": 0, "long": 1000} {
 		t.Run(name, func(t *testing.T) {
 			tier.SlowIf(t, size > 0)
+			tier.SlowAfterFirst(t)
 			if size > 0 {
 				windowtest.Tiny(t, size)
 			}
@@ -86,10 +86,10 @@ func (c *cockpit) writesInList() (all []string) {
 }
 
 func TestListCountsFromEachFork(t *testing.T) {
-	tier.SlowSweep(t)
 	for name, size := range map[string]int{"short": 0, "long": 300} {
 		t.Run(name, func(t *testing.T) {
 			tier.SlowIf(t, size > 0)
+			tier.SlowAfterFirst(t)
 			if size > 0 {
 				windowtest.Tiny(t, size)
 			}

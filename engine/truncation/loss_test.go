@@ -1,5 +1,3 @@
-//go:build slow
-
 package truncation_test
 
 import (
@@ -14,7 +12,6 @@ import (
 )
 
 func TestResultCountsTheFates(t *testing.T) {
-	tier.Slow(t)
 	for _, then := range []string{
 		"step", "crash n1", "freeze n1", "crash n1 ; forge n1 empty",
 		"crash n1 ; advance 4s ; snapshot n2 wait ; snapshot n3 wait ; restart n1",

@@ -78,7 +78,6 @@ func TestCrash(t *testing.T) {
 }
 
 func TestCrashWithoutPayload(t *testing.T) {
-	tier.Slow(t)
 	for _, line := range []string{"panic", "panic elsewhere"} {
 		t.Run(line, func(t *testing.T) {
 			tier.SlowAfterFirst(t)

@@ -71,7 +71,6 @@ func hostileEvents() []sm.Event {
 
 // TestStories plays stories of users, from the first key until the program has ended.
 func TestStories(t *testing.T) {
-	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("its screens follow from the seed, and under the race detector runs are not equal")
 	}
@@ -84,6 +83,7 @@ func TestStories(t *testing.T) {
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".txtar")
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			needsRealTime := name == "wall" || name == "follow"
 			tier.QuickIf(t, !needsRealTime)
 			tier.SlowIf(t, !slices.Contains(mainStories, name))

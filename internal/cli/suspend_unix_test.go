@@ -1,4 +1,4 @@
-//go:build slow && unix
+//go:build unix
 
 package cli
 
@@ -79,7 +79,6 @@ func TestCtrlZSuspendsAJob(t *testing.T) {
 }
 
 func TestSignalsSuspendAJob(t *testing.T) {
-	tier.Slow(t)
 	const script = `set -m; sh -c 'echo $$ > pid; exec "$0"' "$0"; stty sane; echo in the shell; read line; fg`
 	for name, stop := range map[string]syscall.Signal{"TSTP": syscall.SIGTSTP, "STOP": syscall.SIGSTOP} {
 		t.Run(name, func(t *testing.T) {

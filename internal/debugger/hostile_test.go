@@ -32,13 +32,13 @@ import (
 var hostileSeeds = flag.Int("hostile-seeds", 16, "how many directories TestHostileWorld tries")
 
 func TestHostileWorld(t *testing.T) {
-	tier.SlowSweep(t)
 	if race.Enabled || runtime.GOOS == "windows" {
 		t.Skip("it needs equal runs, and an enemy who can replace open files")
 	}
 	for seed := range *hostileSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.Sample(t, seed)
+			tier.SlowAfterFirst(t)
 			t.Parallel()
 			w := newWorld(t, uint64(seed))
 			for range 60 {

@@ -29,7 +29,6 @@ import (
 var modelSeeds = flag.Int("model-seeds", 9, "how many investigations TestModel tries on each kind of run")
 
 func TestModel(t *testing.T) {
-	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("going back needs equal runs")
 	}
@@ -39,6 +38,7 @@ func TestModel(t *testing.T) {
 		for seed := range *modelSeeds {
 			t.Run(kind.Name(seed), func(t *testing.T) {
 				tier.SampleFew(t, seed)
+				tier.SlowAfterFirst(t)
 				runtest.Compare(t, func(s *runtest.Session) {
 					u := userOf(s.T, kind, source, uint64(seed))
 					if long := u.d.current.Whole().Long(); long != (s.InWindows && kind.Splits()) {

@@ -64,7 +64,6 @@ func (u *user) goTo(b *Branch) {
 
 // Each change gives the same investigation as in the cockpit that has made the branches.
 func TestUnreadBranchIsSavedWhole(t *testing.T) {
-	tier.Slow(t)
 	for name, c := range map[string]struct {
 		change func(*user)
 		unread []int
@@ -83,6 +82,7 @@ func TestUnreadBranchIsSavedWhole(t *testing.T) {
 		"undo": {func(u *user) { u.try(u.d.Undo(1)) }, []int{1, 2}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if name != "its base is dropped" {
 				tier.Slow(t)
 			}

@@ -45,7 +45,6 @@ var comparedMin = map[string]int{
 
 // TestDerivedState compares what raftscope derives from events with raft's own fields and stacks.
 func TestDerivedState(t *testing.T) {
-	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("runs cannot be repeated with the race detector")
 	}
@@ -64,6 +63,7 @@ func TestDerivedState(t *testing.T) {
 	})
 	for i, path := range paths {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if filepath.Base(path) != "truncation.txt" {
 				tier.Slow(t)
 				tier.SampleFew(t, i)

@@ -35,12 +35,12 @@ func again(t *testing.T, kept *replay.Timeline) *engine.Session {
 // TestJournalsRunAgain: the journal of a run gives the same run again. After that, all databases
 // contain what the machines show.
 func TestJournalsRunAgain(t *testing.T) {
-	tier.SlowSweep(t)
 	if race.Enabled {
 		t.Skip("under the race detector Go's scheduler picks at random")
 	}
 	for i, path := range slices.DeleteFunc(golden.Scenarios(t), isLesson) { // the tests of homework run those again
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if filepath.Base(path) != "truncation.txt" {
 				tier.Slow(t)
 				tier.SampleFew(t, i-2) // the first scenarios are long

@@ -76,7 +76,6 @@ func describe(v replay.View) string {
 }
 
 func TestListAgreesWithTheClusterAlsoInWindows(t *testing.T) {
-	tier.Slow(t)
 	later := strings.Repeat(" ; advance 200ms", 6) + strings.Repeat(" ; advance 2s", 5)
 	for _, run := range ruleRuns {
 		t.Run(run.name, func(t *testing.T) {

@@ -159,7 +159,6 @@ func TestOldRemovalKeepsItsReason(t *testing.T) {
 }
 
 func TestLongRunGivesTheSameReasons(t *testing.T) {
-	tier.SlowSweep(t)
 	compare := func(t *testing.T, whole replay.View, writes []*replay.Machine) {
 		newest := newestWindow(t, whole, writes[0])
 		for _, write := range writes {

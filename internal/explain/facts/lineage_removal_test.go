@@ -1,5 +1,3 @@
-//go:build slow
-
 package facts_test
 
 import (
@@ -24,7 +22,6 @@ import (
 
 // Every truncated entry has its truncation in its request's tree, whole and in windows.
 func TestTruncationIsInTheTree(t *testing.T) {
-	tier.SlowSweep(t)
 	const cut = " leader=n1\nrun until leader\nadvance 100ms\ncut n1 n2 | n3 n4 n5\n"
 	const lose = cut + "write n1 set x 1 x3\nadvance 5s\n"
 	const heal = "write leader set y 1 x4\nadvance 2s\nheal\nadvance 20s"
@@ -39,6 +36,7 @@ func TestTruncationIsInTheTree(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tier.SlowIf(t, name != "reloaded")
+			tier.SlowAfterFirst(t)
 			checkSomeRemovals(t, scenariotest.Lines(t, "cluster nodes=5"+lines))
 		})
 	}

@@ -32,7 +32,6 @@ func naiveCopies(v replay.View, entry *replay.Machine) (writes []replay.MachineV
 
 // At every instant of a write, its progress agrees with the disks, the leader and the client.
 func TestProgress(t *testing.T) {
-	tier.SlowSweep(t)
 	for seed := range 20 {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			tier.Sample(t, seed)

@@ -28,7 +28,6 @@ import (
 var safeSeeds = flag.Int("safe-seeds", 60, "how many random runs TestSafeEntriesSurviveFaults tries")
 
 func TestSafeEntriesSurviveFaults(t *testing.T) {
-	tier.SlowSweep(t)
 	for seed := range *safeSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed%16 != 15)

@@ -21,7 +21,6 @@ func hasEntryOfAWrite(run *replay.Timeline) bool {
 
 // In each run, the winner of term 3 rules out the entries of n1. It crashes later, so the run ends with another leader.
 func TestFirstRivalDecides(t *testing.T) {
-	tier.Slow(t)
 	const writes = " ; write n1 set x 1 x20 ; "
 	for name, commands := range map[string]string{
 		"born lost":             "freeze n1 fully for=4s" + writes + "advance 6s ; crash leader for=4s ; advance 8s",
@@ -29,6 +28,7 @@ func TestFirstRivalDecides(t *testing.T) {
 		"behind the rival":      "cut n1" + writes + "advance 4s ; crash leader for=100ms ; advance 9s",
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			v := scenariotest.Search(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+commands, hasEntryOfAWrite).View()
 			if term := v.Node(v.NewestLeader()).Term; term <= 3 {
 				t.Fatalf("the run ends in term %d", term)

@@ -62,12 +62,12 @@ write leader add c 1 wait ; advance 200ms
 `
 
 func TestTwinsHaveTheirOwnFates(t *testing.T) {
-	tier.Slow(t)
 	for name, sequel := range map[string]string{
 		"at once":        "",
 		"after restarts": "disk all heal ; write leader set z 1 x80 wait ; crash all ; restart all ; advance 4s",
 	} {
 		t.Run(name, func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			run := scenariotest.Breaking(t, twins+sequel)
 			end := run.View()
 			if end.Outcome(end.Exec(1).Machine).Entry.Subject() != end.Outcome(end.Exec(2).Machine).Entry.Subject() {
@@ -102,7 +102,6 @@ run until leader n1 ; advance 50ms
 `
 
 func TestCachedVoteLeavesAnEntryUnsafe(t *testing.T) {
-	tier.Slow(t)
 	const (
 		noSync   = "disk n3 nosync ; "
 		write    = "write n1 set x 1 wait ; "
@@ -147,7 +146,6 @@ crash n3 ; restart n3 ; advance 10ms ; timeout n2 ; run until leader n2
 `
 
 func TestProspectFollowsTheRival(t *testing.T) {
-	tier.Slow(t)
 	const unconfirmed = "run until last n3 = 3 ; freeze n2 fully ; advance 3s"
 	for name, c := range map[string]struct {
 		sequel string

@@ -1,5 +1,3 @@
-//go:build slow
-
 package facts_test
 
 import (
@@ -28,11 +26,11 @@ var troubles = []string{
 }
 
 func TestAWriteNeverWaitsForASpareFollower(t *testing.T) {
-	tier.SlowSweep(t)
 	for seed := range 6 * len(troubles) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.QuickIf(t, seed < len(troubles))
 			tier.SlowIf(t, seed > 0)
+			tier.SlowAfterFirst(t)
 
 			voters := 3 + (seed+seed/len(troubles))%7
 			nonvoters := min(seed%2, 9-voters)

@@ -21,7 +21,6 @@ import (
 
 // Each run acknowledges set x 1 as entry 3, and meets a fault. Then it compacts that index and restarts all nodes.
 func TestLostWriteStaysLost(t *testing.T) {
-	tier.Slow(t)
 	const (
 		before  = "run until leader ; advance 200ms ; write n1 set x 1 wait ; advance 200ms"
 		compact = "snapshot all wait ; advance 200ms"

@@ -1,5 +1,3 @@
-//go:build slow
-
 package health_test
 
 import (
@@ -36,7 +34,6 @@ func lagsAt(v replay.View) (text string) {
 }
 
 func TestLagIsStuck(t *testing.T) {
-	tier.SlowSweep(t)
 	for i, c := range []struct{ name, scenario, why string }{
 		{"slow disk", slowDisk + "advance 1s", `its disk takes 20\d ms for 2 entries \(delayed by rule 1\), and MaxAppendEntries=2 allows no more`},
 		{"backlog older than a window", "cluster MaxAppendEntries=4" + leads + "delay append n3 by=120ms; client rate=100 set=1; advance 12s", `its disk .*`},
@@ -49,6 +46,7 @@ func TestLagIsStuck(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 0)
+			tier.SlowAfterFirst(t)
 			whole := scenariotest.Lines(t, c.scenario)
 			want := regexp.MustCompile(`^n3 .* behind, and falls further behind: ` + c.why + `\n$`)
 			if got := lagsAt(whole.View()); !want.MatchString(got) {
@@ -71,7 +69,6 @@ func TestLagIsStuck(t *testing.T) {
 }
 
 func TestFollowerThatKeepsUpNeverLags(t *testing.T) {
-	tier.SlowSweep(t)
 	for i, c := range []struct{ name, scenario string }{
 		{"restart", smallBatches + "advance 500ms; crash n3 for=1500ms; advance 3500ms"},
 		{"healed cut", smallBatches + "advance 1s; cut n1 > n3 for=1200ms; advance 4s"},
@@ -82,6 +79,7 @@ func TestFollowerThatKeepsUpNeverLags(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 0)
+			tier.SlowAfterFirst(t)
 			run := scenariotest.Lines(t, c.scenario)
 			for events := 0; events < run.Events(); events += 10 {
 				if v := run.At(run.EndOfInstant(events)); lagsAt(v) != "" {

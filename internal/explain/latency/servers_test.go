@@ -27,7 +27,6 @@ func surveyOf(v replay.View, top int) *health.Survey {
 
 // TestNamesTheCause: something is slow for a short part of a run, while 16 clients write.
 func TestNamesTheCause(t *testing.T) {
-	tier.Slow(t)
 	const slow = 40 * time.Millisecond
 	followers := func(c *servertest.Cluster) { c.Servers[1].SlowDisk(slow); c.Servers[2].SlowDisk(3 * slow) }
 	for _, test := range []struct {

@@ -98,7 +98,6 @@ var (
 )
 
 func TestCachesAreToldTruly(t *testing.T) {
-	tier.SlowSweep(t)
 	for name, story := range powerStories {
 		t.Run(name, func(t *testing.T) {
 			tier.QuickIf(t, name != "all lose power" && name != "a snapshot survives") // the longest

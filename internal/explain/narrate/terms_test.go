@@ -1,5 +1,3 @@
-//go:build slow
-
 package narrate_test
 
 import (
@@ -122,11 +120,11 @@ func checkTerms(t *testing.T, run *replay.Timeline, all map[sm.ID]*rawOperation,
 }
 
 func TestTermsAreThoseOfTheOperation(t *testing.T) {
-	tier.SlowSweep(t)
 	for seed := range uint64(16) {
 		for _, mode := range []string{"sync", "pipelined"} {
 			t.Run(fmt.Sprint(mode, seed), func(t *testing.T) {
 				tier.SlowIf(t, seed > 0)
+				tier.SlowAfterFirst(t)
 				run := scenariotest.Lines(t, rivals(seed, mode))
 				all := rawOperations(run)
 				truncations := 0

@@ -46,7 +46,6 @@ func seededRun(seed int) string {
 }
 
 func TestOutcomeHasItsEvents(t *testing.T) {
-	tier.SlowSweep(t)
 	for seed := range tier.Size(4 * len(seededFaults)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowIf(t, seed > 1)

@@ -53,7 +53,6 @@ var harms = []struct{ name, options, commands, want string }{
 }
 
 func TestWorstItemQuotesItsCauses(t *testing.T) {
-	tier.SlowSweep(t)
 	for i, c := range harms {
 		t.Run(c.name, func(t *testing.T) {
 			tier.SlowIf(t, i > 3)
@@ -82,7 +81,6 @@ func TestTruncationIsCalledThat(t *testing.T) {
 // The experiment adds a harmless rule within 150 ms of a real fault. One kind never matches, and must change nothing. The other one
 // delays the very operations that the fault hits, but only by microseconds, and must not be quoted.
 func TestIdleRuleChangesNothing(t *testing.T) {
-	tier.SlowSweep(t)
 	targets := []string{"disk all", "message all>all", "fsm all", "append n1", "append n2", "append-rpc n1>all answers", "heartbeat all>all", "meta all"}
 	faults := []string{
 		"cut %s", "crash %s", "stop %s", "freeze %s", "disk %s full", "hold append %s", "hold fsm %s", "fail append %s",

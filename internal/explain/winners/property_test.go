@@ -38,9 +38,9 @@ func randomLogs(r *rand.Rand, nodes int) [][]uint64 {
 
 // Each node in turn is the only one whose timer expires. Raft must elect exactly the listed ones, with the predicted effects.
 func TestRaftAgrees(t *testing.T) {
-	tier.SlowSweep(t)
 	for seed := range *seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
 			if seed >= 7 {
 				tier.FullOnly(t)
 			}

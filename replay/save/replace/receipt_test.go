@@ -144,7 +144,6 @@ func (d *directory) forceAsEarlierRelease() {
 }
 
 func TestForceOnlyReplacesItsOwnBackup(t *testing.T) {
-	tier.Slow(t)
 	for seed := range 20 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tier.SlowAfterFirst(t)
