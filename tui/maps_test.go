@@ -224,6 +224,8 @@ func TestEveryCommandInEveryMode(t *testing.T) {
 	for _, p := range grammar.Prints() {
 		line := fmt.Sprint("print ", p.What)
 		switch p.What {
+		case grammar.PrintView:
+			line += " logs"
 		case grammar.PrintPages:
 			line += " append@last"
 		case grammar.PrintTree, grammar.PrintStack:

@@ -16,7 +16,7 @@ import (
 
 // everyPrint returns each print command, alone and with each of its options.
 func everyPrint() []string {
-	operands := map[string]string{"NODE:": " n1", "OPERATION:": " apply@last"}
+	operands := map[string]string{"NODE:": " n1", "OPERATION:": " apply@last", "PAGE:": " messages"}
 	values := map[string]string{"--depth": " 1", "--kind": " append", "--field": " commitIndex"}
 	all := []string{"print exec@last"}
 	for _, p := range grammar.Prints() {

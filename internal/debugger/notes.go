@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/notes"
 )
 
@@ -38,7 +39,12 @@ func (b *Branch) lastMomentWith(other *Branch) notes.Moment {
 
 // AddNote puts a note on a moment of the current branch. It belongs to every branch that has this moment.
 func (d *Debugger) AddNote(text string, at replay.View) (notes.Note, error) {
-	note := notes.Note{Moment: notes.MomentOf(at), Text: human.Clean(text)}
+	return d.AddNoteOn(grammar.Place{}, text, at)
+}
+
+// AddNoteOn is AddNote for a note that keeps a place.
+func (d *Debugger) AddNoteOn(place grammar.Place, text string, at replay.View) (notes.Note, error) {
+	note := notes.Note{Moment: notes.MomentOf(at), Text: human.Clean(text), Place: place.Storable()}
 	if err := d.Notes().With(note).Check(); err != nil {
 		return note, err
 	}
@@ -54,7 +60,7 @@ func (d *Debugger) EditNote(note notes.Note, text string) error {
 	}
 
 	edit := func(all notes.List) notes.List {
-		return all.Edited(note, text).Without(notes.Note{Moment: note.Moment})
+		return all.Edited(note, text).Without(notes.Note{Moment: note.Moment, Place: note.Place})
 	}
 	for _, b := range d.branches {
 		b.notes = edit(b.notes)

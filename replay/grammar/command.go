@@ -210,6 +210,7 @@ type What string
 const (
 	PrintTree     What = "tree"     // a machine and everything that it caused
 	PrintPages    What = "pages"    // the transaction of a disk operation
+	PrintView     What = "view"     // a page of the cockpit, for a slide
 	PrintLogs     What = "logs"     // the logs of all nodes
 	PrintWinners  What = "winners"  // who can win the next election
 	PrintNodes    What = "nodes"    // role, term and indexes of all nodes
@@ -241,6 +242,9 @@ type Print struct {
 	Machine cond.Ref // PrintTree: the root; PrintPages, PrintMachine, PrintStack
 	Node    string   // PrintNode, PrintData, PrintGoroutines, PrintRaft: a node or LeaderNode
 	Options PrintOptions
+
+	Place Place    // PrintView
+	At    *Instant // PrintView: an earlier moment to show; nil: the current one
 }
 
 // PrintOptions are the options of Print.

@@ -352,7 +352,7 @@ func TestParseLineErrors(t *testing.T) {
 		{"stop n10", 6, "a node"},
 		{"restart n0", 9, "a node"},
 		{"expect", 7, "a condition"},
-		{"print", 6, "a node, an operation or one of tree, pages, node"},
+		{"print", 6, "a node, an operation or one of tree, pages, view, node"},
 		{"print tre exec#1", 7, `unknown word "tre". Did you mean "tree"?`},
 		{"print tree", 11, "an operation"},
 		{"print tree exec#1 --move", 19, `unknown word "--move". Did you mean "--moves"?`},

@@ -125,6 +125,11 @@ func (c Print) String() string {
 	switch {
 	case c.What == PrintTree || c.What == PrintPages || c.What == PrintStack:
 		subject += " " + c.Machine.String()
+	case c.What == PrintView:
+		subject += " " + c.Place.String()
+		if c.At != nil {
+			subject += " --at " + c.At.String()
+		}
 	case c.What == PrintMachine:
 		subject = c.Machine.String()
 	case c.What == PrintNode && !isPrintWord(c.Node):

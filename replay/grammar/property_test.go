@@ -187,6 +187,8 @@ func (m maker) print() Print {
 	known := pick(m, Prints()...)
 	p := Print{What: known.What}
 	switch p.What {
+	case PrintView:
+		p.Place = Place{Page: Page(pick(m, Pages()...).Text), Subject: m.ref(), Row: m.ref(), Node: m.node(), List: pick(m, Lists()...)}
 	case PrintTree, PrintPages, PrintStack:
 		p.Machine = m.ref()
 	case PrintNode, PrintData, PrintGoroutines, PrintRaft:

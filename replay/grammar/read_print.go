@@ -22,6 +22,7 @@ func Prints() []PrintChoice {
 	return []PrintChoice{
 		{PrintTree, "OPERATION: what it caused, on all nodes", []string{"--moves", "--all", "--depth", "--kind", "--json", "--real"}},
 		{PrintPages, "OPERATION: the pages and syncs of a disk operation", nil},
+		{PrintView, "PAGE: a page of the cockpit, for a slide", nil},
 		{PrintNode, "NODE: its vote, timers, log and followers", nil},
 		{PrintData, "NODE: its keys and values", nil},
 		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
@@ -47,14 +48,14 @@ func isPrintWord(word string) bool {
 }
 
 // print reads NODE, OPERATION, or WHAT with its argument and options. If a node has the name of a subject, the subject
-// wins, and print node NAME prints the node. Pages and the subjects about the source only win if their argument follows.
+// wins, and print node NAME prints the node. Pages, view and the subjects about the source only win if their argument follows.
 func (r *Reader) print() Command {
 	var known []words.Choice
 	for _, p := range Prints() {
 		known = append(known, words.Choice{Text: string(p.What), Doc: p.Doc})
 	}
 	c, w := Print{Pos: r.At}, r.Peek()
-	lacksArgument := (What(w.Text).AboutSource() || What(w.Text) == PrintPages) && r.PeekSecond().Text == ""
+	lacksArgument := (What(w.Text).AboutSource() || What(w.Text) == PrintPages || What(w.Text) == PrintView) && r.PeekSecond().Text == ""
 	switch isNode := w.Is(LeaderNode) || !r.Done() && r.script.scope.HasNode(w); {
 	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
 		c.What = PrintMachine
@@ -70,6 +71,9 @@ func (r *Reader) print() Command {
 		r.explainVariable(w)
 	}
 	switch c.What {
+	case PrintView:
+		r.view(&c)
+		return c
 	case PrintTree, PrintPages, PrintMachine, PrintStack:
 		c.Machine = r.Machine()
 	case PrintNode, PrintData, PrintGoroutines, PrintRaft:

@@ -269,7 +269,7 @@ func init() {
 			"fail the run if the condition does not hold now",
 			"expect leader n1"},
 		{"print", QueryClass, (*Reader).print, Traits{},
-			"print NODE | OPERATION | data NODE | tree OPERATION | pages OPERATION | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack OPERATION | raft NODE [OPTION ...]",
+			"print NODE | OPERATION | data NODE | tree OPERATION | pages OPERATION | view PAGE | logs | nodes | settings | digest | events | outcomes [failed] | history | log | held | rules | breaks | goroutines NODE | stack OPERATION | raft NODE [OPTION ...]",
 			"print the cluster's present state or its history",
 			"print data n2"},
 		{noteVerb, NoteClass, nil, Traits{},

@@ -83,6 +83,8 @@ func (p Printer) state(ctx context.Context, w io.Writer, c grammar.Print) error 
 		return p.tree(w, c.Machine, c.Options)
 	case grammar.PrintPages:
 		return p.pages(ctx, w, c.Machine)
+	case grammar.PrintView:
+		return p.view(ctx, w, c)
 	case grammar.PrintMachine:
 		return printMachine(w, v, c.Machine)
 	case grammar.PrintNode:

@@ -8,13 +8,14 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 )
 
 // Limits of a list.
 const (
 	Max      = 1000
-	BytesMax = 256 << 10 // of all texts
+	BytesMax = 256 << 10 // of all texts and places
 )
 
 // Moment is a position in a run. It stays valid if earlier events get lost.
@@ -49,10 +50,11 @@ func (m Moment) Clock(t *replay.Timeline) string {
 	return human.Rounded(m.At, 3)
 }
 
-// Note is a text at a moment.
+// Note is a text at a moment, with the page on which the user has made it.
 type Note struct {
 	Moment
-	Text string `json:"text"`
+	Text  string        `json:"text"`
+	Place grammar.Place `json:"place,omitzero"` // from a file, it can name operations that the run lacks
 }
 
 // List is a set of notes in the order of time. No method changes it, so goroutines can share it.
@@ -92,7 +94,7 @@ func (l List) Until(m Moment) List {
 func (l List) Check() error {
 	bytes := 0
 	for _, n := range l {
-		bytes += len(n.Text)
+		bytes += len(n.Text) + len(n.Place.String())
 	}
 	if len(l) > Max || bytes > BytesMax {
 		return fmt.Errorf("a run has at most %d notes, with %d KiB of text", Max, BytesMax>>10)
@@ -106,7 +108,7 @@ func Clean(untrusted []Note) (all List, err error) {
 		return nil, err
 	}
 	for _, n := range untrusted {
-		all = append(all, Note{Moment{n.Seq, max(0, n.At)}, human.Clean(n.Text)})
+		all = append(all, Note{Moment{n.Seq, max(0, n.At)}, human.Clean(n.Text), n.Place})
 	}
 	return all.With(), nil
 }

@@ -163,6 +163,10 @@ func (m maker) print() grammar.Command {
 			return grammar.Print{What: grammar.PrintMachine, Machine: m.ref()}
 		}
 	}
+	if p.What == grammar.PrintView {
+		p.Place = grammar.Place{Page: grammar.PageLogs, Subject: m.ref(), Row: m.ref(), Folds: "pages", Top: 2, List: "disk"}
+		p.At = &grammar.Instant{At: 1500}
+	}
 	if p.What == grammar.PrintStack {
 		p.Machine = m.ref()
 	}
