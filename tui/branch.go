@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/replay"
 	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/grammar/notes"
 	"raftscope/tui/internal/walk"
 )
 
@@ -16,6 +17,7 @@ type branch struct {
 	walk     *walk.Walk // through its scenario or lesson; may be nil
 	subjects subjects
 	clients  health.Clients
+	lastNote notes.Note // that the user has made or gone to; see Model.noteOnScreen
 
 	stops      stops.Finder
 	canLoseNew perMoment[bool] // entries, by a truncation

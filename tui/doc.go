@@ -29,6 +29,7 @@
 //   - What view 1 shows: viewPage in viewpage.go. What the user has asked for: wish.go.
 //   - Moving to a place, and back: place.go. Package place has the history. The time range: zoom.go.
 //     What a command opens: created.go. What f finishes: finish.go.
+//   - The place that a note or a slide keeps: keptplace.go. Moving through slides: slides.go.
 //   - Running the clock: pace.go. Which speed a run gets: pace_purpose.go.
 //   - The outcome on which a recording opens: recap.go.
 //   - Going from hit to hit: hits.go. Package search finds them.

@@ -99,6 +99,11 @@ var (
 		widths: map[string]int{"H": holdWidth},
 	}
 
+	notesRow = keyRow{
+		choices: []string{"space {} P", "space {} s [ P", "space {} s f [ ] P", "space {} s f [ ] x i tab P"},
+		words:   map[string]string{"space": "continue", "P": "leave"},
+	}
+
 	lessonRow = keyRow{
 		choices: []string{
 			"space r q",

@@ -71,6 +71,7 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 	}
 
 	s.page, s.reading = len(sheet.Rows), st.stage.Reading()
+	s.isStill = st.stage.Walk.IsOnStill()
 	s.quiet = s.reading && !s.explain && d.scene.Selected == d.scene.Subject
 	s.isTree = d.hasTreeFrame()
 	if s.isTree {

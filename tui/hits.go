@@ -300,8 +300,14 @@ func (m *Model) isFinal() bool { return m.current().IsRecording() && !m.src.Foll
 
 // showRow goes to the place of a row of the outcome.
 func (m *Model) showRow(h *hits, row search.Row) {
+	reach := func() { m.reachHit(h, m.scene.Shown(row.Words())) }
+	if note := row.Place.Note; !note.Place.IsZero() {
+		m.goToNote(note, reach)
+		return
+	}
+
 	m.display.openStop(0)
-	m.travel(m.cursor().ToPlace(row.Place), func() { m.reachHit(h, m.scene.Shown(row.Words())) })
+	m.travel(m.cursor().ToPlace(row.Place), reach)
 }
 
 // loadEvent goes to an event. The list has often just loaded it.

@@ -85,6 +85,8 @@ func spaceKey(m *Model) intent {
 		m.goOn()
 	}}
 	switch {
+	case m.spaceTurns():
+		return intent{refuses: m.isOnLastSlide() && !m.display.hasMoreToRead(m.status()), do: m.goOn}
 	case s.Answering() && (m.pace.on || !m.display.hasMoreToRead(m.status())):
 		return intent{refuses: true, do: func() { m.play(w, s.HowToAnswer()) }}
 	case s.Playing:
@@ -166,7 +168,7 @@ func writeKey(m *Model) {
 
 // closeKey ends the first of these that is active: a running command, a search, the inspector, a zoom. Otherwise it is like backspace.
 func closeKey(m *Model) {
-	isOnSlide := m.isGuided() && m.history().Len() == 0 // a second esc must not take its picture away
+	isOnSlide := (m.isGuided() || m.slides().IsOnStill()) && m.history().Len() == 0 // a second esc must not take its picture away
 	switch {
 	case m.interrupt():
 	case m.hits.list != nil || !m.scene.Found.Empty() || !m.scene.Filter.Empty():
@@ -222,7 +224,7 @@ func holdKey(m *Model) intent {
 }
 
 func earlierKey(m *Model) intent {
-	isOnFirstPage := m.walk() != nil && m.walk().IsOnFirstPage(m.scene.View.Events())
+	isOnFirstPage := m.slides() != nil && m.slides().IsOnFirstPage(m.scene.View.Events()) && !m.scenarioComesBefore()
 	return intent{refuses: isOnFirstPage, do: func() { m.turn(-1) }}
 }
 
@@ -232,6 +234,6 @@ func laterKey(m *Model) intent {
 		return intent{do: func() { m.play(m.walk(), s.Skip()) }}
 	}
 
-	isOnLastPage := s.Walk != nil && s.End && s.Walk.IsOnLastPage(s.View.Events())
-	return intent{refuses: isOnLastPage, do: func() { m.turn(1) }}
+	isOnLastPage := s.Walk != nil && (s.End || s.Walk.IsOnStill()) && s.Walk.IsOnLastPage(s.View.Events())
+	return intent{refuses: isOnLastPage && !s.Walk.RunsOnTurn() && !m.notesComeNext(), do: func() { m.turn(1) }}
 }

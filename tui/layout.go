@@ -62,6 +62,7 @@ type shape struct {
 	good     int  // rows for which the words give way
 	band     int  // rows that the words need, if they know it
 	page     int  // rows of the text of a scenario
+	isStill  bool // that text belongs to the page on the screen
 	reading  bool // there are no words below it
 	explain  bool // the cursor is in the explanation, so it shows in every view, and instead of it if there is no room
 	quiet    bool // no explanation, because the text of a lesson takes its place
@@ -167,7 +168,10 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 		}
 	}
 	words = min(words, s.h-others)
-	if s.zoom {
+	switch {
+	case s.isStill && s.shows.has(timeless): // it covers the words, but not the text of its own slide
+		words = min(words, s.page+gap)
+	case s.zoom:
 		words = 0
 	}
 	end := s.h - 1

@@ -28,6 +28,8 @@ type Model struct {
 	branches branches
 	shown    *branch // the one that the scene is about. After a switch, it is the old one until the next look
 
+	talk *walk.Walk // through the notes, while one of them is the slide on the screen; else nil
+
 	scene   pane.Scene
 	display display
 	changed lastChange

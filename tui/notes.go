@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -32,7 +33,7 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) {
 	case !c.Delete && c.Text == "":
 		m.goToNote(all[c.Number-1], then)
 		return
-	case m.message.fail(m.dbg.EditNote(all[c.Number-1], c.Text)):
+	case m.message.fail(m.editNote(all[c.Number-1], c.Text)):
 		return
 	case listed:
 		list.Set(noteRowsOf(m.dbg))
@@ -42,6 +43,44 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) {
 		m.message.say("edited")
 	}
 	then()
+}
+
+// editNote gives a note another text, or deletes it if that is empty. A talk follows.
+func (m *Model) editNote(note notes.Note, text string) error {
+	b := m.branch()
+	number := slices.Index(m.current().Notes(), b.lastNote)
+	if err := m.dbg.EditNote(note, text); err != nil {
+		return err
+	}
+	if b.lastNote == note {
+		b.lastNote.Text = text
+	}
+
+	noted, presents := m.current().Notes(), m.talk != nil
+	m.talk = nil
+	switch {
+	case !presents || len(noted) == 0:
+	case slices.Contains(noted, b.lastNote):
+		m.presentNote(b.lastNote)
+	default:
+		m.goToNote(noted[max(0, min(number, len(noted)-1))], nothing)
+	}
+	return nil
+}
+
+// addNote puts a note on a moment, with the page that is on the screen.
+func (m *Model) addNote(text string, at replay.View) (notes.Note, error) {
+	m.look()
+	note, err := m.dbg.AddNoteOn(m.display.keptPlace(), text, at)
+	if err != nil {
+		return note, err
+	}
+
+	m.branch().lastNote = note
+	if m.talk != nil {
+		m.presentNote(note)
+	}
+	return note, nil
 }
 
 func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
@@ -75,21 +114,52 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 		})
 		return
 	}
-	if m.take(m.cursor().ToNote(note)); m.display.derived() {
-		m.display.logged.story.ShowLines()
+
+	m.branch().lastNote = note
+	if m.display.presents {
+		m.presentNote(note)
 	}
-	then()
+	if note.Place.IsZero() || m.display.derived() {
+		if m.take(m.cursor().ToNote(note)); m.display.derived() {
+			m.display.logged.story.ShowLines()
+		}
+		then()
+		return
+	}
+
+	m.display.openStop(0) // a long run need not load the old subject
+	m.travel(m.cursor().ToNote(note), func() {
+		if m.look(); !isAt(note, m.scene.View) { // the run ends before it
+			then()
+			return
+		}
+		m.showKept(note.Place, then)
+	})
+}
+
+// noteOnScreen returns the note that the user is on. Several notes can share a moment, each with its own page.
+func (m *Model) noteOnScreen() (_ notes.Note, ok bool) {
+	note := m.branch().lastNote
+	return note, !note.Place.IsZero() && isAt(note, m.scene.View) && slices.Contains(m.current().Notes(), note)
 }
 
 // nextNote goes to the next note of the current branch, or to the previous one if dir is -1.
 func (m *Model) nextNote(dir int) {
+	if m.talk != nil {
+		m.turnSlide(dir)
+		return
+	}
+
 	noted := m.current().Notes()
+	shown, isOnNote := m.noteOnScreen()
 	here, inOrder := notes.MomentOf(m.scene.View), slices.All(noted)
 	if dir < 0 {
 		inOrder = slices.Backward(noted)
 	}
-	for _, note := range inOrder {
-		if note.Compare(here) == dir && !isAt(note, m.scene.View) {
+	for i, note := range inOrder {
+		isHere := isAt(note, m.scene.View)
+		hasOtherPage := isHere && !note.Place.IsZero() && (!isOnNote || cmp.Compare(i, slices.Index(noted, shown)) == dir)
+		if hasOtherPage || !isHere && note.Compare(here) == dir {
 			m.goToNote(note, nothing)
 			return
 		}
@@ -109,11 +179,19 @@ func isAt(note notes.Note, v replay.View) bool {
 	return note.At == v.Now() && v.Timeline().AtSeq(note.Seq).Events() == v.Events()
 }
 
-// notesAt returns the notes of a moment as a message, or "".
-func notesAt(all notes.List, v replay.View) string {
+// notesMessage returns the notes of the moment as a message, or "". A slide has its own text.
+func (m *Model) notesMessage() string {
+	all := m.current().Notes()
+	switch note, isOnNote := m.noteOnScreen(); {
+	case m.talk != nil:
+		return ""
+	case isOnNote:
+		all = notes.List{note}
+	}
+
 	var texts []string
 	for _, note := range all {
-		if isAt(note, v) {
+		if isAt(note, m.scene.View) {
 			texts = append(texts, string(theme.Note)+" "+grid.Clean(note.Text))
 		}
 	}

@@ -131,6 +131,12 @@ func (m *Model) goOn() {
 	readOn := func() bool { return m.display.readOn(m.status()) }
 	b := m.current()
 	switch {
+	case m.spaceTurns():
+		if !readOn() {
+			m.turnSlide(1)
+		}
+	case m.talk != nil: // the user has started the clock on a slide
+		m.runOrStop()
 	case w != nil && w.Over() && b.Moment().End && paused && readOn():
 	case s.Playing:
 		m.skipPlayback()

@@ -17,7 +17,7 @@ import (
 // stage returns the current walk at the moment on the screen.
 func (m *Model) stage() walk.Stage {
 	return walk.Stage{
-		Walk: m.walk(), View: m.scene.View, Last: m.scene.End, End: m.current().Moment().End,
+		Walk: m.slides(), View: m.scene.View, Last: m.scene.End, End: m.current().Moment().End,
 		Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
 		AtHit: m.branch().pageAtHit,
 	}
@@ -94,6 +94,7 @@ func (m *Model) play(w *walk.Walk, all ...walk.Action) {
 func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 	switch a := a.(type) {
 	case walk.Next:
+		m.talk = nil
 		if !m.queue.busy {
 			m.play(w, w.Begin(m.current().Run().Events())...)
 			return
@@ -182,10 +183,11 @@ func (m *Model) showPage(a walk.Action) {
 	case walk.ToEnd:
 		m.moveTo(debugger.Moment{End: true})
 	case walk.Revisit:
-		m.dbg.Travel(debugger.SeekTo(m.cursor().MomentAfter(a.Events)))
-		m.pace.on = false
-		m.subjects().wish = wish{chosen: a.Subject}
-		m.look()
+		m.revisit(a)
+	case walk.Still:
+		m.showStill(a)
+	case walk.ShowNote:
+		m.showNoteOfTalk(a.Note)
 	case walk.NextLesson: // the course opens it once the cockpit has ended
 		m.src.Course.Next()
 		m.quits = true
@@ -193,10 +195,15 @@ func (m *Model) showPage(a walk.Action) {
 }
 
 func (m *Model) showViewOfPage(a walk.Show) {
+	if a.AfterStill {
+		m.display.setRange(pane.Range{})
+		m.display.pick(m.scene.Subject)
+	}
+
 	switch {
 	case a.Source != (pane.Topic{}):
 		m.showSource(a.Source)
-	case a.Logs || m.display.presentsFigure():
+	case a.Logs || m.display.presentsFigure(), a.AfterStill && m.display.presents && m.slides().HasFigure():
 		m.showFigure(a.Logs)
 	case m.display.view != viewTree:
 		m.show(viewTree)

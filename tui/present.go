@@ -7,11 +7,14 @@ import (
 
 // This file decides when the figure takes the place of the logs view.
 
-// presentKey starts or stops presenting. With pages, that shows their figure.
+// presentKey starts or stops presenting. With pages, that shows their figure. Without, it begins with the first note.
 func presentKey(m *Model) {
 	d := &m.display
 	d.presents = !d.presents
-	switch {
+	m.talk = nil
+	switch noted := m.current().Notes(); {
+	case d.presents && m.walk() == nil && len(noted) > 0:
+		m.goToNote(noted[0], nothing)
 	case !m.walk().HasFigure():
 	case d.presents:
 		m.showFigure(d.printsLogs)

@@ -16,13 +16,16 @@ import (
 
 // everyPrint returns each print command, alone and with each of its options.
 func everyPrint() []string {
-	operands := map[string]string{"NODE:": " n1", "OPERATION:": " apply@last", "PAGE:": " messages"}
+	operands := map[string]string{"NODE:": " n1", "OPERATION:": " apply@last"}
 	values := map[string]string{"--depth": " 1", "--kind": " append", "--field": " commitIndex"}
 	all := []string{"print exec@last"}
 	for _, p := range grammar.Prints() {
 		line := "print " + string(p.What) + operands[firstWord(p.Doc)]
-		if p.What == grammar.PrintPages {
+		switch p.What {
+		case grammar.PrintPages:
 			line = "print pages append@n1"
+		case grammar.PrintView: // the cockpit shows the page itself
+			continue
 		}
 		all = append(all, line)
 		for _, option := range p.Options {

@@ -3,6 +3,7 @@ package tui
 import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
+	"raftscope/replay/grammar"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/recap"
@@ -55,7 +56,17 @@ func recapKey(m *Model) {
 }
 
 // goToRow leaves the recap for where the story of its selected row ends, and calls then there.
-func (m *Model) goToRow(then sequel) { m.leaveRecap(debugger.Cursor.ToPlace, then) }
+func (m *Model) goToRow(then sequel) {
+	to := m.display.panes.recap.Choose()
+	if to.Note.Place.IsZero() {
+		m.leaveRecap(debugger.Cursor.ToPlace, then)
+		return
+	}
+
+	m.message.clear()
+	m.depart()
+	m.goToNote(to.Note, then)
+}
 
 // goToRowTime is goToRow for the time that the row shows.
 func (m *Model) goToRowTime(then sequel) {
@@ -111,7 +122,12 @@ func (m *Model) intentOnRecap(k *key) intent {
 	isRecorded := m.isOnRecordedOutcome()
 	hasChosenRow := m.display.panes.recap.Bookmark() != recap.Bookmark{}
 	startsTour := k == runKey(")") && !hasChosenRow // at the first note, wherever the cursor has begun
-	switch {
+	note, isOnNote := m.noteOnScreen()
+	isNotesPage := isOnNote && note.Place.Page == grammar.PageOutcome
+	switch noted := m.current().Notes(); {
+	case m.slides().IsOnStill() && hasWord("space { } ( )", k.keys), isNotesPage && hasWord("( )", k.keys):
+	case isRecorded && startsTour && len(noted) > 0:
+		return intent{do: func() { m.goToNote(noted[0], nothing) }}
 	case k == runKey("space"):
 		return intent{do: func() {
 			m.display.pick(0)
@@ -128,7 +144,7 @@ func (m *Model) intentOnRecap(k *key) intent {
 	case isRecorded && k.looksAtMoment():
 		return intent{do: func() { m.behindRow(func() { m.intentOf(k).do() }) }}
 	case k.has(onSelected):
-		return intent{do: func() { m.goToRow(func() { m.press(k) }) }}
+		return intent{do: func() { m.leaveRecap(debugger.Cursor.ToPlace, func() { m.press(k) }) }}
 	case isRecorded && k.needsMoment() && !startsTour:
 		return intent{do: func() { m.goToRowTime(func() { m.press(k) }) }}
 	case k == runKey("L"): // new load shows the live view by itself

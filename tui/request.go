@@ -34,7 +34,11 @@ func isAtRisk(before, after replay.View, request sm.ID) bool {
 }
 
 // isGuided reports whether the pages of a lesson or a scenario choose the subject. Their text is about it.
+// A still shows the cockpit as it is without slides.
 func (m *Model) isGuided() bool {
 	w := m.walk()
-	return w != nil && (w.IsLesson() || !w.Over())
+	if w == nil || w.IsLesson() {
+		return w != nil
+	}
+	return (!w.Over() || w.IsTurnedBack()) && !m.slides().IsOnStill()
 }

@@ -32,7 +32,9 @@ func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) {
 	isLive := d.page() == pageLive
 	switch {
-	case d.page() == pageRecap:
+	case st.stage.Walk.IsOfNotes():
+		return &notesRow, ""
+	case d.page() == pageRecap && !st.stage.Walk.IsOnStill():
 		return &recapRow, ""
 	case st.bug.Exhibit != nil:
 		return &bugRow, ""

@@ -65,7 +65,7 @@ func (m *Model) status() *status {
 		st.doing = cmp.Or(m.paging.doing(), st.doing)
 	}
 	if st.message.text == "" {
-		st.message.text = human.Clip(notesAt(b.Notes(), m.scene.View), m.display.size.W*m.display.size.H/4) // the run must stay visible
+		st.message.text = human.Clip(m.notesMessage(), m.display.size.W*m.display.size.H/4) // the run must stay visible
 	}
 	st.rowTime = m.rowTime()
 	st.resuming = m.resumingText()

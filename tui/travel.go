@@ -96,10 +96,10 @@ func (m *Model) move(t debugger.Seek) {
 	m.dbg.Travel(t)
 }
 
-// turn goes to another request. In a scenario, it turns the pages.
+// turn goes to another request. If there are slides, it turns them.
 func (m *Model) turn(dir int) {
-	if w := m.walk(); w != nil {
-		m.play(w, w.Turn(m.scene.View.Events(), dir)...)
+	if m.slides() != nil {
+		m.turnSlide(dir)
 		return
 	}
 

@@ -97,6 +97,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	m.followSearch()
 	m.page()
 	m.followCursor()
+	m.rememberSlide()
 	fillsIn := m.followRecap()
 	if !m.isOnItsWay() {
 		m.arrive()

@@ -14,6 +14,7 @@ import (
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
+	"raftscope/tui/internal/walk"
 )
 
 func readField(r *grammar.Reader) target {
@@ -116,6 +117,10 @@ func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ sequel) {
 }
 
 func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) {
+	if c.What == grammar.PrintView {
+		m.printView(c, m.current().Moment(), walk.End{Events: m.scene.End.Events(), Clock: m.scene.End.Now()}, then)
+		return
+	}
 	m.print(c, at, false, func(text string) {
 		m.display.dialogs.showText(c.String(), text)
 		then()
@@ -123,11 +128,11 @@ func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) {
 }
 
 func bookmarkCommand(m *Model, c grammar.Note, at replay.View, then sequel) {
-	note, err := m.dbg.AddNote(c.Text, at)
+	note, err := m.addNote(c.Text, at)
 	if m.message.fail(err) {
 		return
 	}
-	m.message.say("noted at " + note.Clock(m.current().Run()) + ". ( and ) go from note to note, and :notes lists them")
+	m.message.say("noted at " + note.Clock(m.current().Run()) + ". ( and ) go to notes, :notes lists them, P presents them")
 	then()
 }
 

@@ -100,7 +100,7 @@ func (m *Model) explainWinners(node string) {
 		m.show(viewLogs)
 	case !hasLogs || !outlook.IsKnown():
 		m.message.say(outlook.Headline().Text)
-	case d.presents && m.walk().HasFigure(): // that has the place of the logs
+	case d.presents && m.slides().HasFigure(): // that has the place of the logs
 		printCommand(m, grammar.Print{What: grammar.PrintWinners}, m.scene.View, nothing)
 	default:
 		m.show(viewLogs)

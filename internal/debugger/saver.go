@@ -300,8 +300,8 @@ func (s *Saver) withJournals(work save.Investigation) save.Investigation {
 	return work
 }
 
-// SavedScenario writes a run as a scenario. It returns the marks that it has left out.
-func (p *Pool) SavedScenario(ctx context.Context, run replay.View, marks []Mark, path string, force bool) (left []Mark, err error) {
+// SavedScenario writes a run as a scenario, with a slide for each note. It returns the marks that it has left out.
+func (p *Pool) SavedScenario(ctx context.Context, run replay.View, marks []Mark, path string, force bool, noted ...notes.Note) (left []Mark, err error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()
 	err = p.replace(ctx, path, force, func(name string) error {
@@ -310,7 +310,7 @@ func (p *Pool) SavedScenario(ctx context.Context, run replay.View, marks []Mark,
 			return err
 		}
 		var text string
-		if text, left, err = scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base}); err != nil {
+		if text, left, err = scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base}, noted...); err != nil {
 			return p.opt.Origin.Explain(err)
 		}
 		return os.WriteFile(name, []byte(text), fsutil.FileMode)
@@ -318,7 +318,11 @@ func (p *Pool) SavedScenario(ctx context.Context, run replay.View, marks []Mark,
 	if err != nil {
 		return nil, fmt.Errorf("save %s: %w", path, err)
 	}
-	p.recommend(path, p.payloadWarning("The scenario")+human.Advice("Saved. To run the scenario, type: raftscope run ")+human.ShellWord(path))
+	advice := "Saved. To run the scenario, type: raftscope run "
+	if len(noted) > 0 {
+		advice = "Saved. To show the slides, type: raftscope open "
+	}
+	p.recommend(path, p.payloadWarning("The scenario")+human.Advice(advice)+human.ShellWord(path))
 	return left, nil
 }
 

@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/replay/cond/words"
+	"raftscope/replay/grammar/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 )
@@ -62,6 +63,7 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 			return nil, fmt.Errorf("save %s: this run is being recorded there, and the file gets your notes when you quit. Save a copy under another name", s.path)
 		}
 	}
+	noted := d.Notes()
 	return func(ctx context.Context) Commit {
 		var err error
 		for i := 0; i < len(all); i++ {
@@ -72,6 +74,11 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 		return func(bool) (string, error) {
 			rememberSavedScenarios(all)
 			text, incomplete := savedText(all, c)
+			if lacks := leftOutNotes(all, noted); lacks != "" && incomplete != nil {
+				incomplete = fmt.Errorf("%w. %s", incomplete, lacks)
+			} else if lacks != "" {
+				text = "saved. " + lacks
+			}
 			if text != "" {
 				for _, remark := range d.saver.remarks {
 					text = human.Sentence(text) + " " + remark
@@ -123,7 +130,8 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 
 	force := c.Force || d.saver.owns(s.path, s.only)
 	if s.savedScenario {
-		s.left, err = d.pool.SavedScenario(ctx, work.Main().Run, s.marks, s.path, force)
+		s.slides = work.Main().Notes.Until(work.Main().End)
+		s.left, err = d.pool.SavedScenario(ctx, work.Main().Run, s.marks, s.path, force, s.slides...)
 		s.sum = sumOf(s.path)
 		s.violations = len(work.Main().Run.BrokenRules())
 		if errors.Is(err, window.ErrStale) {
@@ -165,6 +173,7 @@ type saving struct {
 	only          int               // the number of the branch if the file gets no other, else 0
 	savedScenario bool              // the file gets a scenario
 	left          []Mark            // that the scenario lacks
+	slides        notes.List        // that the scenario has
 	sum           [sha256.Size]byte // of the scenario
 	violations    int               // that the scenario expects
 
@@ -173,9 +182,12 @@ type saving struct {
 	advice string // see howToOpen
 }
 
-// expectations says what the scenario expects, or returns "".
-func (s *saving) expectations() string {
+// contents says what the scenario shows and expects, or returns "".
+func (s *saving) contents() string {
 	var all []string
+	if len(s.slides) > 0 {
+		all = append(all, human.Count(len(s.slides), "slide"))
+	}
 	if len(s.marks) > 0 {
 		all = append(all, human.Count(len(s.marks), "expectation"))
 	}
@@ -239,16 +251,33 @@ func savedText(all []saving, c SaveRequest) (text string, err error) {
 		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", human.Count(len(left), "mark"), left[0].Cond)
 	case len(all) > 1:
 		text = "saved " + human.JoinAnd(paths)
-	case all[0].savedScenario && all[0].expectations() == "":
+	case all[0].savedScenario && all[0].contents() == "":
 		text = "saved, but it expects nothing. To make it a test, use expect where it matters, and type: " + c.String()
 	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
 		text = "saved" // a shell needs quotes, so the command is printed at the end
+	case len(all[0].slides) > 0:
+		text = fmt.Sprintf("saved, with %s. To show it, type: raftscope open %s", all[0].contents(), paths[0])
 	case all[0].savedScenario:
-		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", all[0].expectations(), paths[0])
+		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", all[0].contents(), paths[0])
 	default:
 		text = "saved. " + all[0].advice + paths[0]
 	}
 	return text, err
+}
+
+// leftOutNotes names the notes that are in none of the new scenarios, or returns "".
+func leftOutNotes(all []saving, noted notes.List) string {
+	if len(all) == 0 || !all[0].savedScenario {
+		return ""
+	}
+
+	for _, s := range all {
+		noted = noted.Without(s.slides...)
+	}
+	if len(noted) == 0 {
+		return ""
+	}
+	return "A scenario has only one branch, so it lacks " + save.Inventory{Notes: noted}.Brief()
 }
 
 // UnusedName returns the name of a file. If there already is one, or the name is taken, it adds a number:

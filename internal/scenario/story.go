@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )
@@ -25,11 +26,13 @@ const draftsMax = 3
 // mark becomes an expect at its moment. left has the marks for which that is impossible, mostly because
 // they do not hold there. Story has run the scenario to check all this, and opt.Out got no events.
 //
+// Each note becomes a slide. The notes must be in order, and none may be after the journal's end.
+//
 // The scenario expects the violations of the run, so it passes. It only fails if the client calls are not
 // linearizable, and then a comment says so.
 //
 // Story fails with engine.ErrDiverged if the journal or the scenario gives other events.
-func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.SessionOptions) (text string, left []Mark, err error) {
+func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.SessionOptions, noted ...notes.Note) (text string, left []Mark, err error) {
 	base, err := filepath.Abs(opt.Base)
 	if err != nil {
 		return "", nil, fmt.Errorf("find the directory %s: %w", opt.Base, err)
@@ -42,12 +45,17 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 	if err != nil {
 		return "", nil, err
 	}
+	slides, err := slidesOf(ctx, j.Past(), noted)
+	if err != nil {
+		return "", nil, err
+	}
 	events := window.NewCursor(ctx, j.Past().Timeline()) // if it fails, so does runDraft
 	defer events.Close()
 	for plain := 0; ; {
 		d := draft{journal: j, events: events, base: base, plain: plain > 0}
 		text = d.write(lines, kept)
-		v, err := runDraft(ctx, text, j.Past(), opt)
+		atSlides := instantsOf(slides)
+		v, err := runDraft(ctx, text, j.Past(), opt, atSlides)
 		switch {
 		case ctx.Err() != nil:
 			return "", nil, ctx.Err()
@@ -62,21 +70,32 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 				return "", nil, err
 			}
 		default:
-			if v.unexpectedAnomaly() {
-				text += "# This scenario fails, because the client calls are not linearizable.\n"
-			}
-			return text, leftOf(marks, kept), nil
+			return finished(text, v, slides, atSlides), leftOf(marks, kept), nil
 		}
 	}
 }
 
-// runDraft runs a scenario. It fails at the first event that differs from the past.
-func runDraft(ctx context.Context, text string, past replay.View, opt engine.SessionOptions) (Verdict, error) {
+// finished adds the slides to a draft, and says if it fails. Below slides, that comment would be one more of them.
+func finished(text string, v Verdict, slides []slide, events instants) string {
+	const anomaly = "# This scenario fails, because the client calls are not linearizable.\n"
+
+	text = withSlides(text, slides, events)
+	switch {
+	case !v.unexpectedAnomaly():
+		return text
+	case len(slides) > 0:
+		return anomaly + text
+	}
+	return text + anomaly
+}
+
+// runDraft runs a scenario, and fills in some instants. It fails at the first event that differs from the past.
+func runDraft(ctx context.Context, text string, past replay.View, opt engine.SessionOptions, wanted instants) (Verdict, error) {
 	file, err := grammar.ParseFile("scenario", strings.NewReader(text))
 	if err != nil {
 		return Verdict{}, err
 	}
-	same := &sameEvents{past: past, events: window.NewCursor(ctx, past.Timeline())}
+	same := &sameEvents{past: past, events: window.NewCursor(ctx, past.Timeline()), wanted: wanted}
 	defer same.events.Close()
 	defer progress.Show(ctx, "testing the scenario", same.share)()
 	v, err := Run(ctx, file, io.Discard, Options{Pause: opt.Pause, Out: same})
@@ -90,6 +109,7 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 type sameEvents struct {
 	past   replay.View
 	events *window.Cursor
+	wanted instants
 	next   int          // the position in past
 	shown  atomic.Int64 // next, for other goroutines
 }
@@ -103,7 +123,7 @@ func (s *sameEvents) share() float64 {
 func (s *sameEvents) Take(events []sm.Event) error {
 	s.shown.Store(int64(s.next))
 	for _, e := range events {
-		if e.Type == sm.Command {
+		if s.wanted.take(e); e.Type == sm.Command {
 			continue
 		}
 		want, ok := s.expected()

@@ -27,13 +27,14 @@ type Place struct {
 	List string // one of Lists; empty: the page's usual one
 	Of   string // the node whose disk operations are listed
 
-	Row  cond.Ref // the selected operation
-	Node string   // the selected node
-	Line Instant  // the row of the cursor, on a page whose rows are times
-	Pane Pane     // that has the cursor; empty: the page itself
+	Row    cond.Ref // the selected operation
+	Node   string   // the selected node
+	Line   Instant  // the row of the cursor, on a page whose rows are times. Its Events count the rows of that time
+	Cursor int      // the line of the cursor, among those that select the same
+	Pane   Pane     // that has the cursor; empty: the page itself
 
 	Folds Folds
-	Top   int // how many lines are scrolled out above
+	Top   int // how far the page is scrolled
 
 	From, To sm.Time // the range of zoom; To is 0 if there is none
 	IsWhole  bool    // summaries cover the whole recording, and not only the time so far
@@ -162,7 +163,7 @@ func (p Place) String() string {
 	return string(p.Page) + nonempty("", refWord(p.Subject)) + nonempty("--via ", refWord(p.Via)) +
 		nonempty("--list ", p.List) + nonempty("--of ", p.Of) +
 		nonempty("--row ", refWord(p.Row)) + nonempty("--node ", p.Node) +
-		optional(p.Line != Instant{}, "--line "+p.Line.String()) + nonempty("--pane ", string(p.Pane)) +
+		optional(p.Line != Instant{}, "--line "+p.Line.String()) + nonzero("--cursor ", p.Cursor) + nonempty("--pane ", string(p.Pane)) +
 		nonempty("--folds ", string(p.Folds)) + nonzero("--top ", p.Top) +
 		optional(p.To > 0, "--range "+formatTime(p.From)+"-"+formatTime(p.To)) + optional(p.IsWhole, "--whole")
 }

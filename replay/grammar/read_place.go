@@ -29,16 +29,19 @@ func (r *Reader) view(c *Print) {
 		{name: "--row", doc: "OPERATION: select it", next: true, set: func(v words.Word) { p.Row = r.refIn(v) }},
 		{name: "--node", doc: "NODE: select it", next: true, set: func(v words.Word) { p.Node = r.nodeIn(v) }},
 		{name: "--line", doc: "TIME: put the cursor on the row of this time", next: true, set: func(v words.Word) { p.Line = r.instant(v) }},
+		{name: "--cursor", doc: "N: move the cursor down by N lines", next: true, set: func(v words.Word) { p.Cursor = r.lines(v) }},
 		{name: "--via", doc: "OPERATION: the request at which the path begins", next: true, set: func(v words.Word) { p.Via = r.refIn(v) }},
 		{name: "--list", doc: "NAME: show this list", next: true, set: func(v words.Word) { p.List = r.oneOf(v, "a list: ", Lists()) }},
 		{name: "--of", doc: "NODE: list only its disk operations", next: true, set: func(v words.Word) { p.Of = r.nodeIn(v) }},
 		{name: "--pane", doc: "NAME: put the cursor there", next: true, set: func(v words.Word) { p.Pane = Pane(r.oneOf(v, "a pane: ", panes)) }},
 		{name: "--folds", doc: "pages,OPERATION=N: unfold the pages, and show N rows below an operation", next: true, set: func(v words.Word) { p.Folds = r.folds(v) }},
-		{name: "--top", doc: "N: scroll down by N lines", next: true, set: func(v words.Word) { p.Top = int(r.number(v, "a number of lines", 0, countMax)) }},
+		{name: "--top", doc: "N: scroll down by N lines", next: true, set: func(v words.Word) { p.Top = r.lines(v) }},
 		{name: "--range", doc: "FROM-TO: zoom in on this time", next: true, set: func(v words.Word) { p.From, p.To = r.timeRange(v) }},
 		{name: "--whole", doc: "sum up the whole recording", set: func(words.Word) { p.IsWhole = true }},
 	})
 }
+
+func (r *Reader) lines(v words.Word) int { return int(r.number(v, "a number of lines", 0, countMax)) }
 
 // refIn reads the name of an operation from the value of an option.
 func (r *Reader) refIn(v words.Word) (ref cond.Ref) {

@@ -3,8 +3,10 @@ package walk
 import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/place"
 )
 
 // Action is something that the cockpit must do for a walk: an error to show, an Errand, or one of the types below.
@@ -28,24 +30,39 @@ type (
 
 // Actions that change what the screen shows.
 type (
-	Say        string                  // replace the message
-	Remark     string                  // show it unless there is a message
-	Open       struct{ Machine sm.ID } // make it the subject
-	Await      struct{ Events int }    // make the first election after them the subject
-	Play       struct{ Events int }    // play what has happened after them
-	ToEnd      struct{}                // go to the present
-	NextLesson struct{}                // leave for the next lesson of the course
-	Revisit    struct {                // go to the end of a page, with the subject that it had
-		Events  int
-		Subject sm.ID
+	Say        string                    // replace the message
+	Remark     string                    // show it unless there is a message
+	Open       struct{ Machine sm.ID }   // make it the subject
+	Await      struct{ Events int }      // make the first election after them the subject
+	Play       struct{ Events int }      // play what has happened after them
+	ToEnd      struct{}                  // go to the present
+	NextLesson struct{}                  // leave for the next lesson of the course
+	ShowNote   struct{ Note notes.Note } // go to it
+	Still      struct {                  // go to the place of a print view
+		Cmd grammar.Print
+		End End
+	}
+	Revisit struct { // go to the end of a page, with the subject that it had
+		End      End
+		Subject  sm.ID
+		Seen     *place.Waypoint // its picture; nil if the screen has never rested there
+		LeftView int             // the view in the picture of the page that the user leaves; 0 if it has none
 	}
 )
+
+// End is the moment at which a page ends.
+type End struct {
+	Events int
+	Clock  sm.Time // can be later than the last of them
+}
 
 // Show is the action that shows a view. The zero value shows the tree.
 type Show struct {
 	Logs   bool
 	Nodes  bool       // and nothing else
 	Source pane.Topic // if it is not zero, the source view shows it
+
+	AfterStill bool // the view on the screen was that of a still, and not the user's choice
 }
 
 // Errand says why a walk runs pages without waiting for the user. It comes back as an action when they have run.

@@ -2,13 +2,16 @@ package walk
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 
 	"raftscope/tui/internal/pane/figure"
 )
 
-// HasFigure reports whether the walk has pages that a figure can show. w may be nil.
-func (w *Walk) HasFigure() bool { return w != nil && len(w.pages) > 0 }
+// HasFigure reports whether the walk has pages that a figure can show. A still keeps its own page. w may be nil.
+func (w *Walk) HasFigure() bool {
+	return w != nil && !w.IsOnStill() && slices.ContainsFunc(w.pages, func(p page) bool { return !p.choosesView() })
+}
 
 // Figure returns the pages that have run in this branch before the one on the screen, and then that one.
 func (s Stage) Figure() (all []figure.Page) {

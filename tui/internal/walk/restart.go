@@ -47,6 +47,7 @@ func (r Restart) At(t *replay.Timeline) replay.View { return t.At(r.from.events)
 // Restarted makes the walk of that branch, which has some events, run up to and including the page.
 func (w *Walk) Restarted(r Restart, events int, e Errand) []Action {
 	w.closeFrom(r.from.pages)
+	w.held = 0
 	w.learning = learning{result: w.result, events: events, changes: w.changes, checkpoint: r.from, ahead: r.page + 1, errand: e}
 	return []Action{Next{}}
 }
@@ -60,6 +61,9 @@ func (w *Walk) closeFrom(number int) {
 		w.pages[i] = page{Page: w.pages[i].Page}
 	}
 	w.at, w.open, w.done, w.print = number, max(1, number), 0, nil
+	if w.held > number {
+		w.held = 0
+	}
 }
 
 // Until returns the walk as it was at the end of a branch's run. In the middle of a page, the page
@@ -102,6 +106,7 @@ func (p *page) cut(events int) (done int) {
 		done++
 	}
 	p.ends, p.end, p.goal, p.printed = slices.Clone(p.ends[:done]), 0, 0, nil
+	p.seen = nil
 	if p.misfit > done {
 		p.misfit = 0
 	}

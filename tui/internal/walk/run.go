@@ -44,8 +44,12 @@ func (w *Walk) Begin(events int) (all []Action) {
 	if events != w.events {
 		w.change()
 	}
+	if w.IsOnStill() {
+		all = append(all, Show{AfterStill: true})
+		w.held = 0
+	}
 	if w.open > w.at {
-		return []Action{Continue{}}
+		return append(all, Continue{})
 	}
 	w.turn(events)
 	w.spoiled = ""
@@ -54,10 +58,10 @@ func (w *Walk) Begin(events int) (all []Action) {
 		all = append(all, p.show)
 	case p.Solves == nil || p.solved:
 	case !p.Solves.GoesBack || p.Unsolved():
-		return []Action{GiveUp{p.Solves.GiveUp()}}
+		return append(all, GiveUp{p.Solves.GiveUp()})
 	case w.stepwise: // undo would remove the note of GiveUp, so that comes later
 		w.busy = false
-		return nil
+		return all
 	}
 	return append(all, Continue{})
 }
@@ -156,6 +160,8 @@ func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 // pointAt points at what a page prints. The action is nil if the screen shows that anyway.
 func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
 	switch at := last.Find(c.Machine); {
+	case c.What == grammar.PrintView:
+		p.view = pinned(c, last)
 	case c.What == grammar.PrintStack && at.Known():
 		p.show = Show{Source: pane.Topic{Machine: at.ID()}}
 		return p.show
@@ -202,6 +208,9 @@ func (w *Walk) Finish(last replay.View, subject sm.ID) (all []Action) {
 		w.judge(w.at)
 	}
 	w.at, w.done, w.busy, w.stepwise = w.at+1, 0, false, false
+	if p.view != nil {
+		w.held = w.at
+	}
 	if p.Task != nil { // the old subject says nothing about what the learner causes
 		all = append(all, Await{p.end})
 	}
@@ -225,22 +234,25 @@ func (w *Walk) Finish(last replay.View, subject sm.ID) (all []Action) {
 }
 
 // Rest plays what happened on a page, unless there is an error to read, or the walk is on its way to a later page.
-func (w *Walk) Rest(failed bool) []Action {
+func (w *Walk) Rest(failed bool) (all []Action) {
 	var then Action = Play{w.began}
 	if w.at < w.ahead {
 		return []Action{Next{}}
 	}
+	if w.IsOnStill() {
+		all, then = []Action{w.pages[w.held-1].still()}, nil
+	}
 	if w.ahead > 0 {
 		if then, w.ahead, w.errand = w.errand, 0, Resume; w.Over() {
 			if err := w.learned(); err != nil {
-				return []Action{err}
+				return append(all, err)
 			}
 		}
 	}
-	if failed {
-		return nil
+	if failed || then == nil {
+		return all
 	}
-	return []Action{then}
+	return append(all, then)
 }
 
 // learned tells the course how far the learner has come. It does not repeat an error.

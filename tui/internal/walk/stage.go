@@ -77,7 +77,7 @@ func (s Stage) OnlyNodes() bool {
 // HasOpened reports whether a machine is the subject of the lesson's page on the screen, and not one that the learner has opened.
 func (s Stage) HasOpened(subject sm.ID) bool {
 	w := s.Walk
-	if !w.IsLesson() || len(w.pages) == 0 {
+	if !w.IsLesson() || len(w.pages) == 0 || w.IsOnStill() {
 		return false
 	}
 	return w.busy || w.pages[w.shown(s.View.Events())].subject == subject

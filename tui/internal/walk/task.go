@@ -56,7 +56,7 @@ func (w *Walk) backToGoal(p *page) []Action {
 	}
 	w.turned = w.at - 1
 	p.verdict.text += " The screen shows that moment."
-	return []Action{Revisit{p.goal, p.subject}}
+	return []Action{Revisit{End: End{Events: p.goal}, Subject: p.subject}}
 }
 
 // Solution returns the page of the newest task up to a moment. fresh is false if that page must start again before

@@ -71,7 +71,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 			t.row(Span{Text: line})
 		}
 	}
-	switch last := w.Over() && (s.End || s.AtGoal()) && number == len(w.pages)-1; {
+	switch last := w.Over() && (s.End || s.AtGoal()) && number == len(w.pages)-1 && !w.isOfNotes; {
 	case p.Question != nil && (played || t.rows == nil):
 		t.paragraph(theme.Strong, p.Question.Text)
 		if s.Question() != nil {

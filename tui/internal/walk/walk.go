@@ -11,7 +11,9 @@ import (
 
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
+	"raftscope/tui/internal/place"
 )
 
 // Course connects a lesson with its course.
@@ -39,6 +41,9 @@ type Walk struct {
 	read  int            // rows of its text that were read, if it is too long for the screen
 
 	turned int // the page that the user turned to, until the cursor moves; open if none
+	held   int // the still on the screen, from 1; 0: none
+
+	isOfNotes bool
 
 	lesson bool // it has questions or tasks, or belongs to a course
 	source *lesson.Lesson
@@ -83,6 +88,10 @@ type page struct {
 	subject sm.ID    // what the user had chosen to see then
 	printed []string // what its commands printed, shown below the text
 	show    Show     // its view
+
+	view *grammar.Print  // the print view that makes it a still, or nil
+	note *notes.Note     // the note that it is, or nil
+	seen *place.Waypoint // its picture, once the screen has rested there
 
 	elsewhere bool // it ran in another branch, before the learner went back
 
@@ -186,6 +195,9 @@ func (w *Walk) shown(events int) int {
 	if len(w.pages) == 0 {
 		return 0
 	}
+	if w.IsOnStill() {
+		return w.held - 1
+	}
 	if w.turned < w.open && w.pages[w.turned].moment() == events {
 		return w.turned
 	}
@@ -203,7 +215,8 @@ func (w *Walk) turn(events int) {
 
 // Turn goes from a moment to the end of the previous or the next page that has run.
 func (w *Walk) Turn(events, dir int) []Action {
-	to := w.shown(events) + dir
+	from := w.shown(events)
+	to := from + dir
 	for to > 0 && to < w.at && w.pages[to].elsewhere && w.pages[to].Task == nil {
 		to += dir
 	}
@@ -211,15 +224,54 @@ func (w *Walk) Turn(events, dir int) []Action {
 	switch {
 	case to < 0:
 		return []Action{Say("this is the first slide")}
-	case to >= w.at:
-		return []Action{ToEnd{}}
+	case to < w.at:
+		return w.turnTo(to, w.pages[from].seen, w.IsOnStill())
+	case w.RunsOnTurn():
+		return []Action{ToEnd{}, Next{}}
+	case w.IsOnStill() && w.Over():
+		return []Action{Say("this is the last slide")}
 	}
-	p := &w.pages[to]
-	if w.turned = to; w.lesson {
-		return []Action{Revisit{p.moment(), p.subject}, p.show}
-	}
-	return []Action{Revisit{p.moment(), p.subject}}
+	return []Action{ToEnd{}}
 }
+
+// RunsOnTurn reports whether turning forward runs the next page. Next to a still, there is nothing to play first.
+func (w *Walk) RunsOnTurn() bool {
+	return !w.lesson && !w.busy && !w.Over() && (w.IsOnStill() || w.pages[w.at].choosesView())
+}
+
+// Return goes from the notes back to the newest page.
+func (w *Walk) Return() []Action {
+	if w.at == 0 {
+		return []Action{ToEnd{}, Show{AfterStill: true}}
+	}
+	return w.turnTo(w.at-1, nil, true)
+}
+
+// turnTo goes to a page that has run. left is the picture of the page that the user leaves, and may be nil.
+func (w *Walk) turnTo(number int, left *place.Waypoint, leavesStill bool) (all []Action) {
+	p := &w.pages[number]
+	w.turned, w.held = number, 0
+	if still := p.still(); still != nil {
+		w.held = number + 1
+		return []Action{still}
+	}
+
+	if leavesStill {
+		all = append(all, Show{AfterStill: true})
+	}
+	back := Revisit{End: p.endOfText(), Subject: p.subject, Seen: p.seen}
+	if left != nil {
+		back.LeftView = left.View
+	}
+	all = append(all, back)
+	if w.lesson {
+		all = append(all, p.show)
+	}
+	return all
+}
+
+// IsTurnedBack reports whether the user has turned to an earlier page than the newest one, and has not moved since.
+func (w *Walk) IsTurnedBack() bool { return w.turned < w.open-1 && w.at > 0 }
 
 // IsOnFirstPage reports whether no page is before the one that a moment shows.
 func (w *Walk) IsOnFirstPage(events int) bool { return w.shown(events) <= 0 }

@@ -47,7 +47,7 @@ func (p *Pane) to(s *pane.Scene, pic *picture, i int) pane.Action {
 	}
 	i = max(0, min(i, len(pic.rows)-1))
 	r := &pic.rows[i]
-	p.moved, p.cursor = i != pic.now, place{r.id(), r.first}
+	p.moved, p.cursor = i != pic.now, place{machine: r.id(), at: r.first}
 	p.Touch()
 	return p.choose(s, pic, i)
 }

@@ -34,6 +34,7 @@ type Pane struct {
 type place struct {
 	machine sm.ID
 	at      sm.Time
+	nth     int // among the rows of that time, from 1; 0: the machine decides
 }
 
 // drawnFrom is everything that a picture depends on, besides its lanes.
@@ -127,6 +128,9 @@ func (p *Pane) layout(s *pane.Scene) *picture {
 func (p *Pane) row(pic *picture) int {
 	if !p.moved {
 		return max(0, pic.now)
+	}
+	if row := pic.nthRow(p.cursor); row >= 0 {
+		return row
 	}
 	best, found, distance := 0, false, sm.Time(math.MaxInt64)
 	for i := range pic.rows {

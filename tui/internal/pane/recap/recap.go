@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
+	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
@@ -32,8 +33,9 @@ type Pane struct {
 
 	rows   []row
 	list   pane.List
-	height int      // of the list, as last drawn
-	chosen Bookmark // the cursor stays on this row when the list fills in
+	height int             // of the list, as last drawn
+	chosen Bookmark        // the cursor stays on this row when the list fills in
+	kept   grammar.Instant // the row of a note's place, until the user chooses one
 }
 
 // Bookmark is a row that the user has chosen. With the zero value, the cursor is on the one that matters most.
@@ -92,7 +94,10 @@ func (p *Pane) setRows(all []row) {
 		return
 	}
 
-	best := firstSelected(all)
+	best := p.keptRow()
+	if best < 0 {
+		best = firstSelected(all)
+	}
 	p.list = pane.List{At: best, Top: max(0, best-leadIn)}
 }
 

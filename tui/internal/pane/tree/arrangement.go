@@ -15,6 +15,7 @@ type Arrangement struct {
 	unfolded []string
 	apart    bool
 	top      int
+	below    int // see Tree.below
 }
 
 // Arrangement returns that of the last tree that was shown.
@@ -52,6 +53,7 @@ func (t *Tree) arrange(s *pane.Scene, root *replay.Machine) {
 	t.apart = a.apart
 	t.list.Top = a.top
 	t.onLine = false
+	t.below = a.below
 	t.folds = map[*replay.Machine]int{}
 	for id, shown := range a.folds {
 		t.folds[s.View.Timeline().Machine(id)] = shown

@@ -21,7 +21,7 @@ import (
 type diskLists struct {
 	isDisk   bool // the root is a disk operation
 	lines    []diskLine
-	unfolded []string // the headings of the lists that have all their rows
+	unfolded []string // the lists that have all their rows; see partName
 }
 
 // diskLine is a machine, a heading, the count of the folded rows, or blank.
@@ -79,7 +79,7 @@ func (d *diskLists) add(lists diskListing, selected sm.ID, height int) {
 		if hasBlank := lists.lines(most)+i < height; hasBlank {
 			d.lines = append(d.lines, diskLine{})
 		}
-		isLong := len(list) > most && !slices.Contains(d.unfolded, list[0].text)
+		isLong := len(list) > most && !slices.Contains(d.unfolded, partName(list[0].text))
 		if shown := most - 1; isLong && !slices.ContainsFunc(list[shown:], isSelected) {
 			list = append(list[:shown], diskLine{text: list[0].text, folded: len(list) - shown})
 		}

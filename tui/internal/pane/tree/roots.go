@@ -47,16 +47,17 @@ var raftOfDqlite = catalog.WithAliases(catalog.AppendFollower, catalog.Append, c
 
 // roots is the list of everything that can be the subject.
 type roots struct {
-	group  int
-	diskOf string // the only node whose disk operations are listed, or empty
-	list   pane.List
-	height int  // of the pane, when last drawn
-	fresh  bool // nothing has been written, and the user has not asked for another list
-	kinds  merged
-	failed failedList
-	found  foundList
-	sifts  bool // found takes the place of kinds
-	window []*replay.Machine
+	group   int
+	diskOf  string // the only node whose disk operations are listed, or empty
+	list    pane.List
+	height  int  // of the pane, when last drawn
+	keptTop *int // of a note's place, until the list has rows and a height; else nil
+	fresh   bool // nothing has been written, and the user has not asked for another list
+	kinds   merged
+	failed  failedList
+	found   foundList
+	sifts   bool // found takes the place of kinds
+	window  []*replay.Machine
 
 	tabs [len(groups)]grid.Rect // where the name of each group was last drawn; empty if it was hidden
 }
@@ -84,6 +85,10 @@ func (r *roots) sync(s *pane.Scene) {
 		if m := s.Covered().Machine(s.Selected); m.Known() {
 			r.list.At = max(0, r.kinds.find(m.Machine))
 		}
+	}
+	if r.keptTop != nil && r.height > 0 && r.size() > 0 {
+		r.list.Top = *r.keptTop
+		r.keptTop = nil
 	}
 	r.list.Fit(r.size(), r.rows())
 }

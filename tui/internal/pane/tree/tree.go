@@ -27,6 +27,7 @@ type Tree struct {
 	root   *replay.Machine // that folds belong to
 	list   pane.List
 	onLine bool      // the user has moved the cursor to its line, although an earlier one may have the same machine
+	below  int       // how many lines the cursor has yet to move down; see resumeLine
 	size   grid.Rect // when last drawn
 	labels labels
 	roots  roots
@@ -118,6 +119,7 @@ func (t *Tree) sync(s *pane.Scene) {
 		at = t.lineOf(0)
 	}
 	t.list.At = at
+	t.resumeLine()
 }
 
 // Cursor returns what the cursor is on, or nil. That is the scene's selection, unless that has not begun or is no part of the tree.

@@ -29,7 +29,7 @@ func (t *Tree) unfold(s *pane.Scene, at int) {
 func (t *Tree) unfoldList(s *pane.Scene, at int) {
 	after, firstStep := t.lines()-at, t.transaction.firstRow()
 	isStep := t.transaction.folded == 0 && at < t.tableStart()
-	t.disk.unfolded = append(t.disk.unfolded, t.foldAt(at))
+	t.disk.unfolded = append(t.disk.unfolded, partName(t.foldAt(at)))
 	t.grow(s, t.size.H)
 
 	if isStep { // a longer transaction has a tighter heading

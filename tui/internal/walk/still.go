@@ -1,0 +1,96 @@
+package walk
+
+import (
+	"slices"
+
+	"raftscope/internal/scenario/lesson"
+	"raftscope/replay"
+	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
+	"raftscope/tui/internal/place"
+)
+
+// A still is a page that has its own place: a note, or a page with print view. It is shown and not played. Several of them can
+// be at one moment, so time cannot say which one is on the screen. It stays until the user turns the page.
+
+// OfNotes returns a walk with a still for each note. All of them count as run.
+func OfNotes(all notes.List) *Walk {
+	w := &Walk{name: "notes", at: len(all), open: len(all), source: &lesson.Lesson{}, course: &Course{}, isOfNotes: true}
+	for _, note := range all {
+		w.pages = append(w.pages, page{Text: []string{note.Text}, note: &note})
+	}
+	return w
+}
+
+// IsOfNotes reports whether the walk is from OfNotes. w may be nil.
+func (w *Walk) IsOfNotes() bool { return w != nil && w.isOfNotes }
+
+// TurnToNote makes the page of a note the one on the screen. It returns false if there is none. w may be nil.
+func (w *Walk) TurnToNote(note notes.Note) bool {
+	if w == nil {
+		return false
+	}
+
+	number := slices.IndexFunc(w.pages, func(p page) bool { return p.note != nil && *p.note == note })
+	if number >= 0 {
+		w.held = number + 1
+		w.read = 0
+	}
+	return number >= 0
+}
+
+// IsOnStill reports whether the page on the screen is a still. w may be nil.
+func (w *Walk) IsOnStill() bool { return w != nil && w.held > 0 }
+
+// still returns the action that shows a still that has run, or nil for another page.
+func (p *page) still() Action {
+	switch {
+	case p.note != nil:
+		return ShowNote{*p.note}
+	case p.view != nil:
+		return Still{*p.view, p.endOfText()}
+	}
+	return nil
+}
+
+// endOfText returns the moment that the page's text is about.
+func (p *page) endOfText() End {
+	if p.goal > 0 {
+		return End{Events: p.goal}
+	}
+	return End{p.end, p.clock}
+}
+
+// choosesView reports whether a page has a print view. It need not have run.
+func (p *page) choosesView() bool {
+	return slices.ContainsFunc(p.Commands, func(c grammar.Command) bool {
+		asked, ok := c.(grammar.Print)
+		return ok && asked.What == grammar.PrintView
+	})
+}
+
+// pinned replaces names like exec@last, which can mean another operation when the page has ended. With --at, they are about that moment.
+func pinned(c grammar.Print, now replay.View) *grammar.Print {
+	for _, name := range []*cond.Ref{&c.Place.Subject, &c.Place.Via, &c.Place.Row} {
+		if m := now.Find(*name); m.Known() && c.At == nil {
+			*name = m.Ref()
+		}
+	}
+	return &c
+}
+
+// RestsUnseen reports whether the screen has arrived at the end of a page for the first time. The cockpit then calls See.
+func (s Stage) RestsUnseen() bool {
+	w := s.Walk
+	if w == nil || w.at == 0 || w.busy || w.ahead > 0 || s.Running || w.IsOnStill() {
+		return false
+	}
+
+	number := w.shown(s.View.Events())
+	p := &w.pages[number]
+	return number < w.at && p.seen == nil && p.moment() == s.View.Events()
+}
+
+// See remembers the picture of the page on the screen.
+func (s Stage) See(at place.Waypoint) { s.Walk.pages[s.Walk.shown(s.View.Events())].seen = &at }
