@@ -147,7 +147,7 @@ func init() {
 		{keys: "v", is: acts, do: offers(variablesKey),
 			help: "set one of raft's variables, on the node that is selected or in view 6"},
 		{keys: "P", is: looks, do: presentKey,
-			help: "present: draw the logs of a scenario's slides side by side, show your notes as slides, and show every timer. Or stop that"},
+			help: "present to a class: draw the logs of a scenario's slides side by side, or else show every timer. Your notes become slides. Or stop that"},
 		{keys: "K", is: looks, do: func(m *Model) { m.showNames(!m.scene.Names) },
 			help: "show the names to type, like append#94, or words again"},
 		{keys: "z", short: "zoom in", is: looks, ask: zoomKey,

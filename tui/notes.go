@@ -115,6 +115,7 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 		return
 	}
 
+	m.message.clear() // it would hide the note
 	m.branch().lastNote = note
 	if m.display.presents {
 		m.presentNote(note)

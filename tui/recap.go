@@ -63,8 +63,7 @@ func (m *Model) goToRow(then sequel) {
 		return
 	}
 
-	m.message.clear()
-	m.depart()
+	m.depart() // see leaveRecap
 	m.goToNote(to.Note, then)
 }
 
