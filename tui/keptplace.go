@@ -55,7 +55,7 @@ func (d *display) keptPlace() (p grammar.Place) {
 	p.Page = keptPages[slices.IndexFunc(keptPages, func(k keptPage) bool { return k.view == d.view && (d.view != viewTree || k.page == page) })].name
 	p.Pane = keptPanes[d.focus]
 	p.From, p.To = s.Range.From, s.Range.To
-	p.IsWhole = s.Unmoved && (d.view == viewTime || page == pageLists)
+	p.IsWhole = s.Unmoved && d.view == viewTime
 
 	opened := s.Subject
 	if opened == d.subjects.chosen {
@@ -71,8 +71,10 @@ func (d *display) keptPlace() (p grammar.Place) {
 	switch {
 	case (cond.Scope{}).HasNode(words.Word{Text: s.Node}):
 		p.Node = s.Node
+	case page == pageLists && s.ListsAll: // they also have later rows
+		p.Row = refOf(s.Last, s.Selected)
 	case !isOnRoot && !isNoChoice:
-		p.Row = refOf(s.Last, s.Selected) // the lists of a recording also have later rows
+		p.Row = refOf(s.View, s.Selected)
 	}
 
 	if d.view != viewTree && s.Subject == 0 && s.View.Calls() > 0 { // else the newest request would become the subject

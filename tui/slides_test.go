@@ -205,10 +205,6 @@ func TestSlideLooksTheSameBackwards(t *testing.T) {
 			tier.Sample(t, i)
 			t.Parallel()
 			c := newCockpit(t, scenarioSource(t, strings.TrimSuffix(name, ".txt")), 120, 50)
-			if c.walk().IsLesson() { // TestEveryLesson answers those
-				return
-			}
-
 			type seen struct {
 				place grammar.Place
 				at    notes.Moment

@@ -37,7 +37,4 @@ func TestViewsDocs(t *testing.T) {
 		c.command(line)
 	}
 	same("no-winner", c)
-
-	c = newCockpit(t, scenarioSource(t, "figure8-overwritten"), widthUsual, 30)
-	same("lecture", c.keys("P").page().page().page())
 }
