@@ -153,14 +153,14 @@ func (m *Model) nextNote(dir int) {
 	}
 
 	noted := m.current().Notes()
-	shown, isOnNote := m.noteOnScreen()
+	on := m.positionAmong(noted)
 	here, inOrder := notes.MomentOf(m.scene.View), slices.All(noted)
 	if dir < 0 {
 		inOrder = slices.Backward(noted)
 	}
 	for i, note := range inOrder {
 		isHere := isAt(note, m.scene.View)
-		hasOtherPage := isHere && !note.Place.IsZero() && (!isOnNote || cmp.Compare(i, slices.Index(noted, shown)) == dir)
+		hasOtherPage := isHere && !note.Place.IsZero() && (on < 0 || cmp.Compare(i, on) == dir)
 		if hasOtherPage || !isHere && note.Compare(here) == dir {
 			m.goToNote(note, nothing)
 			return
@@ -174,6 +174,17 @@ func (m *Model) nextNote(dir int) {
 	default:
 		m.take(debugger.None(dir, "note on this branch. :notes lists those of all branches"))
 	}
+}
+
+// positionAmong returns the position of the note that the user is on, or -1. If the screen already has a note's page, going there
+// would change nothing, so that counts too.
+func (m *Model) positionAmong(noted notes.List) int {
+	if note, ok := m.noteOnScreen(); ok {
+		return slices.Index(noted, note)
+	}
+
+	shown := m.display.keptPlace()
+	return slices.IndexFunc(noted, func(n notes.Note) bool { return n.Place == shown && isAt(n, m.scene.View) })
 }
 
 // isAt reports whether a note is on the moment of a view. Its own event may be lost.
