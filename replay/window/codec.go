@@ -21,7 +21,7 @@ import (
 )
 
 // indexVersion must change whenever the same events give other keyframes, summaries or findings. TestIndexVersion notices most of that.
-const indexVersion = 12
+const indexVersion = 13
 
 // version tells the indexes that this program can use from stale ones.
 var version = sync.OnceValue(func() string {

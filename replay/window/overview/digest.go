@@ -16,6 +16,7 @@ type Incident struct {
 	At       sm.Time `json:"at"`
 	Instants int     `json:"instants"` // so far, with its own
 	Mark     Mark    `json:"mark,omitempty"`
+	Node     string  `json:"node,omitempty"` // that the mark is about, if it is about one
 
 	Leader string `json:"leader,omitempty"`
 	Term   uint64 `json:"term,omitempty"`
@@ -113,8 +114,8 @@ func (r *digester) read(v replay.View) (took []sm.Time) {
 		if turns = turns[:0]; turns.Note(t, i) {
 			keep(i, Incident{Leader: turns[0].Leader.Node, Term: turns[0].Term})
 		}
-		if mark := markOf(t, i); mark != 0 {
-			keep(i, Incident{Mark: mark})
+		if mark, node := markOf(t, i); mark != 0 {
+			keep(i, Incident{Mark: mark, Node: node})
 		}
 	}
 	faults := v.Faults()

@@ -30,7 +30,7 @@ type Leaders []Turn
 func (h *Leaders) Note(t *replay.Timeline, i int) bool {
 	e := t.Event(i)
 	m := t.Machine(e.Machine)
-	if m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.LoggedServer {
+	if m == nil || !isLife(m.Kind()) {
 		return false
 	}
 	x, then := Turn{event: i, at: e.At, node: m.Node(), several: acting(t.At(i+1)) > 1}, t.At(t.EndOfInstant(i))

@@ -105,6 +105,10 @@ func (o *Outline) Cells(s Scale) []Cell {
 			most = Incident{}
 		}
 	}
+	// If all nodes crash at once, it is the leader's crash that ends its line.
+	endsLine := func(x *Incident) bool {
+		return x.Mark == most.Mark && most.Node != "" && len(o.cells) > 0 && x.Node == o.cells[len(o.cells)-1].Leader
+	}
 	for x := range o.shown {
 		if s.To > 0 && x.At > s.To {
 			break
@@ -113,7 +117,7 @@ func (o *Outline) Cells(s Scale) []Cell {
 		fillUpTo(s.column(anchor{x.At, x.Instants}))
 		if x.Mark == 0 {
 			turn = *x
-		} else if x.At >= s.From && x.outweighs(&most) {
+		} else if x.At >= s.From && (x.outweighs(&most) || endsLine(x)) {
 			most = *x
 		}
 	}

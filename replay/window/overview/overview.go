@@ -21,38 +21,46 @@ const (
 	MarkFault      Mark = 1 + iota // a user injected a fault
 	MarkSlow                       // a write took much longer than usual; only in a long run
 	MarkTruncation                 // a node truncated its log
-	MarkError                      // a client got an error
+	MarkError                      // a client got an error, or another operation failed
 	MarkStepDown                   // a leader stepped down, which fails the writes that it has in flight
 	MarkFailure                    // a node crashed, or a rule was broken
 	marksEnd
 )
 
-// markOf returns the mark of a notable event, or 0.
-func markOf(t *replay.Timeline, i int) Mark {
+// markOf returns the mark of a notable event, or 0, and the node that it is about. A broken invariant is about none.
+func markOf(t *replay.Timeline, i int) (mark Mark, node string) {
 	e := t.Event(i)
-	if e.Type == sm.Violation || e.Type == sm.Log || len(t.BrokenAt(i)) > 0 {
-		return MarkFailure
+	if e.Type == sm.Violation || len(t.BrokenAt(i)) > 0 {
+		return MarkFailure, ""
+	}
+	if e.Type == sm.Log {
+		return MarkFailure, e.Node
 	}
 	m := t.Machine(e.Machine)
 	if m == nil || e.Type == sm.Attributed {
-		return 0
+		return 0, ""
 	}
-	switch kind := m.Kind(); {
-	case kind.Ordinary() == catalog.Truncate:
-		if !m.Kind().Is(e.State, sm.Failure) {
-			return MarkTruncation
-		}
+
+	kind := m.Kind()
+	hasFailed := kind.Is(e.State, sm.Failure)
+	switch {
+	case kind.Ordinary() == catalog.Truncate && !hasFailed:
+		return MarkTruncation, m.Node()
 	case kind.Model() == catalog.AppendFollower:
-		return 0 // rejections are part of how raft works
+		return 0, "" // rejections are part of how raft works
 	case stepsDown(kind, e):
-		return MarkStepDown
-	case catalog.IsCall(kind.Model()) && kind.Is(e.State, sm.Failure):
-		return MarkError
+		return MarkStepDown, m.Node()
+	case hasFailed && isLife(kind):
+		return MarkFailure, m.Node()
+	case hasFailed: // a step-down fails all that its leader has begun, and that must not hide it
+		return MarkError, m.Node()
 	}
-	if m.Kind().Is(e.State, sm.Failure) {
-		return MarkFailure
-	}
-	return 0
+	return 0, ""
+}
+
+// isLife reports whether the machines of a kind are the lives of nodes.
+func isLife(kind *replay.Kind) bool {
+	return kind.Model() == catalog.Node || kind.Model() == catalog.LoggedServer
 }
 
 // stepsDown reports whether an event ends a leadership, but not the node's life.

@@ -25,6 +25,7 @@ type Timeline struct {
 	left  int               // the first column of the line
 	scale overview.Scale    // of the last drawing, which is what clicks are about
 	marks []*Mark           // by column; nil without an Outcome
+	named []namedMark       // those that are about another node than the leader
 }
 
 // start is the label at the left end.
@@ -65,7 +66,8 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 	c.Right(left, 0, theme.Soft, start)
 	c.Text(p.left+p.scale.Width+1, 0, theme.Soft, end)
 	line := c.Sub(grid.Rect{X: p.left, W: p.scale.Width, H: 1})
-	cells, now := cmp.Or(p.long, p.short).Cells(p.scale), p.scale.Column(s.View)
+	outline := cmp.Or(p.long, p.short)
+	cells, now := outline.Cells(p.scale), p.scale.Column(s.View)
 	bright := now
 	if p.IsTimeless {
 		bright = width
@@ -77,18 +79,19 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 	}
 
 	outlined := p.spreadOutcome(s, rowColumn)
+	p.named = p.named[:0]
 	for x, cell := range cells {
-		if x < outlined {
-			cell.Mark = 0
-		}
-		style, sign := signOf(cell)
-		if x > bright && cell.Mark == 0 {
+		style, sign := lineOf(cell)
+		if x > bright {
 			style = theme.Line
 		}
 		line.Rune(x, 0, style, sign)
-	}
-	for x, m := range p.marks {
-		if m != nil {
+
+		switch m, ok := p.markAt(outline, x, outlined); {
+		case !ok:
+		case isOnOthersLine(cells, x, m.Node):
+			p.named = append(p.named, namedMark{Mark: m, name: shortName(s.Alias, m.Node, width), column: x})
+		default:
 			line.Rune(x, 0, m.Style, m.Sign)
 		}
 	}
@@ -106,7 +109,23 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 	} else if rowColumn >= 0 {
 		line.Rune(rowColumn, 0, theme.Strong, theme.Now)
 	}
-	drawNames(line, cells, bright, s.Alias)
+	p.drawNames(line, cells, bright, s.Alias)
+	p.drawNamedMarks(line, cells)
+}
+
+// markAt returns the mark of a column. The outline only has those from the column outlined on.
+func (p *Timeline) markAt(outline *overview.Outline, x, outlined int) (m Mark, ok bool) {
+	if x < len(p.marks) && p.marks[x] != nil {
+		return *p.marks[x], true
+	}
+	incident, ok := outline.Marked(x)
+	if !ok || x < outlined {
+		return m, false
+	}
+
+	m.Style, m.Sign = signOf(incident.Mark)
+	m.Node = incident.Node
+	return m, true
 }
 
 // spreadOutcome sets the marks beside a taken column, which may be -1. It returns the column from which on the outcome knows nothing.
@@ -150,9 +169,9 @@ func (p *Timeline) column(v replay.View) int {
 	return p.scale.Column(v)
 }
 
-// signOf returns the mark of a column or, without one, whether a node led there.
-func signOf(cell overview.Cell) (grid.Style, rune) {
-	switch cell.Mark {
+// signOf returns the sign of a mark.
+func signOf(mark overview.Mark) (grid.Style, rune) {
+	switch mark {
 	case overview.MarkFault:
 		return theme.Strong, theme.Fault
 	case overview.MarkSlow:
@@ -161,18 +180,26 @@ func signOf(cell overview.Cell) (grid.Style, rune) {
 		return theme.Bad, theme.Removed
 	case overview.MarkStepDown:
 		return theme.Strong, theme.Resigned
-	case overview.MarkError, overview.MarkFailure:
-		return theme.Bad, theme.Failed
 	}
+	return theme.Bad, theme.Failed
+}
+
+// lineOf shows whether a node led in a column.
+func lineOf(cell overview.Cell) (grid.Style, rune) {
 	if cell.Leader == "" {
 		return theme.Line, theme.Waiting
 	}
 	return theme.Term(cell.Term), theme.Led
 }
 
+// shortName returns a node's name for a line of some width.
+func shortName(alias *Aliases, node string, width int) string {
+	return grid.Clean(human.Clip(alias.Of(node), width))
+}
+
 // drawNames names each leader just before its leadership begins. Without room there, the name moves
 // right, as long as a part of that leadership follows it.
-func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
+func (p *Timeline) drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
 	free := 0 // the first column after the last name and the line that follows it
 	for begin, end := 0, 0; begin < len(cells); begin = end {
 		cell := cells[begin]
@@ -182,9 +209,12 @@ func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
 		if cell.Leader == "" {
 			continue
 		}
-		name := grid.Clean(human.Clip(alias.Of(cell.Leader), len(cells))) + " "
+		name := shortName(alias, cell.Leader, len(cells)) + " "
 		w := grid.Width(name)
 		from := max(free, begin-w)
+		if early := p.namedFrom(begin, end) - w; early >= free && c.HasOnly(early, 0, begin-early, theme.Waiting) {
+			from = early
+		}
 		for from+w < end && !c.HasOnly(from, 0, w, theme.Led, theme.Waiting) {
 			from++
 		}
@@ -202,7 +232,7 @@ func drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
 
 // Click goes to the moment at a column. A column of a long run can be minutes wide, so there it goes to what the column is marked for.
 func (p *Timeline) Click(x int) Action {
-	switch x -= p.left; {
+	switch x = p.markedColumn(x - p.left); {
 	case p.scale.Width <= 0:
 		return nil
 	case p.scale.To > 0:

@@ -19,6 +19,7 @@ type Mark struct {
 	Rest     rune // for its other columns, or 0
 	Style    grid.Style
 	Place    debugger.Place
+	Node     string // that it is about, if it is about one
 
 	IsRoutine bool // a write that went well: only the list of the outcome makes sense of its mark
 }

@@ -20,7 +20,7 @@ func marksOf(rows []row, until sm.Time) pane.Marks {
 			continue
 		}
 
-		m := pane.Mark{From: r.at, To: r.at, Sign: r.sign, Style: r.signStyle(), Place: r.place}
+		m := pane.Mark{From: r.at, To: r.at, Sign: r.sign, Style: r.signStyle(), Place: r.place, Node: r.node}
 		m.IsRoutine = r.sign == theme.Done || r.sign == theme.NotYet
 		if r.sign == theme.Slow {
 			m.Rest = theme.Slow

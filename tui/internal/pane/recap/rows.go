@@ -27,6 +27,7 @@ type row struct {
 	span    pane.Range // of a row that lasts for a time
 	order   int        // within its instant
 	sign    rune
+	node    string // that has crashed, stepped down or truncated its log
 	text    string
 	detail  string         // all about an item; empty for other rows
 	plain   words          // text and detail without commands; empty where they are the same
@@ -107,6 +108,9 @@ var eventSigns = map[periods.Kind]rune{
 	periods.Unrecorded: theme.Unknown,
 }
 
+// eventsOfNode are the kinds whose sign is about one node.
+var eventsOfNode = []periods.Kind{periods.StepDown, periods.Truncation, periods.Crash, periods.Deadlock, periods.Failure}
+
 // commandText returns a command as it was typed. Nobody has typed the one that ends a timed fault.
 func commandText(e periods.Event) string {
 	if end, ok := strings.CutSuffix(e.Text, grammar.ConditionMark); ok && grammar.IsExpiry(e.Text) {
@@ -136,6 +140,9 @@ func (r *Run) eventRows() (all []row) {
 		is := row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place}
 		if e.Kind == periods.Command {
 			is.plain.text = commandWords(e)
+		}
+		if slices.Contains(eventsOfNode, e.Kind) {
+			is.node = e.Node
 		}
 		if e.Kind == periods.Truncation {
 			is.lost = r.losses.at(e.Position)
