@@ -24,13 +24,16 @@ func (l *Logs) Removed(earlier *Logs, node string) catalog.Range {
 	return catalog.Range{First: first, Last: last}
 }
 
+// ConfigContents is what the logs call an entry with a configuration.
+const ConfigContents = "config"
+
 // Contents is narrate.Contents, as short as it can be said: "x=10", "no-op", "config".
 func Contents(e *replay.Machine) string {
 	if e.OnlySize() { // next to the term, it would read like one number
 		return ""
 	}
 	if e.Label() == catalog.TypeConfiguration || catalog.ParseLabel(e.Label()).Form == catalog.LabelConfiguration {
-		return "config"
+		return ConfigContents
 	}
 	return narrate.Contents(e)
 }

@@ -205,13 +205,19 @@ func (l *Logs) shortest() (first *Node) {
 func (l *Logs) differs(n *Node) narrate.Headline {
 	best, they := l.Best().Name, span{n.Differs, n.Span.Last}
 	var names []string // of all nodes like it
-	reached := true
+	reached, hasThirdLog := true, false
 	for other := range l.eachNode {
 		if other.counts() && they == (span{other.Differs, other.Span.Last}) {
 			names = append(names, other.Name)
 			reached = reached && facts.AbsenceOf(l.View, l.Leader, other.Name) == facts.Present
+		} else if other.counts() && other.Differs > 0 && firstDifference(other, n) > 0 {
+			hasThirdLog = true
 		}
 	}
+	if l.Leader == "" && hasThirdLog {
+		return l.disagree(n.Differs)
+	}
+
 	them, name := they.say("it", "them"), human.JoinAnd(names)
 	if l.Leader == "" || l.View.CutOff(l.Leader) {
 		h := narrate.Headline{
@@ -219,7 +225,7 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 			More: name + " cannot win an election, so the next leader will replace " + them + ".",
 		}
 		if l.anyCanWin(func(rival *Node) bool { return rival.Differs > 0 && rival.Differs <= n.Differs }) {
-			h.More = "It is still open which entries survive."
+			h.More = survivalIsOpen
 		}
 		return h
 	}
@@ -229,6 +235,17 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 	}
 	if !reached {
 		h.More = "If " + best + " reaches " + name + " while it leads, " + name + " will remove " + them + "."
+	}
+	return h
+}
+
+const survivalIsOpen = "It is still open which entries survive."
+
+// disagree is the headline for three or more rival logs without a leader. To compare two of them would suggest that one will win.
+func (l *Logs) disagree(from uint64) narrate.Headline {
+	h := narrate.Headline{Text: fmt.Sprintf("The logs differ from entry %d on.", from)}
+	if l.anyCanWin(func(rival *Node) bool { return rival.Differs > 0 }) {
+		h.More = survivalIsOpen
 	}
 	return h
 }

@@ -46,7 +46,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 		}
 		n.Committed = min(max(n.State.Commit, n.Span.Covered()), indexMax)
 		n.Truncated, n.WrongFrom = n.truncated(v), v.DiffersSince(name)
-		n.Role = n.role(v)
+		n.Role = n.role(v, config)
 		n.Cached = facts.CachedEntries(v, name)
 		n.Hole = n.holeAtFront()
 		if mayHaveHoles && n.Hole.First == 0 {

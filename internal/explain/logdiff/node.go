@@ -168,10 +168,12 @@ func (n *Node) forge(f catalog.ForgedLog) {
 	n.Span.Untracked = f.Untracked
 }
 
-func (n *Node) role(v replay.View) string {
+func (n *Node) role(v replay.View, config replay.Configuration) string {
 	switch is, down := n.State.Role, narrate.Down(v, n.State); {
 	case down != "":
 		return down
+	case is == catalog.Follower && isJoining(v, config, n.Name):
+		return "joining"
 	case n.Member == replay.Outside:
 		return "nonmember"
 	case n.Member == replay.Nonvoter && is == catalog.Follower:
@@ -179,6 +181,20 @@ func (n *Node) role(v replay.View) string {
 	default:
 		return clean(is)
 	}
+}
+
+// isJoining reports whether some log has an uncommitted configuration that adds a node. Whether the node is a member then depends
+// on whom you ask.
+func isJoining(v replay.View, config replay.Configuration, node string) bool {
+	committed := config.Committed
+	if committed == nil || committed.Of(node) != replay.Outside {
+		return false
+	}
+
+	return slices.ContainsFunc(v.Nodes(), func(holder string) bool {
+		newest, _ := v.Members(holder)
+		return newest != nil && newest.Index > committed.Index && newest.Of(node) != replay.Outside
+	})
 }
 
 // truncated returns what a node removed from its log, until its disk has something new there.
