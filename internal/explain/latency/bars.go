@@ -128,6 +128,8 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		return BarHeld, m.Fault().String()
 	case m.Abandoned() && facts.Is(m, catalog.Entry) && m.StateName() != catalog.Created:
 		return BarStored, cmp.Or(m.AfterRestart(), "on "+m.Node()+"'s disk")
+	case IsDoneBeforeCrash(m):
+		return BarDone, "then " + m.Reason()
 	case m.Failed():
 		return BarFailed, FailureOf(v, m)
 	case m.Removed():
@@ -137,6 +139,9 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 	}
 	return BarDone, ""
 }
+
+// IsDoneBeforeCrash reports whether a disk operation has reached the disk, and only its node has not lived to hear that.
+func IsDoneBeforeCrash(m replay.MachineView) bool { return m.Abandoned() && m.DoneAnyway() }
 
 // FailureOf returns why a machine failed. For a write that raft did not take in time, and its call of Raft.Apply, it names what
 // kept raft busy.

@@ -5,6 +5,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -21,7 +22,7 @@ func diskStateFinding(v replay.View, m replay.MachineView) finding {
 	did := node + " " + a.Did + " " + a.What()
 	reason, _, _ := m.Failure()
 	switch state := m.StateName(); {
-	case m.Abandoned() && m.DoneAnyway():
+	case latency.IsDoneBeforeCrash(m):
 		return found(did + ", and went down right after that")
 	case m.DoneAnyway():
 		return found(did + ", but got an error" + colonReason(reason))

@@ -24,7 +24,8 @@ type axis struct {
 	unit     human.Unit
 	one      sm.Time // of the unit
 
-	folding folding
+	folding      folding
+	lacksHeading bool // the pane is too low for the row that has the unit
 
 	// See fit.
 	w   int // columns; one more is left for the mark at the end of a bar

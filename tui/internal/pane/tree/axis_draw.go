@@ -106,10 +106,13 @@ func (a *axis) tookHeading() string {
 	return "took"
 }
 
-// took returns a duration for the last column. It has a unit if that of the heading would hide it.
+// took returns a duration for the last column. It has a unit if that of the heading would hide it, or if there is no heading.
 func (a *axis) took(d sm.Time) string {
 	if isHidden := d < a.one/100; d > 0 && (isHidden || !a.hasOneUnit()) {
 		return human.Duration(d)
+	}
+	if a.lacksHeading {
+		return a.unit.Text(d) + " " + a.unit.Name
 	}
 	return a.unit.Text(d)
 }

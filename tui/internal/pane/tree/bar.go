@@ -172,7 +172,7 @@ func endSign(m replay.MachineView, ending latency.Ending) sign {
 		return sign{theme.Removed, theme.Bad}
 	case m.Kind().OrdinaryState(m.State()) == catalog.Rejected:
 		return sign{theme.Refused, theme.Spike}
-	case m.Failed(), ending == latency.BarFailed:
+	case m.Failed() && !latency.IsDoneBeforeCrash(m), ending == latency.BarFailed:
 		return sign{theme.Failed, theme.Bad}
 	}
 	return sign{theme.Done, theme.Good}

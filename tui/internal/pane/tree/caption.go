@@ -101,6 +101,8 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	case c.isDeciding:
 		c.remark = remark{long: safeRemark, brief: safeRemark, matters: true}
 	case t.repeatsError(r), hasRawReason(t.v, r.MachineView):
+	case latency.IsDoneBeforeCrash(r.MachineView):
+		c.remark = t.crashAfterRemark(s, r, why)
 	case c.folded > 0 && isStoredUnheard(t.v, r.MachineView):
 		c.remark = storedRemark(s, r.MachineView, why)
 	case c.ending == latency.BarStored && r.AfterRestart() != "", wasAppliedBeforeRestart(t.v, r.MachineView):
@@ -118,6 +120,13 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 		c.remark = t.detailOf(s, r)
 	}
 	return c
+}
+
+// crashAfterRemark says what a disk operation has stored. That matters more than the crash after it, which has its own row.
+func (t *Tree) crashAfterRemark(s *pane.Scene, r *row, crash string) remark {
+	crash = s.Shown(crash)
+	detail := t.detailOf(s, r).long
+	return remark{long: strings.TrimPrefix(detail+", "+crash, ", "), brief: cmp.Or(detail, crash), matters: true}
 }
 
 // wasAppliedBeforeRestart reports whether a copy was applied in an earlier life of its node, which may not have it applied now.
@@ -141,9 +150,12 @@ func (t *Tree) repeatsError(r *row) bool {
 	return r.Parent >= 0 && facts.Is(r.MachineView, catalog.Apply) && r.Failed() && r.Reason() == t.rows[r.Parent].Reason()
 }
 
-// hasRawReason reports whether a lesson would quote raft's log for a denied vote. The headline and the table of voters say why in words.
+// hasRawReason reports whether a lesson would quote the recorded reason for a denied vote or an injected crash. The headline, the
+// table of voters or the slide says why in words.
 func hasRawReason(v replay.View, m replay.MachineView) bool {
-	return facts.InLesson(v) && facts.Is(m, catalog.Vote) && facts.IsIn(m, catalog.Rejected)
+	isDenial := facts.Is(m, catalog.Vote) && facts.IsIn(m, catalog.Rejected)
+	isInjectedCrash := facts.Is(m, catalog.Node) && catalog.ParseCrash(m.Text(catalog.AttrReason)).Cause == catalog.CrashInjected
+	return facts.InLesson(v) && (isDenial || isInjectedCrash)
 }
 
 // isNeverStored reports whether a machine is a write that has reached no log. Its error then says all that became of it.
@@ -161,6 +173,9 @@ func stateOf(v replay.View, m replay.MachineView) string {
 	}
 	if countsAsDelivered(v, m) {
 		return catalog.Delivered
+	}
+	if latency.IsDoneBeforeCrash(m) {
+		return strings.ToLower(catalog.Done)
 	}
 	if wasCutShort(v, m) {
 		return "abandoned"

@@ -39,6 +39,7 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 	}
 	cols := layOut(s, w, t.need)
 	t.axis.fit(t.v, cols.barW)
+	t.axis.lacksHeading = axisRows(height) == 0
 	t.drawHead(c, cols, height, top)
 
 	node := ""

@@ -134,3 +134,13 @@ func TestLikeFaultsShareALine(t *testing.T) {
 		}
 	}
 }
+
+func TestTreeWithoutAHeadingKeepsItsUnit(t *testing.T) {
+	s := afterCommands(t, "disk=10ms", "write n1 set x 1 ; advance 5ms")
+	for height, want := range map[int]string{1: "5.00 ms", 2: "5.00 ms", 3: "5.00"} {
+		lines := strings.Split(draw(tree.New(), s, 80, height), "\n")
+		if write := lines[height/3]; !strings.HasSuffix(write, want) {
+			t.Errorf("in %d rows, the write has no %q: %s", height, want, write)
+		}
+	}
+}

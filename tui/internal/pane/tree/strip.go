@@ -8,6 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/states"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -204,6 +205,9 @@ func (st *strip) each(s *pane.Scene, put func(grid.Style, string)) {
 	if st.isForgotten {
 		arrow(theme.Bad, string(theme.Head)+" ")
 		put(theme.Strong, "lost "+string(theme.Now))
+	} else if latency.IsDoneBeforeCrash(m) {
+		arrow(theme.Good, string(theme.Head)+" ")
+		put(theme.Strong, strings.ToLower(catalog.Done)+" "+string(theme.Now))
 	} else if m.Abandoned() && !m.Kind().Is(m.State(), sm.Final) {
 		put(theme.Soft, ", and no further")
 	}
