@@ -165,3 +165,13 @@ forge n3 terms=1,2,2 snapshot=3 ; start n3 ; advance 1ms`).View()
 		t.Errorf("n3 has %s", got)
 	}
 }
+
+func TestNameBeforeTheEntryExists(t *testing.T) {
+	for write, want := range map[string]string{"set x 1": "x=1", "set a-long-key 1": "write"} {
+		v := scenariotest.Lines(t, "cluster leader=n1\nrun until commit all = 2; write n1 "+write).View()
+		table := tableOf(v, v.Exec(1).Machine)
+		if got := table.Name(9); got != want || table.Entry != nil {
+			t.Errorf("%s: got %q with the entry %v, want %q without one", write, got, table.Entry, want)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Detail says what is behind a Status.
@@ -86,7 +87,7 @@ func (t *Table) Name(most int) string {
 	case t.Number > 0:
 		return "attempt " + strconv.Itoa(t.Number)
 	case t.Entry == nil:
-		return ""
+		return t.comingName(most)
 	}
 	if contents := logdiff.Contents(t.Entry); contents != "" && len(contents) <= most {
 		return contents
@@ -98,6 +99,17 @@ func (t *Table) Name(most int) string {
 		return entry
 	}
 	return write
+}
+
+// comingName is Name before raft has made the entry.
+func (t *Table) comingName(most int) string {
+	if facts.Is(t.Attempt, catalog.ConfigChange) {
+		return logdiff.ConfigContents
+	}
+	if contents := narrate.ComingContents(t.Attempt); contents != "" && len(contents) <= most {
+		return contents
+	}
+	return "write"
 }
 
 // Words returns the wordings of a cell, the longest first. It has none if the status says it all.

@@ -110,10 +110,14 @@ func writeWaits(v replay.View, m replay.MachineView, what string) finding {
 	node := m.Node()
 	switch m.StateName() {
 	case catalog.Start:
-		if v.Node(node).Role != catalog.Leader {
-			return found(node+" is executing "+what, "Only a leader can store writes, and "+node+" is not the leader.")
+		doing := node + " is executing " + what
+		if facts.InLesson(v) { // a learner would take that for applying it
+			doing = node + " has just received " + what
 		}
-		return found(node+" is executing "+what, "Then it passes the result to raft, which replicates it.")
+		if v.Node(node).Role != catalog.Leader {
+			return found(doing, "Only a leader can store writes, and "+node+" is not the leader.")
+		}
+		return found(doing, "Then it passes the result to raft, which replicates it.")
 	case catalog.Queued:
 		return found(what+" is waiting for earlier writes on "+node, "It reads before it writes, so it must see what they wrote.")
 	case catalog.AwaitFSM:
@@ -224,7 +228,7 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 	if q.Known >= q.Needs {
 		return commitFinding(v, q, entry, what)
 	}
-	f := found(what+" "+q.waits(), q.next(v, entry.Machine))
+	f := found(what+" "+q.waits(v), q.next(v, entry.Machine))
 	if b := facts.CommitBlockage(v, q.Leader, q.Index); b.Exists() { // the next answer may commit nothing
 		f.Why = JoinSentences(whereStored(v, entry.Machine), human.Sentence(latency.Variable(b).Clause()))
 	}

@@ -14,10 +14,15 @@ import (
 type quorum struct{ facts.Majority }
 
 // waits says what a request is waiting for: "is waiting for n2's disk".
-func (q *quorum) waits() string {
+func (q *quorum) waits(v replay.View) string {
+	majority := "a majority"
+	if newest, _ := v.Members(q.Leader); newest != nil && newest.Index == q.Index { // this very entry changes what that is
+		majority = outOf(q.Needs, q.Voters) + " voters"
+	}
+
 	group, needed := q.Deciding()
 	if len(group) == 0 {
-		return "is waiting for a majority, but " + q.absent()
+		return "is waiting for " + majority + ", but " + q.absent()
 	}
 	names, by := nodesOf(group), faultWords(group[0].Fault)
 	whom := anyOf(names, needed)

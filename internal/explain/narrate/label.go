@@ -163,6 +163,15 @@ func Contents(e *replay.Machine) string {
 	return e.Label()
 }
 
+// ComingContents returns the Contents that the entry of a write will have. It is empty unless the write only sets a key to one word.
+func ComingContents(write replay.MachineView) string {
+	words := strings.Split(catalog.ParseRequest(write.Label()).Args, " ")
+	if !isSet(write) || len(words) != 2 {
+		return ""
+	}
+	return words[0] + "=" + words[1]
+}
+
 func diskLabel(m replay.MachineView) Label {
 	work := workOf(m)
 	switch work.Object {

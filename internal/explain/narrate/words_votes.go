@@ -60,6 +60,9 @@ func voteReasonWords(r facts.VoteReason, candidate string, tense tense) string {
 	case facts.OwnVote:
 		return "it" + is + "the candidate"
 	case facts.OwnVoteTold:
+		if facts.InLesson(r.At) { // no lesson explains that message
+			return "it" + is + "the candidate"
+		}
 		return "it" + is + "the candidate, told to campaign by TimeoutNow"
 	case facts.SameLog:
 		return candidate + "'s log" + is + "as up to date as its own"

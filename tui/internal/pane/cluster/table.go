@@ -75,10 +75,7 @@ func (t *table) shade(c grid.Canvas, y int) { c.Mark(t.x, y, t.w, grid.Shaded) }
 
 func (t *table) drawHeader(c grid.Canvas) {
 	line := t.line(c, 0)
-	x := 1
-	if t.name != "" {
-		x = line.Text(x, 0, t.nameStyle(), t.name) + 1
-	}
+	x := line.Text(1, 0, t.nameStyle(), t.name) + 1
 
 	if t.stages == nil {
 		line.Text(x, 0, theme.Soft, "so far")
