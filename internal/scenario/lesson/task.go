@@ -108,6 +108,15 @@ func (task *Task) Steps() []grammar.Command {
 	return slices.DeleteFunc(slices.Clone(task.Solution), Silent)
 }
 
+// StepText returns a step of the solution as the screen lists it. A learner presses space where the author types run until, whose
+// condition is in a language that no lesson teaches. So the author's comment takes its place, if there is one.
+func (task *Task) StepText(step grammar.Command) string {
+	if _, waits := step.(grammar.RunUntil); waits && task.Remarks[step.Position()] != "" {
+		return "run the clock"
+	}
+	return step.String()
+}
+
 // Par returns the number of actions in the solution.
 func (task *Task) Par() (n int) {
 	for _, c := range task.Solution {

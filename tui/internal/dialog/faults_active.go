@@ -23,7 +23,7 @@ const (
 // withActive adds the faults that are in force, with a digit to end each. A node that is down has its own choice.
 func (b *builder) withActive(p Page) Page {
 	active := slices.DeleteFunc(injected.Active(b.View), func(f injected.Fault) bool {
-		return f.Kind == faultlist.Down || f.Kind == faultlist.BadDisk && !b.up(f.Node())
+		return f.Kind == faultlist.Down || f.Kind == faultlist.BadDisk && !b.up(f.Node()) || facts.SetsStage(b.View, &f.Origin)
 	})
 
 	var all []Item

@@ -261,7 +261,7 @@ func (t *pageText) solution(task *lesson.Task, w *Walk, over bool) {
 		case i == next:
 			mark, style = Span{Text: "next  ", Style: theme.Soft}, theme.Strong
 		}
-		t.item(mark, Span{Text: steps[i].String(), Style: style})
+		t.item(mark, Span{Text: task.StepText(steps[i]), Style: style})
 		if remark := task.Remarks[steps[i].Position()]; remark != "" && i == next {
 			t.item(Span{Text: "      "}, Span{Text: remark})
 		}
