@@ -93,6 +93,14 @@ func TestMenuOnlyEndsTheLearnersTimeouts(t *testing.T) {
 	c.hides("timeouts x0.5")
 }
 
+func TestTruncationHasASlideOnTheDisk(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	c := openAt(t, "truncation", 6, 80, 24)
+	c.shows("slide 6 of 7", "the removal is one transaction", "removes entries 4–6", "root: entries 1–3",
+		"the pages, not yet in use", "meta: the root is page", "durable from here on")
+}
+
 func TestDiskOperationThatACrashFollowsIsDone(t *testing.T) {
 	tier.Slow(t)
 	for fault, want := range map[string]string{
