@@ -90,7 +90,8 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 		switch m, ok := p.markAt(outline, x, outlined); {
 		case !ok:
 		case isOnOthersLine(cells, x, m.Node):
-			p.named = append(p.named, namedMark{Mark: m, name: shortName(s.Alias, m.Node, width), column: x})
+			name := nameNextTo(shortName(s.Alias, leaderAt(cells, x), width), shortName(s.Alias, m.Node, width))
+			p.named = append(p.named, namedMark{Mark: m, name: name, column: x})
 		default:
 			line.Rune(x, 0, m.Style, m.Sign)
 		}

@@ -3,6 +3,7 @@ package pane
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftscope/replay/window/overview"
 	"raftscope/tui/internal/grid"
@@ -28,6 +29,20 @@ func isOnOthersLine(cells []overview.Cell, x int, node string) bool {
 	return node != "" && before+here != "" && node != before && node != here
 }
 
+// leaderAt returns the node whose line has a column, or ends there.
+func leaderAt(cells []overview.Cell, x int) string {
+	return cmp.Or(cells[x].Leader, cells[max(0, x-1)].Leader)
+}
+
+// nameNextTo leaves out the words that a node's name shares with the leader's: next to consul-server-1, consul-server-2 is "…2".
+func nameNextTo(leader, node string) string {
+	shared := node[:strings.LastIndexAny(node, "-._:")+1]
+	if shared == "" || shared == node || !strings.HasPrefix(leader, shared) {
+		return node
+	}
+	return string(grid.Ellipsis) + node[len(shared):]
+}
+
 // namedFrom returns the first column that a leader's line needs, with the names of its marks.
 func (p *Timeline) namedFrom(begin, end int) int {
 	from := begin
@@ -42,13 +57,13 @@ func (p *Timeline) namedFrom(begin, end int) int {
 // namedSigns are in the order in which their marks get room.
 var namedSigns = []rune{theme.Resigned, theme.Failed, theme.Removed}
 
-// drawNamedMarks draws them on what is left of the line. A fault only gives way to a mark that has no other room.
+// drawNamedMarks draws them on what is left of the line. A lesser sign only gives way to a mark that has no other room.
 func (p *Timeline) drawNamedMarks(line grid.Canvas, cells []overview.Cell) {
 	slices.SortStableFunc(p.named, func(a, b namedMark) int {
 		return cmp.Compare(slices.Index(namedSigns, a.Sign), slices.Index(namedSigns, b.Sign))
 	})
 	for i := range p.named {
-		if m := &p.named[i]; !m.draw(line, cells, theme.Led, theme.Waiting, theme.Outage, theme.Slow) {
+		if m := &p.named[i]; !m.draw(line, cells, theme.Led, theme.Waiting) {
 			m.draw(line, cells, theme.Led, theme.Waiting, theme.Outage, theme.Slow, theme.Fault)
 		}
 	}
@@ -57,7 +72,7 @@ func (p *Timeline) drawNamedMarks(line grid.Canvas, cells []overview.Cell) {
 // draw draws a mark over some signs, and reports whether it has found room. It covers the column of its moment, if possible
 // with its sign.
 func (m *namedMark) draw(line grid.Canvas, cells []overview.Cell, over ...rune) bool {
-	leader := cmp.Or(cells[m.column].Leader, cells[max(0, m.column-1)].Leader)
+	leader := leaderAt(cells, m.column)
 	hasOtherLeader := func(c overview.Cell) bool { return c.Leader != "" && c.Leader != leader }
 
 	w := grid.Width(m.name) + 1

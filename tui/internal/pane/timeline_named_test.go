@@ -97,3 +97,17 @@ func TestMarkOfAnOutcomeHasItsName(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+func TestMarkLeavesOutWhatTheNamesShare(t *testing.T) {
+	for other, want := range map[string]string{"db-12": "·db-1 ━…12✗━", "web-2": "·db-1 ━web-2✗━"} {
+		s := recordertest.New()
+		r := reign{s, s.Born("node", other, 1, "", other, ""), s.Born("node", "db-1", 1, "", "db-1", "")}
+		r.pass()
+		r.elect(r.n2, 2)
+		r.pass()
+		r.Move(r.n1, "CRASHED")
+		if got := r.line(t, new(pane.Timeline)); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
