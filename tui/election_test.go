@@ -48,7 +48,8 @@ func TestElectionEndsOnTheWinner(t *testing.T) {
 	}
 }
 
-func TestElectionOfALessonEndsOnTheWinner(t *testing.T) {
+// A learner who solves the task sees the split vote. Without that, the screen follows the winner.
+func TestElectionOfALessonEndsOnWhatItExplains(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	for _, line := range []string{"", "elect n1 ; elect n2", "elect n2 ; elect n1", "timeout n1 ; timeout n2"} {
@@ -62,10 +63,12 @@ func TestElectionOfALessonEndsOnTheWinner(t *testing.T) {
 		}
 		c.command(line)
 		c.keys("space").until(func() bool { return !c.running() && !c.busy() })
-		c.showsWinner()
-		if line != "" {
-			c.graded("solved with 2 actions.")
+		if line == "" {
+			c.showsWinner()
+			continue
 		}
+		c.shows("n1 did not win term 3", "already had a vote for itself", "★ leader    term 4")
+		c.graded("solved with 2 actions.")
 	}
 }
 
