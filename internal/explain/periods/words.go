@@ -201,7 +201,7 @@ func errorsText(p *Period) string {
 
 // Quote returns an error in quotes, and cuts a long one.
 func Quote(err string) string {
-	const errorMax = 48 // characters
+	const errorMax = 72 // characters, which is enough for raft's own errors
 	return strconv.Quote(human.ClipError(catalog.ShortError(err), errorMax))
 }
 
