@@ -10,7 +10,8 @@ import (
 )
 
 // Logs draws the logs of all nodes at one or several moments, which are next to each other in order of
-// time. It strikes out the entries that a node had at the moment before and has no longer.
+// time. It strikes out the entries that a node had at the moment before and has no longer. If a node wins an election at one
+// of several moments, it says so, and marks the voters.
 func Logs(moments []replay.View, opt Options) *Scene {
 	moments = slices.SortedStableFunc(slices.Values(moments), func(a, b replay.View) int { return a.Events() - b.Events() })
 	p := logsPicture{Scene: new(Scene), panels: make([]logsPanel, len(moments))}
@@ -59,6 +60,7 @@ type logsPicture struct {
 type logsPanel struct {
 	logdiff.Logs
 	time   string                          // "3.330 s"
+	won    victory                         // only if there are several moments
 	stateW float64                         // room for the states of the nodes, which are before their boxes
 	x      float64                         // of the first box
 	gone   map[*logdiff.Node]catalog.Range // what each node has no longer
@@ -82,6 +84,9 @@ func (p *logsPicture) read(moments []replay.View, names []string) {
 	for i := range p.panels {
 		l := &p.panels[i]
 		l.time, l.gone = seconds(moments[i].Now(), decimals), make(map[*logdiff.Node]catalog.Range)
+		if len(moments) > 1 {
+			l.won = victoryAt(moments[i])
+		}
 		for k := range l.Nodes {
 			n := &l.Nodes[k]
 			if l.gone[n] = n.Truncated; i > 0 {

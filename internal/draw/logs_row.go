@@ -11,7 +11,7 @@ import (
 
 // header draws the time of a panel and the indexes above its boxes.
 func (p *logsPicture) header(l *logsPanel, y float64) {
-	p.Text(l.x, y, "at "+l.time, timeStyle)
+	p.Text(l.x, y, l.caption(), timeStyle)
 	if p.last == 0 {
 		return
 	}
@@ -56,6 +56,8 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 	if n.State.Role == catalog.Leader {
 		p.marks.leader = true
 		p.Star(Ink, Pt(l.x-15, y+p.boxH/2), 7)
+	} else {
+		p.vote(l, name, Pt(l.x-15, y+p.boxH/2))
 	}
 	if p.last == 0 {
 		return 0

@@ -67,7 +67,7 @@ func (p *logsPicture) arrange() {
 	for i := range p.panels {
 		l := &p.panels[i]
 		l.x = x + l.stateW + starRoom
-		x = l.x + max(p.width(), timeStyle.Width("at "+l.time)) + panelGap
+		x = l.x + max(p.width(), timeStyle.Width(l.caption())) + panelGap
 	}
 	p.W = x - panelGap + margin
 }

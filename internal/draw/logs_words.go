@@ -13,7 +13,7 @@ import (
 )
 
 // logMarks are the marks that occur in a picture of logs.
-type logMarks struct{ committed, pale, writing, cached, leader, conflict, gone, restarted bool }
+type logMarks struct{ committed, pale, writing, cached, leader, voted, conflict, gone, restarted bool }
 
 // finding says what changed between the moments, and how the logs are at the last one. If nothing
 // notable changed, it only says the latter.
@@ -88,6 +88,11 @@ func (p *logsPicture) removed(last *logsPanel) string {
 // describe returns a sentence about each node at each moment.
 func (p *logsPicture) describe() string {
 	var b strings.Builder
+	for i := range p.panels {
+		if l := &p.panels[i]; l.won.text != "" {
+			fmt.Fprintf(&b, "At %s, %s%s.\n", l.time, l.won.text, narrate.Around(", voted for by ", clean(narrate.List(l.won.voters)), ""))
+		}
+	}
 	for l, n := range p.nodes {
 		fmt.Fprintf(&b, "At %s, %s (%s) has %s", l.time, n.Short, strings.Join(stateOf(n), ", "), p.has(l, n))
 		if n.Committed > 0 {
@@ -145,6 +150,7 @@ func (p *logsPicture) legend(y float64) float64 {
 		p.Outline(box(x, y), 2, Paper, Edge, "")
 	})
 	l.add(marks.leader, 14, "leader", func(x, y float64) { p.Star(Ink, Pt(x+7, y-4), 7) })
+	l.add(marks.voted, 14, "voted for the winner", func(x, y float64) { p.checkMark(Pt(x+7, y-4)) })
 	l.add(marks.conflict, 22, "conflicts with the leader's entry", func(x, y float64) {
 		p.Outline(box(x, y), 2, Paper, Edge, "")
 		p.corner(box(x, y))

@@ -23,6 +23,34 @@ const (
 	eventsLoaded = 8 * eventsMax
 )
 
+// messagesBefore is how many requests MessagesAround shows before its time. With their responses, they fill a screen.
+const messagesBefore = 8
+
+// MessagesAround is Messages for what has led to a time, and for a moment after it.
+func MessagesAround(ctx context.Context, v replay.View, at sm.Time, opt Options) (*Scene, error) {
+	then := v
+	if at < v.Now() {
+		var err error
+		if then, err = window.RunOf(v.Timeline()).AtTime(ctx, at); err != nil {
+			return nil, err
+		}
+	}
+
+	var sent []sm.Time
+	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.PreVoteRPC, catalog.VoteRPC, catalog.InstallRPC, catalog.TimeoutNow} {
+		for m := range then.Recent(kind, "", messagesBefore) {
+			sent = append(sent, m.Born())
+		}
+	}
+	slices.Sort(sent)
+
+	var from sm.Time
+	if len(sent) > 0 {
+		from = sent[max(0, len(sent)-messagesBefore)] - beforeFirst
+	}
+	return Messages(ctx, v, max(from, 1), at+afterLast, opt)
+}
+
 // loadPart returns the times at which a picture begins and ends, and a view that has the events for it.
 func loadPart(ctx context.Context, v replay.View, from, to sm.Time) (_ replay.View, _, _ sm.Time, err error) {
 	if from == 0 && to == 0 && !v.Timeline().Traced() { // a trace shows no faults

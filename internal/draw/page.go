@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 )
 
@@ -23,12 +24,15 @@ var (
 	softCenter = Style{Size: 12, Role: Soft, Align: Center}
 )
 
+// titleMax is the largest number of characters of a title. A violation with its cause and its remedy fits.
+const titleMax = 1000
+
 // head draws the title, why it is so, and a note on how to read the picture. The title includes its second sentence if
 // there is room. head returns where the picture can begin.
 func head(s *Scene, title narrate.Headline, why, note, file string) (y float64) {
 	width := s.W - 2*margin
-	s.Title = clean(title.Text)
-	if both := s.Title + " " + clean(title.More); title.More != "" && titleStyle.Width(both) <= width {
+	s.Title = human.Clean(human.Clip(title.Text, titleMax))
+	if both := s.Title + " " + human.Clean(title.More); title.More != "" && titleStyle.Width(both) <= width {
 		s.Title = both
 	}
 	if !strings.Contains(s.Title, ". ") {
