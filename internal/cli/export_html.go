@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/sidejobs/export/html"
+	"raftscope/internal/sidejobs/export/markdown"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/window"
@@ -103,7 +104,7 @@ func (j *exportJob) makePage(ctx context.Context, r *recording) (*html.Page, err
 }
 
 func pageSource(ctx context.Context, r *recording) (html.Source, error) {
-	src := html.Source{Name: r.in.title(), Files: input.Words(r.in.names()...), Header: r.header, Copies: copiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
+	src := html.Source{Name: r.in.title(), Files: input.Words(r.in.names()...), Header: r.header, Copies: markdown.CopiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
 	if !r.progress.Complete && !r.progress.Damage.Cut {
 		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
 	}

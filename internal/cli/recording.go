@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/report"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
@@ -209,17 +210,14 @@ func wrongText(what string, err error) error {
 	return fmt.Errorf("%s: %w", what, err)
 }
 
-// root returns the root of the tree: the machine with a name, or else the first finding in server logs, or the defaultRoot.
+// root returns the root of the tree: the machine with a name, or else report.DefaultRoot.
 // In a long run, root changes the timeline of r to one that has all of the tree.
 func (r *recording) root(ctx context.Context, name string) (*replay.Machine, error) {
 	if r.view.Events() == 0 {
 		return nil, errors.New("there are no events here, so there is no ROOT")
 	}
 	if name == "" {
-		if findings := r.view.Findings(); len(findings) > 0 {
-			return findings[0], nil
-		}
-		ref, err := defaultRoot(ctx, r.view)
+		ref, err := report.DefaultRoot(ctx, r.view)
 		if err != nil {
 			return nil, err
 		}

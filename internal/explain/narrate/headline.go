@@ -132,7 +132,7 @@ func completed(v replay.View, f finding, w replay.MachineView) finding {
 }
 
 func withViolation(v replay.View, f finding, w replay.MachineView) finding {
-	if b, ok := brokenBy(v, w); ok && !hasOutlivedStall(v, w, b) {
+	if b, ok := BrokenBy(v, w); ok && !hasOutlivedStall(v, w, b) {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
 			f.More = "This breaks " + facts.Invariant(v, clipLabel(b.Rule)) + "."
 			return f
@@ -149,8 +149,8 @@ func withViolation(v replay.View, f finding, w replay.MachineView) finding {
 	return f
 }
 
-// brokenBy returns the newest violation that involves a machine, or the entry of a request.
-func brokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) {
+// BrokenBy returns the newest violation that involves a machine, or the entry of a request.
+func BrokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) {
 	if b, ok = v.BrokenBy(m.Machine); ok || !isCall(m.Kind().Model()) {
 		return b, ok
 	}

@@ -22,7 +22,7 @@ func again(b *strings.Builder, m *replay.Machine, src Source) {
 	}
 	with := ""
 	if version := src.Versions["raftscope"]; strings.HasPrefix(version, "v") {
-		with = " with raftscope " + prose(version)
+		with = " with raftscope " + excerpt(version)
 	}
 	if src.Versions[source.RaftModule] == source.LocalCopy {
 		with += ", if raft has the same local changes"

@@ -53,7 +53,7 @@ func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
 	b.WriteString("\n### What happened\n\n")
 	for _, step := range s.Steps {
 		if step.Skipped > 0 {
-			fmt.Fprintf(b, "- … %d more\n", step.Skipped)
+			fmt.Fprintf(b, "- This list leaves out %s.\n", human.Count(step.Skipped, "step"))
 		}
 		fmt.Fprintf(b, "- **%s:** %s\n", step.At, prose(step.Text))
 	}
@@ -131,7 +131,7 @@ func beginning(v replay.View, m *replay.Machine) (entry *replay.Machine, event i
 // clockOf returns how to write times as the picture does: those of logs are since the start of the run, those of a
 // tree since the birth of its root.
 func clockOf(v replay.View, m *replay.Machine) func(at sm.Time) string {
-	if Moments(v, m) != nil {
+	if beforeAndAfter(v, m) != nil {
 		return func(at sm.Time) string { return human.Rounded(at, 3) }
 	}
 	return func(at sm.Time) string {

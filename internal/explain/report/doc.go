@@ -4,8 +4,8 @@
 //	var survey report.Survey
 //	err := survey.Add(ctx, window.OnlyPart(v))
 //	m := v.Find(survey.Picked.Operation).Machine
-//	page := report.Page(v, m, report.Source{File: "run.rsc", Picture: "run-exec12.png", Survey: &survey})
+//	page := report.Page(v, m, report.Source{File: "run.rsc", Survey: &survey})
 //
 // The page is Markdown as GitHub shows it. The words come from package narrate. Texts from a recording
-// cannot become links, images or mentions.
+// cannot become links, images or mentions. Package markdown adds the pictures, and writes the files.
 package report

@@ -1,14 +1,14 @@
 package report
 
 import (
+	"net/url"
 	"regexp"
 	"strings"
 
 	"raftscope/internal/base/human"
 )
 
-// textMax is the largest number of characters of a text from the run. The sentences of package narrate are
-// shorter.
+// textMax is the largest number of characters of a name or an error from the run. A sentence has no limit.
 const textMax = 500
 
 // marks are the characters that mean something to Markdown inside a line. HTML begins with one of them too.
@@ -21,14 +21,14 @@ var live = regexp.MustCompile(`(?i)[@#:$]|www\.|\bgh-\d|\b[0-9a-f]{7,40}\b`)
 // prose returns a text as it has to be written in a paragraph, a heading or a list. Words like exec#12 become
 // code, which GitHub leaves alone.
 func prose(s string) string {
-	words := strings.Fields(human.Clip(human.Clean(s), textMax))
+	words := strings.Fields(human.Clean(s))
 	for i, word := range words {
 		core := strings.TrimLeft(word, `("'`)
 		before := word[:len(word)-len(core)]
 		core = strings.TrimRight(core, `)"',;:.?!`)
 		after := word[len(before)+len(core):]
 		if live.MatchString(core) {
-			words[i] = before + code(core) + after
+			words[i] = before + span(core) + after
 		} else {
 			words[i] = marks.Replace(word)
 		}
@@ -36,12 +36,31 @@ func prose(s string) string {
 	return strings.Join(words, " ")
 }
 
-// cell is prose for a table, where a bar ends the cell.
-func cell(s string) string { return strings.ReplaceAll(prose(s), "|", "&#124;") }
+// excerpt is prose for a text from the run, which can have any length.
+func excerpt(s string) string { return prose(human.Clip(s, textMax)) }
 
-// code returns a text as code inside a line.
-func code(s string) string {
-	s = human.Clip(human.Clean(s), textMax)
+// opener matches what makes a line a list, a quote or a rule, up to its mark. prose has dealt with all other marks.
+var opener = regexp.MustCompile(`^(\d+)([.)])|^()([-+>])`)
+
+// block is prose for a text that begins a line.
+func block(s string) string { return opener.ReplaceAllString(prose(s), `$1$3\$2$4`) }
+
+// cell is an excerpt for a table, where a bar ends the cell.
+func cell(s string) string { return strings.ReplaceAll(excerpt(s), "|", "&#124;") }
+
+// image returns the line that shows a picture, or "" if there is none.
+func image(p Picture) string {
+	if p.Path == "" {
+		return ""
+	}
+	return "![" + prose(p.Shows) + "](" + (&url.URL{Path: p.Path}).String() + ")"
+}
+
+// code returns a text from the run as code inside a line.
+func code(s string) string { return span(human.Clip(human.Clean(s), textMax)) }
+
+// span is code for a clean text, and keeps all of it.
+func span(s string) string {
 	if strings.TrimSpace(s) == "" {
 		return ""
 	}

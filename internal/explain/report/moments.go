@@ -1,14 +1,55 @@
 package report
 
 import (
+	"context"
+	"slices"
+
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm/catalog"
 )
 
-// Moments returns the moments whose logs show what a page says: when the client got an error or a node still had its
-// entries, and when it was decided what became of them. It returns nil if the tree of the machine shows more.
-func Moments(v replay.View, m *replay.Machine) []replay.View {
+// Moments returns the moments whose logs show what a page says, in order: when the client got its response or a node still had its
+// entries, when a leader without them was elected, and when it was decided what became of them. It returns nil if the tree of the
+// machine shows more. It fails like window.Run.Load.
+func Moments(ctx context.Context, v replay.View, m *replay.Machine) ([]replay.View, error) {
+	all := beforeAndAfter(v, m)
+	if all == nil {
+		return nil, nil
+	}
+
+	if event, ok := electionAgainst(v, m); ok {
+		t := v.Timeline()
+		if !t.IsLoaded(event) { // a leader that is cut off can take a write long after that election
+			then, err := window.RunOf(t).At(ctx, event+1)
+			if err != nil {
+				return nil, err
+			}
+			t = then.Timeline()
+		}
+		all = append(all, t.At(min(t.EndOfInstant(event), v.Events())))
+	}
+	slices.SortStableFunc(all, func(a, b replay.View) int { return a.Events() - b.Events() })
+	return slices.CompactFunc(all, func(a, b replay.View) bool { return a.Events() == b.Events() }), nil
+}
+
+// electionAgainst returns the event at which a node without the entry of a machine became the leader that decided its fate.
+func electionAgainst(v replay.View, m *replay.Machine) (event int, ok bool) {
+	entry, _ := beginning(v, m)
+	if v.Of(m).Removed() {
+		entry = m
+	}
+	if entry == nil {
+		return 0, false
+	}
+
+	next, ok := facts.SuccessorOf(facts.Decision(v, entry), entry)
+	return next.Event, ok && !next.HadEntry
+}
+
+// beforeAndAfter is Moments without the election.
+func beforeAndAfter(v replay.View, m *replay.Machine) []replay.View {
 	t := v.Timeline()
 	after := func(event int) replay.View { return t.At(min(t.EndOfInstant(event), v.Events())) }
 	w := v.Of(m)
@@ -20,9 +61,17 @@ func Moments(v replay.View, m *replay.Machine) []replay.View {
 	}
 	o := v.Outcome(m)
 	decided, ok := decided(v, m, o)
-	if !ok || o.Told == catalog.ToldOK && !o.IsGone() {
+	switch {
+	case o.Told == catalog.ToldOK && (o.IsGone() || wasTakenBack(v, m)):
+		// A power cut can take a copy in the instant of the ok. A node that is cut off keeps its copy, so a rival decides.
+		if !o.IsGone() || !ok {
+			decided = facts.Decision(v, o.Entry).Events() - 1
+		}
+		return []replay.View{t.At(facts.LastMove(w) + 1), after(decided)}
+	case !ok || o.Told == catalog.ToldOK:
 		return nil
 	}
+
 	told, _ := t.RestOf(m)
 	switch told = min(told, v.Events()); {
 	case w.Open():

@@ -15,7 +15,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/source"
 	"raftscope/replay"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/rules"
 	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -24,17 +24,17 @@ import (
 // Source says where a run comes from, and how to get it again.
 type Source struct {
 	File     string            // of the recording
-	Picture  string            // the file with the picture, as a link needs it
+	Picture  Picture           // of the machine
 	Versions map[string]string // of the programs and libraries in the run
 	Copies   []string          // the raft.db files that the nodes started with: "n1 with alpha.db"
 	Commands []string          // the lines of a scenario that gives the same run, as package grammar prints them; nil if there is none
-	Notes    notes.List
+	Notes    []Note
 
 	Survey *Survey // a long run needs it
 }
 
 // Page returns the outcome of a run, and a page about one machine: what became of it and why, what kind of run it is from, where the time went,
-// what happened, and how to get the same run.
+// what happened, the user's notes, and how to get the same run.
 func Page(v replay.View, m *replay.Machine, src Source) string {
 	if src.Survey == nil {
 		src.Survey = new(Survey)
@@ -43,23 +43,25 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	isTakenBack := wasTakenBack(v, m)
 	var b strings.Builder
 	run := &src.Survey.run
-	writeOutcome(&b, &run.Outcome)
+	said := &told{nodes: v.Roster()}
+	writeOutcome(&b, said, &run.Outcome)
 
-	h, why := narrate.Describe(v, m, nil)
-	title := prose(strings.TrimSuffix(h.Text, "."))
-	fmt.Fprintf(&b, "## %s\n", title)
-	story := wordByWord(h.More + " " + why)
-	if titleHasAnswer := len(blame.OutagesBehindLoss(v, v.Of(m))) > 0 && isTakenBack; !titleHasAnswer {
+	h, why := narrate.DescribeSpelledOut(v, m, nil)
+	title, rest := titleOf(v, m, h.Text, said)
+	fmt.Fprintf(&b, "## %s\n", prose(strings.TrimSuffix(title, ".")))
+	story := block(rest + " " + said.fresh(h.More) + " " + said.fresh(why))
+	_, isBroken := narrate.BrokenBy(v, v.Of(m))
+	if titleHasAnswer := isTakenBack && (isBroken || len(blame.OutagesBehindLoss(v, v.Of(m))) > 0); !titleHasAnswer {
 		story += answer(v, m)
 	}
 	paragraph(&b, story)
 	if _, first, last := subjects(v, m); !isLoaded(v, first, last) {
 		paragraph(&b, "This lasted too long to load at once. So the page leaves out what happened meanwhile, and may not know what it waited for.")
 	}
-	brokenRules(&b, run, src.Versions[source.RaftModule])
+	brokenRules(&b, said, run, src.Versions[source.RaftModule])
 	src.Survey.meanwhile(&b, v, m, isTakenBack)
 	paragraph(&b, prose(Origin(v, src)+inferredLinks(v)))
-	fmt.Fprintf(&b, "\n![%s](%s)\n", title, src.Picture)
+	paragraph(&b, image(src.Picture))
 	if !isTakenBack { // its latency has nothing to do with that
 		times(&b, v, m)
 	}
@@ -67,25 +69,33 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	for _, rule := range legendOf(v, m, run) {
 		paragraph(&b, prose(human.Capital(rule)))
 	}
-	listNotes(&b, v, src.Notes)
+	writeNotes(&b, src.Notes)
 	again(&b, m, src)
 	return b.String()
+}
+
+// titleOf returns the title of a page, and what that lacks of the machine's headline. If the outcome has already told the headline's
+// first sentence, the title only names the topic.
+func titleOf(v replay.View, m *replay.Machine, headline string, said *told) (title, rest string) {
+	if first, _ := said.cut(headline); !said.has(first) {
+		return said.fresh(headline), ""
+	}
+
+	switch broken, isBroken := narrate.BrokenBy(v, v.Of(m)); {
+	case isBroken:
+		title = "The invariant " + broken.Rule + " is broken"
+	case m.Kind().Model() == catalog.Node:
+		title = "More about " + m.Node()
+	default:
+		title = "More about " + m.Name()
+	}
+	return title, said.fresh(headline)
 }
 
 // wasTakenBack reports whether a machine is a write that was acknowledged, and lost later.
 func wasTakenBack(v replay.View, m *replay.Machine) bool {
 	isAcknowledged := m.Kind().Model() == catalog.Exec && v.Outcome(m).Told == catalog.ToldOK
 	return isAcknowledged && facts.MayUnsettle(v) && facts.IsTakenBack(v, v, m)
-}
-
-// listNotes writes the user's notes.
-func listNotes(b *strings.Builder, v replay.View, all notes.List) {
-	if len(all) > 0 {
-		b.WriteString("\n**Notes:**\n\n")
-	}
-	for _, n := range all {
-		b.WriteString("- " + n.Clock(v.Timeline()) + ":" + wordByWord(n.Text) + "\n")
-	}
 }
 
 func paragraph(b *strings.Builder, text string) {
@@ -128,7 +138,7 @@ func answers(c facts.Call) string {
 // Origin says in plain text what kind of run this is, and what raftscope is.
 func Origin(v replay.View, src Source) string {
 	t := v.Timeline()
-	raft := strings.TrimSpace("hashicorp/raft " + src.Versions[source.RaftModule])
+	raft := strings.TrimSpace("hashicorp/raft " + human.Clip(src.Versions[source.RaftModule], textMax))
 	switch {
 	case t.Derived():
 		return "This is derived from the logs of servers by raftscope, a debugger for raft."
@@ -163,7 +173,7 @@ func inferredLinks(v replay.View) string {
 const brokenMax = 3
 
 // brokenRules writes which of raft's rules the run breaks. raft is the version that has made it.
-func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
+func brokenRules(b *strings.Builder, said *told, run *health.Survey, raft string) {
 	all := run.Violations
 	if len(all) == 0 {
 		return
@@ -176,14 +186,28 @@ func brokenRules(b *strings.Builder, run *health.Survey, raft string) {
 	var list narrate.ViolationList
 	list.Follows(b.String())
 	for _, broken := range all[:min(len(all), brokenMax)] {
-		fmt.Fprintf(b, "- %s: %s\n", prose(broken.Rule), prose(list.Next(broken).Sentence))
+		broken = narrate.SpelledOut(broken)
+		if outages := broken.Reason.Tampering.Outages; len(outages) > 0 && said.mentions(outages.String()) {
+			broken = narrate.WithoutOutages(broken)
+		}
+		if row := said.fresh(brokenRow(list.Next(broken), said)); row != "" {
+			b.WriteString("- " + block(row) + "\n")
+		}
 	}
 	if n := len(all) - brokenMax; n > 0 {
-		fmt.Fprintf(b, "- %d more\n", n)
+		fmt.Fprintf(b, "- This list leaves out %s.\n", human.Count(n, "violation"))
 	}
 	if knownbugs.SuspectsCopy(raft, run.Bugs) {
 		paragraph(b, knownbugs.Advice(raft))
 	}
+}
+
+// brokenRow returns a violation with the name of its rule. It only refers to one that the page has told.
+func brokenRow(broken rules.Violation, said *told) string {
+	if first, causes := said.cut(broken.Sentence); said.mentions(first) {
+		return broken.Rule + ", as described above. " + human.Sentence(causes)
+	}
+	return broken.Rule + ": " + human.Sentence(broken.Sentence)
 }
 
 // times writes where the time of a write went. It leaves out parts below a hundredth.

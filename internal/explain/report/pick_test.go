@@ -38,7 +38,7 @@ func TestPageIsAboutTheWorstHarm(t *testing.T) {
 		{"crash n2; " + load + "advance 4s", catalog.Exec, "stalls", "the leader n2 crashes", "writes failed with"},
 		{"client rate=10 set=1 node=n1; advance 2s; client stop; transfer n3 wait", catalog.Exec, "example", "not the leader", "won the election"},
 		{load + "delay append n2 by=2s count=1; advance 3s; write n1 set x 1 wait", catalog.Exec, "stalls", "| n2's disk", "## set x 1"},
-		{load + "cut n3; advance 3s", catalog.Node, "stuck", "## n3 is", "where the time went"},
+		{load + "cut n3; advance 3s", catalog.Node, "stuck", "## More about n3\n\nn3 wants to become leader, but it is cut off.", "where the time went"},
 		{"write leader add n 1 retry; run until last n1 >= 3; crash n2; advance 8s", catalog.Exec, "twice", "## add n 1 was applied twice", "◆"},
 		{load, catalog.Exec, "slowest", "where the time went", "◆ cut"},
 	} {

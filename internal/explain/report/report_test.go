@@ -45,7 +45,7 @@ func TestPages(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			tier.SlowAfterFirst(t)
 			v := scenariotest.Run(t, p.scenario).View()
-			src := Source{File: "run.rsc", Picture: "run.png", Commands: []string{"write leader set x 1"}, Versions: map[string]string{"github.com/hashicorp/raft": "v1"}}
+			src := Source{File: "run.rsc", Picture: Picture{"run.png", "The picture"}, Commands: []string{"write leader set x 1"}, Versions: map[string]string{"github.com/hashicorp/raft": "v1"}}
 			m, _ := pick(t, v)
 			if p.root != nil {
 				m = p.root(v)
@@ -111,7 +111,7 @@ func TestHostilePage(t *testing.T) {
 	v := timelinetest.Of(t, s.Events).View()
 	m, _ := pick(t, v)
 	golden.Same(t, "testdata/hostile.md", Page(v, m, Source{
-		File: "a`b @all.rsc", Picture: "a.png", Versions: map[string]string{evil: evil}, Commands: []string{"write n1 set x \"```\""},
+		File: "a`b @all.rsc", Picture: Picture{"a (1).png", evil}, Versions: map[string]string{evil: evil}, Commands: []string{"write n1 set x \"```\""},
 	}))
 }
 
@@ -130,7 +130,7 @@ func TestProse(t *testing.T) {
 			t.Errorf("%q: got %s, want %s", in, got, want)
 		}
 	}
-	if got := prose(strings.Repeat("a ", 1e6)); len(got) > 2*textMax {
+	if got := excerpt(strings.Repeat("a ", 1e6)); len(got) > 2*textMax {
 		t.Errorf("a long text gives %d bytes", len(got))
 	}
 }

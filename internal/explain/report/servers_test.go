@@ -60,8 +60,8 @@ func TestServers(t *testing.T) {
 		part("history", history.CheckRun(context.Background(), v).WriteLines(&b))
 		if w := v.SlowestWrite(); w.Known() {
 			part("tree", v.Tree(w.Machine, replay.Options{}).Text(&b, replay.Style{}))
-			b.WriteString(report.Page(v, w.Machine, report.Source{File: "servers", Picture: "write.png"}))
-			b.WriteString(report.Page(v, v.LastExec().Machine, report.Source{File: "servers", Picture: "write.png"}))
+			b.WriteString(report.Page(v, w.Machine, report.Source{File: "servers", Picture: report.Picture{Path: "write.png", Shows: "The write"}}))
+			b.WriteString(report.Page(v, v.LastExec().Machine, report.Source{File: "servers", Picture: report.Picture{Path: "write.png", Shows: "The write"}}))
 		}
 		golden.Same(t, "testdata/servers-"+numbers+".txt", b.String())
 	}

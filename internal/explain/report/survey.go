@@ -60,22 +60,21 @@ func (s *Survey) meanwhile(b *strings.Builder, v replay.View, m *replay.Machine,
 }
 
 // writeOutcome writes what happened in the whole run.
-func writeOutcome(b *strings.Builder, o *outcome.Outcome) {
+func writeOutcome(b *strings.Builder, said *told, o *outcome.Outcome) {
 	if o.Counts.All()+len(o.Items) == 0 && o.Failure == nil {
 		return
 	}
 
+	// Each line keeps its first sentence, which says what it is about. Other lines may only have that as a circumstance.
 	const itemsMax = 4
-	for _, line := range o.Lines(itemsMax) {
-		b.WriteString("-" + wordByWord(line) + "\n")
+	lines := o.Lines(itemsMax)
+	for _, line := range lines {
+		harm, _ := said.cut(line)
+		said.add(harm)
+	}
+	for _, line := range lines {
+		harm, circumstances := said.cut(line)
+		b.WriteString("- " + block(harm+" "+said.fresh(circumstances)) + "\n")
 	}
 	b.WriteString("\n")
-}
-
-// wordByWord escapes a text that prose would cut. Each word gets a space before it.
-func wordByWord(text string) (escaped string) {
-	for word := range strings.FieldsSeq(text) {
-		escaped += " " + prose(word)
-	}
-	return escaped
 }

@@ -56,7 +56,7 @@ func (b *builder) first(ctx context.Context, pick report.Choice) (*first, error)
 
 // pictureOf returns a picture that shows more about a machine than its tree: the logs before and after, or the messages.
 func (b *builder) pictureOf(m *replay.Machine) picture {
-	if moments := report.Moments(b.v, m); moments != nil {
+	if moments, _ := report.Moments(context.Background(), b.v, m); moments != nil { // a page does without what it cannot load
 		return inline(draw.Logs(moments, draw.Options{Title: b.headlineOf(m).Text, Nodes: b.pictureNodes()}))
 	}
 	if _, took := b.v.Motion(b.v.Of(m)); m.Kind().Model() == catalog.Election && took > 0 {

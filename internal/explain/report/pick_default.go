@@ -1,4 +1,4 @@
-package cli
+package report
 
 import (
 	"cmp"
@@ -13,9 +13,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// defaultRoot returns the newest write, or else the newest election. Tests of dqlite's raft have neither, but they have disk
-// operations. A statement that only read comes last. The result is zero if there is none of these.
-func defaultRoot(ctx context.Context, v replay.View) (cond.Ref, error) {
+// DefaultRoot returns the first finding in server logs, the newest write, or else the newest election. Tests of dqlite's raft have
+// none, but they have disk operations. A statement that only read comes last. The result is zero if there is none of these.
+func DefaultRoot(ctx context.Context, v replay.View) (cond.Ref, error) {
+	if findings := v.Findings(); len(findings) > 0 {
+		return findings[0].Ref(), nil
+	}
+
 	write, err := newestWrite(ctx, v)
 	if err != nil || write != (cond.Ref{}) {
 		return write, err

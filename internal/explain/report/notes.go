@@ -1,0 +1,34 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Note is a user's note, as a section of a page.
+type Note struct {
+	Text    string
+	Clock   string // its moment
+	Branch  int    // 0 if it is on that of the page
+	Picture Picture
+}
+
+// Picture is a file that a page shows. The zero value is none.
+type Picture struct {
+	Path  string // from the folder of the page, with slashes
+	Shows string // in plain text, for readers who cannot see it
+}
+
+// writeNotes writes a section for each note. They have the numbers that they have in the cockpit.
+func writeNotes(b *strings.Builder, all []Note) {
+	for i, n := range all {
+		fmt.Fprintf(b, "\n### Note %d, at %s", i+1, n.Clock)
+		if n.Branch != 0 {
+			fmt.Fprintf(b, " on branch %d, where the run took another course", n.Branch)
+		}
+		b.WriteString("\n")
+
+		paragraph(b, block(n.Text))
+		paragraph(b, image(n.Picture))
+	}
+}
