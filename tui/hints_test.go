@@ -97,6 +97,7 @@ var hintCases = []hintCase{
 	{before: "hold disk n1 ; set x 1 ; run 9ms ; pause n2 ; fill n3 ; kill n3 ; bandwidth n1 | n2 1Mbit", line: "reconnect all"},
 	{line: "save taken.rsc"},
 	{line: "save a.txt"},
+	{before: "report a.md ; set x 1 wait", line: "report a.md"},
 	{open: forkOfAnOverwrittenFile, line: "save b.rsc"},
 	{open: runOfGo126, line: "crash n3"},
 	{open: runOfGo126, line: "share"},

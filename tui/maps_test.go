@@ -190,7 +190,7 @@ func doesInDialog(c *cockpit, key string) bool {
 var lines = []string{
 	"goto 1ms", "goto +1ms", "goto -1ms", "goto event 10", "goto home", "goto end", "run back until leader", "reverse-continue", "changed n1 term", "watch n1 commit", "find kind:append", "filter kind:append", "filter",
 	"view logs", "view events", "view tree", "view messages", "view time", "labels names", "labels words", "root node#1", "select node#1", "zoom", "zoom 0s 1s", "zoom all", "why", "why is it slow", "why no leader", "why did n1 win", "why did it fail", "pace 4", "pace max",
-	"theme auto", "theme light", "theme dark", "theme none", "draw %/a.svg", "save %/run.rsc", "help", "help run", "help KEYS", "again", "solution", "quit",
+	"theme auto", "theme light", "theme dark", "theme none", "draw %/a.svg", "report %/a.md", "save %/run.rsc", "help", "help run", "help KEYS", "again", "solution", "quit",
 	"undo", "undo 2", "redo", "branches", "branch 1", "branch 1 drop", "diff", "with inflight=4", "share", "list", "bt node#1", "goroutines", "debug",
 	"cluster nodes=3",
 	"run until leader timeout=5s", "break kind:append", "run", "step", "step 2", "step exec@last", "finish exec@last", "advance 1ms", "print breaks",

@@ -146,4 +146,12 @@ func (d *Debugger) Travel(t Seek) {
 // incomplete reports whether the current branch is a recording whose end is still to be read.
 func (d *Debugger) incomplete() bool { return d.reading && !d.follow && d.current.IsRecording() }
 
+// CheckLoaded fails until the current branch is read to its end.
+func (d *Debugger) CheckLoaded() error {
+	if d.incomplete() {
+		return errLoading
+	}
+	return nil
+}
+
 var errLoading = errors.New("the recording is still loading. Try again when it is complete")

@@ -24,7 +24,7 @@ func guess(typed []string, c Cluster) string {
 }
 
 // fileVerbs has the commands that write files, by extension.
-var fileVerbs = byWord(map[string]string{"save": ".rsc .txt", "draw": ".svg .png"})
+var fileVerbs = byWord(map[string]string{"save": ".rsc .txt", "draw": ".svg .png", "report": ".md"})
 
 // guessFile is for "w out.rsc", as in vi.
 func (s sentence) guessFile() string {

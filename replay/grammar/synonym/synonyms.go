@@ -154,7 +154,6 @@ var synonyms = newTable([]row{
 	{"!to write a key, " + human.TypeMark + "set x 1. To write the run to a file, " + human.TypeMark + "save run.rsc", "w."},
 	{"!the course is another run. In a shell, " + human.TypeMark + "raftscope learn", "learn|tutorial|lesson"},
 	{"!that needs a recording. To write one, " + human.TypeMark + "save run.rsc. In a shell, " + human.TypeMark + "raftscope export run.rsc --to html -o run.html", "export"},
-	{"!that needs a recording. To write one, " + human.TypeMark + "save run.rsc. In a shell, " + human.TypeMark + "raftscope report run.rsc", "report"},
 })
 
 // topics are what you can look at, with or without a verb. NODE stands for each node that is named, or else the one
