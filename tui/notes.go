@@ -72,7 +72,7 @@ func (m *Model) editNote(note notes.Note, text string) error {
 func (m *Model) addNote(text string, at replay.View) (notes.Note, error) {
 	m.look()
 	m.followCursor() // an earlier command of the line may have left the selection behind
-	note, err := m.dbg.AddNoteOn(m.display.keptPlace(), text, at)
+	note, err := m.dbg.AddNote(m.display.keptPlace(), text, at)
 	if err != nil {
 		return note, err
 	}

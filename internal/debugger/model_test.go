@@ -16,6 +16,7 @@ import (
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/grammar/notes"
 	"raftscope/replay/save"
@@ -238,7 +239,7 @@ func firstHit(run *replay.Timeline, from int, list []breaks.Break) int {
 }
 
 func (u *user) note() {
-	note, err := u.d.AddNote(fmt.Sprint("note ", u.random.Uint32()), u.d.window.views.At)
+	note, err := u.d.AddNote(grammar.Place{}, fmt.Sprint("note ", u.random.Uint32()), u.d.window.views.At)
 	u.must(err)
 	u.notes[note] = true
 }

@@ -37,13 +37,8 @@ func (b *Branch) lastMomentWith(other *Branch) notes.Moment {
 	return notes.MomentOf(parting.In(b.End()))
 }
 
-// AddNote puts a note on a moment of the current branch. It belongs to every branch that has this moment.
-func (d *Debugger) AddNote(text string, at replay.View) (notes.Note, error) {
-	return d.AddNoteOn(grammar.Place{}, text, at)
-}
-
-// AddNoteOn is AddNote for a note that keeps a place.
-func (d *Debugger) AddNoteOn(place grammar.Place, text string, at replay.View) (notes.Note, error) {
+// AddNote puts a note on a place and a moment of the current branch. It belongs to every branch that has this moment.
+func (d *Debugger) AddNote(place grammar.Place, text string, at replay.View) (notes.Note, error) {
 	note := notes.Note{Moment: notes.MomentOf(at), Text: human.Clean(text), Place: place.Storable()}
 	if err := d.Notes().With(note).Check(); err != nil {
 		return note, err

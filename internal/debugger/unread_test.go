@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
+	"raftscope/replay/grammar"
 )
 
 // savedTree returns a lazy user who has saved a long run as ownFile. Branch 2 forks late from branch 1, and branch 3 early.
@@ -75,9 +76,9 @@ func TestUnreadBranchIsSavedWhole(t *testing.T) {
 		}, []int{1}},
 		"the file is overwritten": {func(u *user) { u.must(os.WriteFile(ownFile, []byte("gone"), 0o600)) }, []int{1, 2}},
 		"notes": {func(u *user) {
-			u.d.AddNote("only here", u.d.current.End())
+			u.d.AddNote(grammar.Place{}, "only here", u.d.current.End())
 			u.take(u.d.Cursor().Jump(500))
-			u.d.AddNote("everywhere", u.d.window.views.At)
+			u.d.AddNote(grammar.Place{}, "everywhere", u.d.window.views.At)
 		}, []int{1, 2}},
 		"undo": {func(u *user) { u.try(u.d.Undo(1)) }, []int{1, 2}},
 	} {
