@@ -84,7 +84,7 @@ func (c *cockpit) hasDistinctWords() {
 
 func TestEveryKeyRowFitsEveryWidth(t *testing.T) {
 	rows := []*keyRow{&clusterRow, &wallRow, &recordingRow, &joinedRow, &recapRow, &scenarioRow, &lessonRow, &bugRow, &logsRow, &filesRow}
-	rows = append(rows, &liveClusterRow, &liveRecordingRow, &liveJoinedRow)
+	rows = append(rows, &liveClusterRow, &liveRecordingRow, &liveJoinedRow, &notesRow)
 	for _, row := range rows {
 		for w := widthMin; w <= 250; w++ {
 			room := roomFor(w, w-len("  ? help "))

@@ -54,6 +54,7 @@ func (d *display) keptPlace() (p grammar.Place) {
 	s, page := d.scene, d.page()
 	p.Page = keptPages[slices.IndexFunc(keptPages, func(k keptPage) bool { return k.view == d.view && (d.view != viewTree || k.page == page) })].name
 	p.Pane = keptPanes[d.focus]
+	p.HasTimers = s.Heartbeats
 	p.From, p.To = s.Range.From, s.Range.To
 	p.IsWhole = s.Unmoved && d.view == viewTime
 

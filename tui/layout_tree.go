@@ -39,6 +39,10 @@ const (
 
 // frameOf begins with the smallest parts. Each then grows in turn, if that leaves the tree enough rows.
 func frameOf(s shape) treeFrame {
+	if f, fits := rehearsedFrame(s); fits {
+		return f
+	}
+
 	f := leastFrame(s)
 	grow := func(part *int, by, treeKeeps int) {
 		if f.tree-by >= treeKeeps {
@@ -81,6 +85,34 @@ func frameOf(s shape) treeFrame {
 		grow(&f.spare, 1, whole)
 	}
 	return f
+}
+
+// rehearsedFrame returns the frame for a slide that has its own place. The board and the tree keep the rows that they have without a
+// slide, so that it shows what its author saw. fits is false for other screens, and if the text needs more rows than the words have.
+func rehearsedFrame(s shape) (f treeFrame, fits bool) {
+	if !s.isStill || s.page == 0 || s.reading {
+		return f, false
+	}
+
+	plain := s
+	plain.page, plain.presents = 0, false
+	f = frameOf(plain)
+	free := f.earlier + f.words + f.foot
+	take := func(rows int) int {
+		if rows > free {
+			return 0
+		}
+		free -= rows
+		return rows
+	}
+
+	f.earlier = 0
+	f.status = take(1)
+	f.page = take(s.page)
+	f.words = take(nowRows)
+	f.belowPage = take(1)
+	f.foot = free
+	return f, f.page > 0
 }
 
 // foldedHeight returns the rows of a write's tree with its axis, its entry, the leader's disk write and a row for each follower.

@@ -205,7 +205,8 @@ func (m *Model) look() {
 	m.display.placeFigure(m.stage())
 	m.display.offerCulprit(m.bugView(), m.src.Diff)
 	m.timers.onlyRead = m.current().OnlyRead()
-	m.timers.follow(s, m.display.presents, m.pace.slowMotion())
+	m.timers.requested = m.display.presents
+	m.timers.follow(s, m.showsHeartbeats())
 	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
 		m.display.enter(regionSubject) // its cursor stays on the moment shown
 	}

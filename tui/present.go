@@ -2,6 +2,7 @@ package tui
 
 import (
 	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
 	"raftscope/tui/internal/walk"
 )
 
@@ -12,6 +13,10 @@ func presentKey(m *Model) {
 	d := &m.display
 	d.presents = !d.presents
 	m.talk = nil
+	if b := m.branch(); b.lastNote.Place.HasTimers { // they would outlast the presentation
+		b.lastNote = notes.Note{}
+	}
+
 	switch noted := m.current().Notes(); {
 	case d.presents && m.walk() == nil && len(noted) > 0:
 		m.goToNote(noted[0], nothing)

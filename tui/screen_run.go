@@ -34,6 +34,8 @@ func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) 
 	switch {
 	case st.stage.Walk.IsOfNotes():
 		return &notesRow, ""
+	case st.stage.Walk.IsTalk():
+		return &notesRow, "P" // that does not end its slides
 	case d.page() == pageRecap && !st.stage.Walk.IsOnStill():
 		return &recapRow, ""
 	case st.bug.Exhibit != nil:

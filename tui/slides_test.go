@@ -27,6 +27,12 @@ func (c *cockpit) picture() string {
 // slide returns the picture, and the text below it.
 func (c *cockpit) slide() string { return c.picture() + "\n" + c.rowsOf(c.layout().page) }
 
+// nodesPanel returns the rows of the nodes. The blank ones around them depend on the room that a slide's text leaves.
+func (c *cockpit) nodesPanel() string {
+	rows := strings.Split(c.rowsOf(c.layout().cluster), "\n")
+	return strings.Join(slices.DeleteFunc(rows, func(row string) bool { return strings.TrimSpace(row) == "" }), "\n")
+}
+
 func (c *cockpit) looksLike(route, got, want string) {
 	c.t.Helper()
 	if got != want {
@@ -49,7 +55,7 @@ func (c *cockpit) reopened() *cockpit {
 	src := recordingSource(c.t, path)
 	src.Saved.Investigation = file.Investigation
 	src.Target = c.m.src.Target // it decides how exact the timers are
-	return newCockpit(c.t, src, 120, 36)
+	return newCockpit(c.t, src, c.m.display.size.W, c.m.display.size.H)
 }
 
 var talkTexts = []string{"the lost write", "its logs", "its messages", "the pages of the removal"}
@@ -141,6 +147,62 @@ func TestNotesAndTheirScenarioAreTheSameSlides(t *testing.T) {
 	live.keys("}", "}", "}", "space").shows("this is the last slide")
 	if live.keys("P").hides("slide 4 of 4"); live.digest() != digest {
 		t.Error("presenting has changed the run")
+	}
+}
+
+func TestSlideHasTheRehearsedNodesInEveryForm(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+		live := liveCockpit(t, "cluster nodes=5 seed=21", size[0], size[1], "run until leader", "advance 200ms")
+		live.presses("w enter s s s s X enter f")
+
+		// Only the first note is made while presenting.
+		var panels []string
+		trees := map[int]string{} // their whole pictures
+		for i, keys := range []string{"[ [ [ P", "P", "2", "end 1", "3", "1 enter"} {
+			panels = append(panels, live.presses(keys).nodesPanel())
+			if live.view() == viewTree && i > 0 {
+				trees[i] = live.picture()
+			}
+			live.note(fmt.Sprint("text ", i))
+		}
+		if !strings.Contains(panels[0], "░") || strings.Contains(panels[1], "░") || !strings.Contains(panels[3], "never arrived") {
+			t.Fatalf("the rehearsal lacks the timers or the copies:\n%s", strings.Join(panels, "\n\n"))
+		}
+
+		path := t.TempDir() + "/talk.txt"
+		live.command("save " + path)
+		text, err := os.ReadFile(path)
+		must(t, err)
+		recording := live.reopened()
+		live.command("notes 1")
+		live.looksLike(":notes", live.nodesPanel(), panels[0])
+
+		var slides []string
+		for _, form := range []struct {
+			name string
+			c    *cockpit
+		}{
+			{"the live run", live.keys("P")},
+			{"the recording", recording.keys("P")},
+			{"talk.txt", ownLesson(t, string(text), size[0], size[1]).keys("space")},
+			{"talk.txt under P", ownLesson(t, string(text), size[0], size[1]).keys("P", "space")},
+		} {
+			c := form.c
+			for i, want := range panels {
+				c.shows(fmt.Sprint("text ", i), "{ } slides")
+				c.looksLike(form.name, c.nodesPanel(), want)
+				if tree, ok := trees[i]; ok {
+					c.looksLike(form.name, c.picture(), tree)
+				}
+				if c == live {
+					slides = append(slides, c.slide())
+				}
+				c.looksLike(form.name, c.slide(), slides[i])
+				c.keys("}")
+			}
+		}
 	}
 }
 

@@ -36,13 +36,26 @@ type timerReader struct {
 	onlyRead  bool // no cluster has run for the branch
 }
 
+// showsHeartbeats reports whether followers that hear their leader show their timers too. These take the room of the logs and the
+// copies, which may be what a note is about. So a slide with its own place shows the nodes as they were rehearsed.
+func (m *Model) showsHeartbeats() bool {
+	if m.pace.slowMotion() && !m.scene.Loaded {
+		return true
+	}
+	if kept, ok := m.slides().PlaceOfStill(); ok {
+		return kept.HasTimers
+	}
+
+	note, isOnNote := m.noteOnScreen()
+	return m.display.presents || isOnNote && note.Place.HasTimers
+}
+
 // follow drops the readings of another branch, and says whether the scene shows heartbeats.
-func (r *timerReader) follow(s *pane.Scene, presents, slowMotion bool) {
-	r.requested = presents
+func (r *timerReader) follow(s *pane.Scene, heartbeats bool) {
 	if run := s.View.Timeline(); r.run != run || s.Readings == nil { // a switch to the same branch also empties the scene
 		r.run, s.Readings = run, map[string]facts.Reading{}
 	}
-	if heartbeats := presents || slowMotion && !s.Loaded; s.Heartbeats != heartbeats {
+	if s.Heartbeats != heartbeats {
 		s.Heartbeats = heartbeats
 		s.Touch()
 	}

@@ -33,6 +33,8 @@ type Place struct {
 	Cursor int      // the line of the cursor, among those that select the same
 	Pane   Pane     // that has the cursor; empty: the page itself
 
+	HasTimers bool // the nodes show their heartbeats and timers, as they do while the user presents
+
 	Folds Folds
 	Top   int // how far the page is scrolled
 
@@ -165,7 +167,8 @@ func (p Place) String() string {
 		nonempty("--row ", refWord(p.Row)) + nonempty("--node ", p.Node) +
 		optional(p.Line != Instant{}, "--line "+p.Line.String()) + nonzero("--cursor ", p.Cursor) + nonempty("--pane ", string(p.Pane)) +
 		nonempty("--folds ", string(p.Folds)) + nonzero("--top ", p.Top) +
-		optional(p.To > 0, "--range "+formatTime(p.From)+"-"+formatTime(p.To)) + optional(p.IsWhole, "--whole")
+		optional(p.To > 0, "--range "+formatTime(p.From)+"-"+formatTime(p.To)) + optional(p.IsWhole, "--whole") +
+		optional(p.HasTimers, "--timers")
 }
 
 // refWord returns the name of an operation as one word, or "" for none.

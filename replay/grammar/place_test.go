@@ -11,7 +11,7 @@ import (
 )
 
 const wholePlace = "tree truncate#212 --via exec#57 --list disk --of n2 --row n3:2/4 --node n1 --line 1.5s@2 --cursor 5 --pane inspector " +
-	"--folds pages,append-rpc#80=0 --top 3 --range 1s-2m --whole"
+	"--folds pages,append-rpc#80=0 --top 3 --range 1s-2m --whole --timers"
 
 func TestPrintViewReadsEveryPartOfAPlace(t *testing.T) {
 	line := "print view " + wholePlace + " --at 3.235327001s@0"
@@ -25,7 +25,7 @@ func TestPrintViewReadsEveryPartOfAPlace(t *testing.T) {
 		Page: grammar.PageTree, Subject: cond.Ref{Form: cond.ByID, Kind: "truncate", ID: 212}, Via: cond.Ref{Form: cond.ByID, Kind: "exec", ID: 57},
 		List: "disk", Of: "n2", Row: cond.Ref{Form: cond.EntryAt, Kind: "entry", Node: "n3", Term: 2, Index: 4}, Node: "n1",
 		Line: grammar.Instant{At: 1_500_000_000, IsCut: true, Events: 2}, Cursor: 5, Pane: grammar.PaneInspector,
-		Folds: "pages,append-rpc#80=0", Top: 3, From: 1e9, To: 120e9, IsWhole: true,
+		Folds: "pages,append-rpc#80=0", Top: 3, From: 1e9, To: 120e9, IsWhole: true, HasTimers: true,
 	}
 	if c.Place != want || *c.At != (grammar.Instant{At: 3_235_327_001, IsCut: true}) || c.String() != line {
 		t.Errorf("got %#v at %v, which prints as %s", c.Place, c.At, c)

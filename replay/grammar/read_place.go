@@ -38,6 +38,7 @@ func (r *Reader) view(c *Print) {
 		{name: "--top", doc: "N: scroll down by N lines", next: true, set: func(v words.Word) { p.Top = r.lines(v) }},
 		{name: "--range", doc: "FROM-TO: zoom in on this time", next: true, set: func(v words.Word) { p.From, p.To = r.timeRange(v) }},
 		{name: "--whole", doc: "sum up the whole recording", set: func(words.Word) { p.IsWhole = true }},
+		{name: "--timers", doc: "show the timers of the followers", set: func(words.Word) { p.HasTimers = true }},
 	})
 }
 

@@ -43,6 +43,25 @@ func (w *Walk) TurnToNote(note notes.Note) bool {
 // IsOnStill reports whether the page on the screen is a still. w may be nil.
 func (w *Walk) IsOnStill() bool { return w != nil && w.held > 0 }
 
+// PlaceOfStill returns the place of the page on the screen. ok is false if that is no still. w may be nil.
+func (w *Walk) PlaceOfStill() (_ grammar.Place, ok bool) {
+	if !w.IsOnStill() {
+		return grammar.Place{}, false
+	}
+
+	p := &w.pages[w.held-1]
+	if p.note != nil {
+		return p.note.Place, true
+	}
+	return p.view.Place, true
+}
+
+// IsTalk reports whether each page of a scenario is a still, as in one that was saved from notes. w may be nil.
+func (w *Walk) IsTalk() bool {
+	isPlayed := func(p page) bool { return !p.choosesView() }
+	return w != nil && !w.lesson && len(w.pages) > 0 && !slices.ContainsFunc(w.pages, isPlayed)
+}
+
 // still returns the action that shows a still that has run, or nil for another page.
 func (p *page) still() Action {
 	switch {

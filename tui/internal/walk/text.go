@@ -71,7 +71,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 			t.row(Span{Text: line})
 		}
 	}
-	switch last := w.Over() && (s.End || s.AtGoal()) && number == len(w.pages)-1 && !w.isOfNotes; {
+	switch last := w.Over() && (s.End || s.AtGoal()) && number == len(w.pages)-1; {
 	case p.Question != nil && (played || t.rows == nil):
 		t.paragraph(theme.Strong, p.Question.Text)
 		if s.Question() != nil {
@@ -81,7 +81,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 		s.layTask(t, p)
 	case last && w.lesson:
 		t.paragraph(theme.Strong, w.farewell(t.unsaved))
-	case last:
+	case last && p.still() == nil: // the page that a still has chosen keeps its rows
 		t.paragraph(theme.Ink, w.farewell(t.unsaved))
 	}
 }
