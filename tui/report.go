@@ -52,15 +52,18 @@ func (m *Model) reportName(force bool) string {
 	return debugger.UnusedName(name, markdown.HasPictures)
 }
 
-// reportSource returns what a page needs of the investigation. A run that is in no file gets the page's name.
+// reportSource returns what a page needs of the investigation.
 func (m *Model) reportSource(page string) markdown.Source {
 	b := m.current()
-	recording := cmp.Or(b.Report().Recording, draw.Name(page, nil, ".rsc"))
+	recording := b.File()
 	if b.IsRecording() {
 		recording = cmp.Or(m.src.Name, recording)
 	}
 
-	src := markdown.Source{Name: page, Title: recording, Files: filepath.Base(recording), Work: m.dbg.Snapshot()}
+	src := markdown.Source{Name: page, Title: recording, Work: m.dbg.Snapshot()}
+	if recording != "" {
+		src.Files = filepath.Base(recording)
+	}
 	if m.src.Saver != nil {
 		src.Header = m.src.Saver.Origin(src.Work.Main()).Header
 	}

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -33,6 +34,30 @@ func TestReport(t *testing.T) {
 			t.Errorf("the page lacks %q:\n%s", want, page)
 		}
 	}
+}
+
+func TestReportOnlyNamesAFileThatHasTheRun(t *testing.T) {
+	tier.Slow(t)
+	c := afterLoss(t).note("lost")
+	t.Chdir(t.TempDir())
+	names := func(want string) {
+		t.Helper()
+		c.command("report a.md force")
+		picture, err := os.ReadFile("a-notes/1.svg")
+		must(t, err)
+		if got := regexp.MustCompile(`[\w-]+\.rsc`).Find(picture); string(got) != want {
+			t.Errorf("the picture names %q, want %q", got, want)
+		}
+	}
+
+	names("")
+	c.command("save talk.rsc ; save talk.txt")
+	names("talk.rsc")
+	c.command("advance 1s")
+	names("")
+	c.command("save gone.rsc")
+	must(t, os.Remove("gone.rsc"))
+	names("")
 }
 
 func TestReportOfNothing(t *testing.T) {

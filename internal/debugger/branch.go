@@ -53,7 +53,8 @@ type Branch struct {
 	typed          []save.Typed    // in order, without overlaps
 	marks          []Mark          // what the user expects
 	savedScenarios []savedScenario // the scenarios that it was saved as
-	stored         save.Branch     // see storedAs
+	savedRecording savedRecording
+	stored         save.Branch // see storedAs
 	outline        overview.Outline
 
 	lastAction lastAction

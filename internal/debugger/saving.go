@@ -73,6 +73,7 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 		}
 		return func(bool) (string, error) {
 			rememberSavedScenarios(all)
+			d.rememberRecordings(all)
 			text, incomplete := savedText(all, c)
 			if lacks := leftOutNotes(all, noted); lacks != "" && incomplete != nil {
 				incomplete = fmt.Errorf("%w. %s", incomplete, lacks)

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -17,7 +18,8 @@ var special = regexp.MustCompile(`[^0-9A-Za-z._-]+`)
 func again(b *strings.Builder, m *replay.Machine, src Source) {
 	root := code(":root " + m.Name())
 	if len(src.Commands) == 0 {
-		fmt.Fprintf(b, "\nTo see more, open %s with `raftscope replay`, and type %s.\n", code(src.File), root)
+		recording := cmp.Or(code(src.File), "a recording of this run")
+		fmt.Fprintf(b, "\nTo see more, open %s with `raftscope replay`, and type %s.\n", recording, root)
 		return
 	}
 	with := ""
@@ -30,7 +32,7 @@ func again(b *strings.Builder, m *replay.Machine, src Source) {
 	if app := m.App(); app != "" {
 		with += ", in a program that has the app " + code(app)
 	}
-	file := "again-" + special.ReplaceAllString(src.File, "-")
+	file := "again-" + special.ReplaceAllString(cmp.Or(src.File, "run.rsc"), "-")
 	script := strings.Join(src.Commands, "\n")
 	fence := fenceFor(script, 3)
 	fmt.Fprintf(b, "\n<details>\n<summary>How to reproduce it</summary>\n\nThese commands always give the same run%s:\n\n", with)

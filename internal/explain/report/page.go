@@ -23,7 +23,7 @@ import (
 
 // Source says where a run comes from, and how to get it again.
 type Source struct {
-	File     string            // of the recording
+	File     string            // of the recording; empty if there is none
 	Picture  Picture           // of the machine
 	Versions map[string]string // of the programs and libraries in the run
 	Copies   []string          // the raft.db files that the nodes started with: "n1 with alpha.db"

@@ -33,8 +33,8 @@ import (
 // Source is what a report needs besides the events of its run.
 type Source struct {
 	Name   string // the names of the pictures begin like it: see draw.Name
-	Title  string // of the run, in the pictures
-	Files  string // the arguments that open the run
+	Title  string // of the run, in the pictures; may be empty
+	Files  string // the arguments that open the run; empty if it is in no file
 	Header recorder.Header
 	Work   save.Investigation // has the notes. The report is about its recorded branch
 }
