@@ -43,7 +43,33 @@ func excerpt(s string) string { return prose(human.Clip(s, textMax)) }
 var opener = regexp.MustCompile(`^(\d+)([.)])|^()([-+>])`)
 
 // block is prose for a text that begins a line.
-func block(s string) string { return opener.ReplaceAllString(prose(s), `$1$3\$2$4`) }
+func block(s string) string { return withoutOpener(prose(s)) }
+
+func withoutOpener(line string) string { return opener.ReplaceAllString(line, `$1$3\$2$4`) }
+
+// trigger matches the part of a word that makes it a heading, an address, a mention, a reference to an issue, an emoji or a formula.
+var trigger = regexp.MustCompile(`(?i)[@#$]|:\b|:[/+-]|www\.|\bgh-`)
+
+// typed returns a user's text as a paragraph that reads as it was typed, so none of its words becomes code. A backslash does not stop
+// GitHub, but it only finds such words within one element.
+func typed(s string) string {
+	text := marks.Replace(strings.Join(strings.Fields(human.Clean(s)), " "))
+	return withoutOpener(trigger.ReplaceAllString(text, "<span>$0</span>"))
+}
+
+// preformatted returns lines as a block that keeps their columns, or "" if there are none.
+func preformatted(text string) string {
+	if text == "" {
+		return ""
+	}
+
+	var lines strings.Builder
+	for line := range strings.Lines(text) {
+		lines.WriteString(human.Clean(strings.TrimSuffix(line, "\n")) + "\n")
+	}
+	fence := fenceFor(lines.String(), 3)
+	return fence + "text\n" + lines.String() + fence
+}
 
 // cell is an excerpt for a table, where a bar ends the cell.
 func cell(s string) string { return strings.ReplaceAll(excerpt(s), "|", "&#124;") }

@@ -11,6 +11,7 @@ type Note struct {
 	Clock   string // its moment
 	Branch  int    // 0 if it is on that of the page
 	Picture Picture
+	Table   string // lines of plain text, for a page that has no picture
 }
 
 // Picture is a file that a page shows. The zero value is none.
@@ -28,7 +29,8 @@ func writeNotes(b *strings.Builder, all []Note) {
 		}
 		b.WriteString("\n")
 
-		paragraph(b, block(n.Text))
+		paragraph(b, typed(n.Text))
+		paragraph(b, preformatted(n.Table))
 		paragraph(b, image(n.Picture))
 	}
 }

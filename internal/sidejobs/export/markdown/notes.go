@@ -5,9 +5,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftscope/engine"
+	"raftscope/engine/app"
 	"raftscope/internal/draw"
+	"raftscope/internal/explain/pages"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
@@ -30,9 +33,12 @@ func (r *Report) addNotes(ctx context.Context, src Source) error {
 		unseen[n] = i
 	}
 
+	repeater := &pages.Repeater{UsesBolt: app.UsesBolt}
+	defer repeater.Close()
+
 	// A note belongs to every branch that has its moment. That of the page comes first.
 	for _, b := range slices.Concat([]save.Branch{src.Work.Main()}, src.Work.Branches) {
-		on := branch{Branch: b}
+		on := branch{Branch: b, repeater: repeater}
 		number := b.Number
 		if b.Number == src.Work.Recorded {
 			on.run, number = window.RunOf(r.v.Timeline()), 0
@@ -45,7 +51,7 @@ func (r *Report) addNotes(ctx context.Context, src Source) error {
 			}
 			delete(unseen, n)
 
-			p, err := on.pictureOf(ctx, n, draw.Options{File: src.Title})
+			p, table, err := on.pageOf(ctx, n, draw.Options{File: src.Title})
 			if err = cmp.Or(ctx.Err(), err); err != nil {
 				return fmt.Errorf("cannot draw note %d: %w", i+1, err)
 			}
@@ -54,7 +60,7 @@ func (r *Report) addNotes(ctx context.Context, src Source) error {
 				p.Shows += fmt.Sprint(" for note ", i+1)
 				r.pictures = append(r.pictures, p)
 			}
-			r.page.Notes[i] = report.Note{Text: n.Text, Clock: n.Clock(r.v.Timeline()), Branch: number, Picture: p.Picture}
+			r.page.Notes[i] = report.Note{Text: n.Text, Clock: n.Clock(r.v.Timeline()), Branch: number, Picture: p.Picture, Table: table}
 		}
 	}
 	return nil
@@ -65,20 +71,52 @@ type branch struct {
 	save.Branch
 	run    *window.Run      // nil until a picture needs it
 	loaded *replay.Timeline // for the previous note
+
+	repeater *pages.Repeater // required
 }
 
-// pictureOf draws the page of a note. The result is zero if package draw has no such picture, or if the run lacks what the note names.
-func (b *branch) pictureOf(ctx context.Context, n notes.Note, opt draw.Options) (p picture, err error) {
-	page, isDrawn := pages[n.Place.Page]
+// pageOf returns the page of a note as a picture, or as a table if it has the pages of a disk operation. Both are zero if package draw
+// has no such picture, or if the run lacks what the note names.
+func (b *branch) pageOf(ctx context.Context, n notes.Note, opt draw.Options) (p picture, table string, err error) {
+	drawPage, isDrawn := drawers[n.Place.Page]
 	if !isDrawn {
-		return p, nil
+		return p, "", nil
 	}
 
 	v, ok, err := b.at(ctx, n.Moment)
 	if err != nil || !ok {
-		return p, err
+		return p, "", err
 	}
-	return page(ctx, v, n.Place, opt)
+	if table, err = b.tableOf(ctx, v, n.Place); err != nil || table != "" {
+		return p, table, err
+	}
+
+	p, err = drawPage(ctx, v, n.Place, opt)
+	return p, "", err
+}
+
+// tableOf returns what print pages prints for the open operation, or "" if the place shows no pages.
+func (b *branch) tableOf(ctx context.Context, v replay.View, at grammar.Place) (string, error) {
+	if at.Page != grammar.PageTree || at.Subject.Form == 0 {
+		return "", nil
+	}
+
+	v, _, err := window.WithLifetime(ctx, v, at.Subject)
+	if err != nil {
+		return "", err
+	}
+	op := v.Find(at.Subject)
+	if !pages.IsStoreCall(op) || b.repeater.Obstacle(v, op) != 0 {
+		return "", nil
+	}
+
+	result, err := b.repeater.Result(ctx, v, op)
+	if err != nil {
+		return "", err
+	}
+	var table strings.Builder
+	err = pages.SectionOf(v, op, result, false).Print(&table)
+	return table.String(), err
 }
 
 // at returns the branch at a moment. ok is false if nothing has happened by then, or if a file has lost these events.
@@ -120,8 +158,8 @@ func (b *branch) read(ctx context.Context) error {
 	return nil
 }
 
-// pages has a function for each page of the cockpit that has a picture. The voters of an election are rows of its tree.
-var pages = map[grammar.Page]func(context.Context, replay.View, grammar.Place, draw.Options) (picture, error){
+// drawers has a function for each page of the cockpit that has a picture. The voters of an election are rows of its tree.
+var drawers = map[grammar.Page]func(context.Context, replay.View, grammar.Place, draw.Options) (picture, error){
 	grammar.PageTree:     treeOf,
 	grammar.PageVoters:   treeOf,
 	grammar.PageLogs:     logsOf,

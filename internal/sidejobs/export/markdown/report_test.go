@@ -144,6 +144,31 @@ messages
 	}
 }
 
+func TestNoteOnADiskOperationHasItsPages(t *testing.T) {
+	tier.Slow(t)
+	run := scenariotest.Run(t, "truncation")
+	removal, err := cond.ParseRef(1, "truncate@1", cond.Scope{})
+	must(t, err)
+	long, err := windowtest.Roll(t, scenariotest.Lines(t, "cluster\nrun until leader ; truncate ; client rate=40 set=1 ; advance 5s"), 3000, nil).End(t.Context())
+	must(t, err)
+	if long.Timeline().FirstEvent() == 0 {
+		t.Fatal("the run is short")
+	}
+
+	for _, end := range []replay.View{run.View(), long} {
+		r := draft(t, sourceOf(end, noteAt(end, "disk", grammar.PageTree, removal), noteAt(end, "logs", grammar.PageLogs, removal)))
+		onDisk, onLogs, _ := strings.Cut(r.Page(), "### Note 2")
+		for _, want := range []string{"\ndisk\n\n```text\nin raft.db: ", "\nwrite page ", "durable from here on"} {
+			if !strings.Contains(onDisk, want) || strings.Contains(onLogs, want) {
+				t.Errorf("only the first note must have %q:\n%s", want, r.Page())
+			}
+		}
+		if got := r.Pictures()[1:]; len(got) != 1 || got[0] != "run-notes/2.svg" {
+			t.Errorf("the notes have the pictures %v", got)
+		}
+	}
+}
+
 func TestLongRunHasTheSamePictures(t *testing.T) {
 	tier.Slow(t)
 	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; client rate=40 set=1 ; advance 2s ; cut n1 for=2s ; advance 5s")
