@@ -194,6 +194,29 @@ func names(machines []*Machine) string {
 // Fault returns the last fault that hit the machine's operation.
 func (m MachineView) Fault() catalog.Fault { return faultOf(m.Text(catalog.AttrFault)) }
 
+// Hits returns Fault and the earlier faults of the same work, the newest first. A machine can do several pieces of work: a request
+// and its answer, each apply of an entry, or each read of a snapshot.
+func (m MachineView) Hits() (all []catalog.Fault) {
+	for _, event := range slices.Backward(m.events()) {
+		w := m.row(event)
+		if w.typ == sm.Attributed && m.t().strings.get(w.key) == catalog.AttrFault {
+			all = append(all, faultOf(m.t().strings.get(w.text)))
+		} else if len(all) > 0 && m.dividesWork(w) {
+			break
+		}
+	}
+	return all
+}
+
+// dividesWork reports whether one of the machine's events lies between two pieces of its work.
+func (m MachineView) dividesWork(w *row) bool {
+	if w.entersState() {
+		state := m.Kind().StateName(w.state)
+		return state == catalog.Answered || state == catalog.Applied
+	}
+	return w.typ == sm.Attributed && m.t().strings.get(w.key) == catalog.AttrReading
+}
+
 // CrashedAt reports whether a fault crashed the node at this disk operation. The operation's own fault is not enough: a
 // rule announces the crash when the operation begins, and the node can go down before that.
 func (m MachineView) CrashedAt() bool {

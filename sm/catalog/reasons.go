@@ -178,6 +178,7 @@ const (
 	HoldByRule               // Rule
 	HoldFreeze               // Node is frozen
 	HoldOvertaking           // a request waits for a later one to overtake it; Rule is 0 after a command
+	HoldBySeveral            // none of them stands out. Explanations use it, and no event has it
 )
 
 var holds = wordings{
@@ -185,6 +186,7 @@ var holds = wordings{
 	HoldByRule:     {"rule {n}"},
 	HoldFreeze:     {"freeze {text}"},
 	HoldOvertaking: {"overtaking", "overtaking by rule {n}"},
+	HoldBySeveral:  {"several faults"},
 }
 
 // Hold is one reason why an operation is paused. Fault.By names a rule in the same way.

@@ -89,5 +89,5 @@ func removal(v replay.View, op replay.MachineView) (all Causes) {
 	if !facts.Effect(v, request, isEarlier).Known() {
 		return nil
 	}
-	return commandOf(v.Timeline().At(facts.SetAt(request, catalog.AttrFault)), request, facts.FaultOn(request).By)
+	return commandOf(v.Timeline().At(facts.SetAt(request, catalog.AttrFault)), request, facts.FaultOf(request.Fault()).By)
 }

@@ -1,7 +1,8 @@
 package facts
 
 import (
-	"cmp"
+	"slices"
+	"time"
 
 	"raftscope/replay"
 	"raftscope/sm/catalog"
@@ -19,7 +20,7 @@ func (f Fault) Held() bool { return f.Verb == catalog.FaultHeld }
 // Slows reports whether the operation is paused or delayed.
 func (f Fault) Slows() bool { return f.Held() || f.Verb == catalog.FaultDelayed }
 
-// FaultOn returns what holds an operation now, or else the last fault that hit it. op may be the zero view.
+// FaultOn returns what holds an operation now, or else what decides its result, or else what has delayed it. op may be the zero view.
 func FaultOn(op replay.MachineView) Fault {
 	switch {
 	case !op.Known():
@@ -27,7 +28,46 @@ func FaultOn(op replay.MachineView) Fault {
 	case op.IsHeld():
 		return Fault{catalog.FaultHeld, origin(op.Text(catalog.AttrHeldBy))}
 	}
+
+	hits := op.Hits()
+	if i := slices.IndexFunc(hits, func(f catalog.Fault) bool { return slices.Contains(decisive, f.Verb) }); i >= 0 {
+		return FaultOf(hits[i])
+	}
+	if delay, _ := delayAmong(hits); delay.Slows() {
+		return delay
+	}
 	return FaultOf(op.Fault())
+}
+
+// decisive has the verbs of the faults that decide an operation's result.
+var decisive = []string{
+	catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed,
+	catalog.FaultDropped, catalog.FaultLost, catalog.FaultCorrupted,
+}
+
+// DelayOn returns what has delayed an operation, and by how much in all. The operation must be known.
+func DelayOn(op replay.MachineView) (Fault, time.Duration) { return delayAmong(op.Hits()) }
+
+// delayAmong adds up the delays among some faults. It names a rule or a command only if all others together have added at most a tenth.
+func delayAmong(hits []catalog.Fault) (delay Fault, total time.Duration) {
+	added := map[string]time.Duration{}
+	for _, f := range hits {
+		if f.Verb == catalog.FaultDelayed {
+			length, _ := time.ParseDuration(f.How)
+			added[f.By] += length
+			total += length
+		}
+	}
+	if len(added) == 0 {
+		return Fault{}, 0
+	}
+
+	for by, own := range added {
+		if len(added) == 1 || own > 0 && total-own <= total/10 {
+			return Fault{catalog.FaultDelayed, origin(by)}, total
+		}
+	}
+	return Fault{catalog.FaultDelayed, catalog.Hold{Cause: catalog.HoldBySeveral}}, total
 }
 
 // Slowing is FaultOn, but only for a hold or a delay that still lasts.
@@ -73,10 +113,21 @@ func FaultBehind(v replay.View, op replay.MachineView) Fault {
 	if !isRequest {
 		return FaultOn(op)
 	}
-	then := At(v, op.Since())
+
 	failed := FailedDisk(v, EffectAs(v, op, catalog.ArrivesAs))
-	if f := cmp.Or(FaultOn(op), FaultOn(failed)); f.Verb != "" {
-		return f
+	before := At(v, op.Since()-1).Of(op.Machine) // a hold ends with its request
+	blocker := BlockerOf(At(v, op.Since()), peer).Root
+	for _, suspect := range []replay.MachineView{op, failed, before, blocker} {
+		if f := FaultOn(suspect); f.Held() || slices.Contains(decisive, f.Verb) {
+			return f
+		}
 	}
-	return cmp.Or(FaultOn(At(v, op.Since()-1).Of(op.Machine)), FaultOn(BlockerOf(then, peer).Root)) // a hold ends with its request
+
+	// A delay only fails a request by its timeout, which those on the way and those on the receiver use up together.
+	hits := op.Hits()
+	if blocker.Known() {
+		hits = append(hits, blocker.Hits()...)
+	}
+	delay, _ := delayAmong(hits)
+	return delay
 }

@@ -2,6 +2,7 @@ package latency
 
 import (
 	"cmp"
+	"slices"
 
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/states"
@@ -125,7 +126,7 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 	case m.Interrupted():
 		return BarInterrupted, m.Reason()
 	case m.IsHeld(): // its sender may have given up
-		return BarHeld, m.Fault().String()
+		return BarHeld, holdOn(m).String()
 	case m.Abandoned() && facts.Is(m, catalog.Entry) && m.StateName() != catalog.Created:
 		return BarStored, cmp.Or(m.AfterRestart(), "on "+m.Node()+"'s disk")
 	case IsDoneBeforeCrash(m):
@@ -164,4 +165,13 @@ func Unanswered(v replay.View, m replay.MachineView) bool {
 		return facts.TripOf(v, m).IsLost()
 	}
 	return m.StateName() == catalog.Failed || m.Abandoned() && !v.Timeline().Traced()
+}
+
+// holdOn returns the fault that holds an operation. A delay can have hit it later. It is zero for a freeze.
+func holdOn(m replay.MachineView) catalog.Fault {
+	hits := m.Hits()
+	if i := slices.IndexFunc(hits, func(f catalog.Fault) bool { return f.Verb == catalog.FaultHeld || f.Verb == catalog.FaultReordered }); i >= 0 {
+		return hits[i]
+	}
+	return catalog.Fault{}
 }

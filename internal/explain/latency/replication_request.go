@@ -230,6 +230,22 @@ func (t *tracer) faultOn(r request, back bool) catalog.Fault {
 	return f
 }
 
+// delayOn returns the Fault that has delayed a request or its answer, if there is one.
+func (t *tracer) delayOn(r request, back bool) []Blocker {
+	if t.faultOn(r, back).Verb == "" {
+		return nil
+	}
+
+	m := r.MachineView
+	if !back {
+		m = t.at(r.answered - 1).Of(r.Machine)
+	}
+	if f, _ := facts.DelayOn(m); f.Slows() {
+		return []Blocker{Fault{By: facts.Cited(t.v, f.By)}}
+	}
+	return nil
+}
+
 // loss returns why a request or its answer never arrives.
 func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool) {
 	sender, receiver, left := r.Node(), r.peer, r.Born()
@@ -279,9 +295,7 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 	}
 	t.faults(r.Machine, from, to, func(from, to sm.Time, fault []Blocker) {
 		if len(fault) == 0 || !fault[0].(Fault).Held { // each direction has its own delay
-			if fault = nil; t.faultOn(r, back).Verb == catalog.FaultDelayed {
-				fault = []Blocker{Fault{By: t.causeOf(t.faultOn(r, back))}}
-			}
+			fault = t.delayOn(r, back)
 		}
 		t.add(c, own, from, to, slices.Concat(via, fault))
 	})

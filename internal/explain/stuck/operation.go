@@ -2,7 +2,6 @@ package stuck
 
 import (
 	"cmp"
-	"time"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
@@ -67,7 +66,7 @@ func isSlowed(op replay.MachineView) bool {
 	if op.Open() { // an entry or a replication is much older than its present work
 		began = op.Since()
 	}
-	delay, _ := time.ParseDuration(op.Fault().How)
+	_, delay := facts.DelayOn(op)
 	return sm.Time(delay) >= (ends-began)/10
 }
 

@@ -36,7 +36,7 @@ func (m moment) outrun(node string) []Item {
 	written := behind(slow.Number(catalog.AttrLastIndex), facts.Stored(m.after(slow), m.leader))
 	restore := facts.EffectAs(m.View, facts.EffectAs(m.View, slow, catalog.ArrivesAs), catalog.RestoresBy)
 	culprit := slow
-	if facts.FaultOn(slow).Verb == "" && facts.FaultOn(restore).Verb != "" {
+	if !isSlowed(slow) && isSlowed(restore) {
 		culprit = restore
 	}
 	line := fmt.Sprintf("%s has installed %s in %s, and is still %s behind: an install takes %s%s. By then %s is %s ahead, and compacts its log to %s",

@@ -365,8 +365,8 @@ func TestDelayMustExplainTheWait(t *testing.T) {
 		large + "delay disk leader by=20m": hangs + " (delayed by rule 1)",
 		large + "hold snapshot leader":     hangs + " (held by rule 1)",
 
-		// An operation only shows its last fault.
-		n2Leads + "write n2 set x 1 wait; delay snapshot n2 by=1m; delay disk n2 by=1ms": hangs,
+		// A later, shorter delay does not hide the long one.
+		n2Leads + "write n2 set x 1 wait; delay snapshot n2 by=1m; delay disk n2 by=1ms": hangs + " (delayed by rule 1)",
 	} {
 		expect(t, stuck.At(end(t, text+"; snapshot leader; advance 5s")), want)
 	}
