@@ -15,8 +15,8 @@ import (
 // Divergence says why a node's data is not what its log leads to, although raft did nothing wrong.
 type Divergence struct {
 	Node   string
-	Entry  sm.ID  // whose apply went wrong first, perhaps on another node; 0 if the data is right again
-	Reason string // what happened to that entry
+	Entry  sm.ID  // whose apply went wrong first and is not repaired, perhaps on another node; 0 if the data is right again
+	Reason string // what happened to that entry, and to later ones
 }
 
 // String returns a sentence, without the period.
@@ -25,17 +25,9 @@ func (d Divergence) String() string { return d.Node + "'s data has diverged, bec
 // Divergences returns each time so far that a node's data went wrong or became right again. Do not change them.
 func (w *Watcher) Divergences() []Divergence { return w.divergences }
 
-// wrongApply is the origin of diverged data.
-type wrongApply struct {
-	entry    *entry
-	reason   string
-	injected bool // the user asked for it, so the difference breaks no rule
-	reported bool
-}
-
 // wrongState is data that a diverged node has held, from an index on.
 type wrongState struct {
-	origin *wrongApply
+	origin *wrongData
 	from   uint64
 }
 
@@ -55,39 +47,45 @@ func (x *entry) withContents() string {
 // faulted handles a fault on the entry's apply.
 func (x *entry) faulted(text string) {
 	f, _ := catalog.ParseFault(text)
-	var did string
-	switch f.Verb {
-	case catalog.FaultFails, catalog.FaultFailed:
-		did = "fail to apply " + x.withContents()
-	case catalog.FaultCorrupted:
-		did = "apply " + x.withContents() + " with a wrong result"
+	fault := "an injected fault"
+	if f.By != "" {
+		fault += " (" + human.Clip(f.By, contentsMax) + ")"
 	}
-	if did != "" && !x.config {
-		fault := "an injected fault"
-		if f.By != "" {
-			fault += " (" + human.Clip(f.By, contentsMax) + ")"
-		}
-		x.wrong = &wrongApply{entry: x, injected: true, reason: fmt.Sprintf("%s made %s %s", fault, x.node.name, did)}
+
+	switch {
+	case x.config:
+	case f.Verb == catalog.FaultFails, f.Verb == catalog.FaultFailed:
+		x.wrong = &wrongApply{entry: x, key: x.key(), mishap: failedApply, fault: fault}
+	case f.Verb == catalog.FaultCorrupted:
+		x.wrong = &wrongApply{entry: x, key: x.key(), mishap: wrongResult, fault: fault}
 	}
 }
 
-// repeated handles an entry that is applied to data that has it already. That only harms if it adds.
+// repeated handles an entry that is applied to data that has it already. That only harms if it adds, and if the replay has not
+// rewritten its key before.
 func (x *entry) repeated() {
-	if catalog.ParseRequest(x.label).Verb == catalog.VerbAdd {
-		x.wrong = &wrongApply{entry: x, reason: "a restart made " + x.node.name + " apply entries twice, from " + x.withContents() + " on"}
+	n, key := x.node, x.key()
+	switch {
+	case x.overwrites() && key != "":
+		if n.rewritten == nil {
+			n.rewritten = map[string]uint64{}
+		}
+		n.rewritten[key] = x.index
+	case catalog.ParseRequest(x.label).Verb != catalog.VerbAdd:
+	case n.diverged != nil && (n.rewritten[key] > 0 || n.diverged.lacks(x)):
+	default:
+		x.wrong = &wrongApply{entry: x, key: key, mishap: appliedTwice, fault: "a restart"}
 	}
 }
 
 // followData notes what the node holds after the entry's apply.
 func (x *entry) followData(w *Watcher, hash string) {
 	n := x.node
-	if n.diverged == nil {
-		n.diverge(w, x.wrong)
+	if origin := n.diverged.after(x); origin != nil {
+		n.diverge(w, origin)
+		w.wrongStates.add(hashed(hash), wrongState{origin, x.index})
 	}
 	x.wrong = nil
-	if n.diverged != nil {
-		w.wrongStates.add(hashed(hash), wrongState{n.diverged, x.index})
-	}
 }
 
 // loadData handles data up to an index that the node gets from a snapshot, or finds on its disk.
@@ -100,7 +98,7 @@ func (n *node) loadData(w *Watcher, hash string, index uint64) {
 		s.origin = gone.origin
 		w.cannotDecide(StateMachineSafety, "a node loads data from a time long ago when data had diverged, so it counts as diverged")
 	}
-	n.diverge(w, s.origin)
+	n.diverge(w, s.origin.upTo(index))
 }
 
 // isIntact reports whether an intact node is known to have held this data after the entry at index.
@@ -110,19 +108,22 @@ func (w *Watcher) isIntact(hash string, index uint64) bool {
 }
 
 // diverge sets the origin of the node's wrong data. nil means that the data is right.
-func (n *node) diverge(w *Watcher, origin *wrongApply) {
+func (n *node) diverge(w *Watcher, origin *wrongData) {
 	if origin == n.diverged {
 		return
 	}
+	before := n.divergence()
 	n.diverged, n.uncompared = origin, stateAt{}
-	d := Divergence{Node: n.name}
-	if origin != nil {
-		d.Entry, d.Reason = origin.entry.id, origin.reason
-		if origin.entry.node != n {
-			d.Reason += ", and a snapshot passed that on"
-		}
+	if d := n.divergence(); d != before {
+		w.divergences = append(w.divergences, d)
 	}
-	w.divergences = append(w.divergences, d)
+}
+
+func (n *node) divergence() Divergence {
+	if n.diverged == nil {
+		return Divergence{Node: n.name}
+	}
+	return Divergence{Node: n.name, Entry: n.diverged.applies[0].entry.id, Reason: n.diverged.reasonOn(n)}
 }
 
 // compareDiverged compares diverged nodes whose newest entry is at index with an intact one.
@@ -136,9 +137,9 @@ func (w *Watcher) compareDiverged(p *place, index uint64) {
 		switch {
 		case p.hash == s.hash:
 			n.diverge(w, nil)
-		case !origin.injected && !origin.reported:
+		case !origin.isInjected() && !origin.reported:
 			origin.reported = true
-			f := w.statesDiffer(n, p, s).say(". Raft cannot prevent that: %s", origin.reason)
+			f := w.statesDiffer(n, p, s).say(". Raft cannot prevent that: %s", origin.reasonOn(n))
 			f.v.Overridden = true
 			f.keep()
 		}

@@ -109,7 +109,7 @@ func (n *node) wasRecovered() bool {
 
 // startsRecovered handles the first start of a server after RecoverCluster. Its members replace all earlier ones.
 func (n *node) startsRecovered(w *Watcher) {
-	w.overrides[causeRecovery] = n.recovery(w.seq)
+	w.overrides[causeRecovery].renew(occurrence{n.name, w.seq, n})
 
 	for _, m := range w.order {
 		if m == n || !m.up { // the others may have joined after the recovery of another server

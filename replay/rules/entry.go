@@ -26,6 +26,7 @@ type entry struct {
 	cut         bool // the recording has only a part of its contents
 	applying    bool
 	early       bool // it is applied again, to data that has later entries too
+	recovered   bool // a recovery has loaded this copy, and commits it
 
 	wrong *wrongApply // what the apply in progress does wrong
 }
@@ -60,6 +61,7 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 	}
 	label := strings.Clone(e.Text) // the text of an event keeps those of its whole frame in memory
 	x := &entry{node: n, index: p.Index, term: p.Term, label: label, born: e.Seq, id: e.Machine, life: e.Life, state: at}
+	x.recovered = n.recovering
 	_, x.cut = catalog.ParseClipped(e.Text)
 	w.machines[e.Machine] = x
 	if !n.up {

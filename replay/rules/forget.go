@@ -105,11 +105,14 @@ func (s *wrongStates) find(hash uint64) (state wrongState, ok bool) {
 	return state, ok
 }
 
-// add remembers wrong data. Data that is known already keeps its first origin.
+// add remembers wrong data. Data that is known already keeps its first origin, unless the new one only adds to that.
+// A failed apply leaves the same data.
 func (s *wrongStates) add(hash uint64, held wrongState) {
 	first, known := s.find(hash)
 	if !known {
 		first = held
+	} else if held.origin.continues(first.origin) {
+		first.origin = held.origin
 	}
 	if s.newer.byHash == nil || len(s.newer.byHash) >= wrongStatesMax/2 {
 		s.forgotten = s.forgotten.orHigher(s.older.highest)

@@ -80,8 +80,11 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 			return
 		}
 		f := w.found(rule, "%s leads term %d, but its log lacks entry %s, which was committed in term %d or before", n.name, l.term, m.of, m.term)
-		if rule == AcknowledgedWrite {
+		switch {
+		case rule == AcknowledgedWrite:
 			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, which was acknowledged", n.name, l.term, m.of)
+		case m.of.recovered: // a mark has the first copy that was committed
+			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, which only a recovery has committed", n.name, l.term, m.of)
 		}
 		if l.seq < m.seq {
 			f.event(l.seq, n)

@@ -49,9 +49,9 @@ type node struct {
 
 	upgradedAt uint64 // the event from which it runs App.New instead of App.Old
 
-	diverged   *wrongApply // why its data is wrong; nil if it is right
-	uncompared stateAt     // its newest wrong data, until an intact node has applied the same entry
-	foundData  uint64      // the last entry in the data that it found on its disk
+	diverged   *wrongData // why its data is wrong; nil if it is right
+	uncompared stateAt    // its newest wrong data, until an intact node has applied the same entry
+	foundData  uint64     // the last entry in the data that it found on its disk
 
 	invented catalog.ForgedLog // the log that forge has made from terms
 
@@ -80,6 +80,8 @@ type node struct {
 
 // volatile is what is no longer known about a node after it restarts, or after lost events.
 type volatile struct {
+	rewritten map[string]uint64 // the keys that its replay has set or deleted, with the index of that entry
+
 	term     uint64 // current term; 0 if unknown
 	leads    *leadership
 	halfVote voteRecord // what it has written of its next vote

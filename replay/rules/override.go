@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/nodename"
@@ -25,12 +26,29 @@ const (
 	causes // how many there are
 )
 
-// override is the newest time that a cause occurred. The zero value means never.
+// override has the times that a cause occurred. The zero value means never.
 type override struct {
-	what     string // "the recovery of n3"
-	seq      uint64
-	node     *node
-	reported []string // the rules that it broke
+	all      []occurrence // only the newest of those that are worded alike
+	seq      uint64       // of the newest
+	reported []string     // the rules that it broke
+}
+
+// occurrence is one time that a cause occurred.
+type occurrence struct {
+	what string // a clause, or only the name of a recovered node
+	seq  uint64
+	node *node
+}
+
+func (o *override) add(x occurrence) {
+	o.all = append(slices.DeleteFunc(o.all, func(old occurrence) bool { return old.what == x.what }), x)
+	o.seq = x.seq
+}
+
+// renew is add for an act of an operator, after which each rule is reported again.
+func (o *override) renew(x occurrence) {
+	o.add(x)
+	o.reported = nil
 }
 
 // quorumRules only hold if all nodes agree on the members, and if each one answers only for itself.
@@ -53,23 +71,18 @@ func (c cause) explains(f *finding) bool {
 // recovers handles a life in which RecoverCluster runs.
 func (n *node) recovers(w *Watcher, seq uint64) {
 	n.recovering, n.stateKnown = true, true
-	w.overrides[causeRecovery] = n.recovery(seq)
-}
-
-func (n *node) recovery(seq uint64) override {
-	return override{what: "the recovery of " + n.name, seq: seq, node: n}
+	w.overrides[causeRecovery].renew(occurrence{n.name, seq, n})
 }
 
 // misaddresses handles a request of the node that reaches another node than it means.
 func (n *node) misaddresses(w *Watcher, reaches string, seq uint64) {
-	o := &w.overrides[causeAddress]
-	o.what, o.seq, o.node = "a wrong address led a request of "+n.name+" to "+reaches, seq, n
+	w.overrides[causeAddress].add(occurrence{"a wrong address led a request of " + n.name + " to " + reaches, seq, n})
 }
 
 // skips handles a node that starts without restoring its snapshot, although its data on disk is older.
 func (n *node) skips(w *Watcher, seq uint64) {
 	n.stateKnown = true
-	w.overrides[causeOldData] = override{what: n.name + " started with old data and NoSnapshotRestoreOnStart", seq: seq, node: n}
+	w.overrides[causeOldData].renew(occurrence{n.name + " started with old data and NoSnapshotRestoreOnStart", seq, n})
 }
 
 // isBootstrap reports whether a real server has an entry that only BootstrapCluster creates.
@@ -95,13 +108,14 @@ func (w *Watcher) bootstrapsApart(x *entry) {
 	}
 	slices.SortFunc(alone, nodename.Compare)
 
-	o := &w.overrides[causeBootstrap]
-	o.seq = x.born
-	o.node = x.node
-	o.what = "the servers were bootstrapped with different members"
+	what := "the servers were bootstrapped with different members"
 	if len(alone) > 0 {
-		o.what = human.JoinAnd(alone) + human.Pick(len(alone), "", " each") + " bootstrapped a separate cluster"
+		what = human.JoinAnd(alone) + human.Pick(len(alone), "", " each") + " bootstrapped a separate cluster"
 	}
+
+	o := &w.overrides[causeBootstrap]
+	o.all = nil // the new clause covers the earlier servers
+	o.add(occurrence{what, x.born, x.node})
 }
 
 // bake remembers an entry that a recovery has moved into the node's snapshot. Unlike other
@@ -122,7 +136,7 @@ func (f *finding) newestOverride() (newest *override) {
 	return newest
 }
 
-// blame adds to a violation the newest override that can explain it. It reports false if the
+// blame adds to a violation the overrides that can explain it. It reports false if the
 // violation only repeats an earlier one.
 func (f *finding) blame() bool {
 	newest := f.newestOverride()
@@ -133,8 +147,53 @@ func (f *finding) blame() bool {
 		return false
 	}
 	f.v.Overridden, f.v.App = true, false
-	f.say(". Raft cannot prevent that after %s", newest.what)
-	f.event(newest.seq, newest.node)
+
+	var clauses []string
+	var named []occurrence
+	for c := range causes {
+		suspects := f.suspects(c)
+		var whats []string
+		for _, x := range suspects {
+			whats = append(whats, x.what)
+		}
+		slices.SortFunc(whats, nodename.Compare)
+		if c == causeRecovery && len(whats) > 0 {
+			whats = []string{"the recovery of " + human.JoinAnd(whats)}
+		}
+		clauses = append(clauses, whats...)
+		named = append(named, suspects...)
+	}
+
+	f.say(". Raft cannot prevent that after %s", strings.Join(clauses, ", and after "))
+	for _, x := range named {
+		f.event(x.seq, x.node)
+	}
 	slices.Sort(f.v.Events)
 	return true
+}
+
+// suspects returns the occurrences of a cause that are linked to a violation, or all if none is.
+func (f *finding) suspects(c cause) []occurrence {
+	if !c.explains(f) {
+		return nil
+	}
+
+	all := f.w.overrides[c].all
+	linked := slices.DeleteFunc(slices.Clone(all), func(x occurrence) bool { return !f.isLinked(c, x.node) })
+	if len(linked) == 0 {
+		return all
+	}
+	return linked
+}
+
+// isLinked reports whether a violation leads to a node on which a cause occurred. Recovered nodes elect a leader together, so only
+// an entry that a recovery has committed sets one apart.
+func (f *finding) isLinked(c cause, n *node) bool {
+	if c != causeRecovery {
+		return slices.Contains(f.v.Nodes, n.name)
+	}
+	return slices.ContainsFunc(f.recovered, func(x *entry) bool {
+		baked := n.baked.find(x.index)
+		return x.node == n || baked != nil && baked.same(x)
+	})
 }

@@ -115,7 +115,7 @@ func setFlags(n uint64, flags ...*bool) {
 // The numbers that change most often come first, so that their bits fit into one byte.
 
 func (x *entry) pack(p *packer) {
-	flags := uint64(x.state)<<8 | bitsOf(x.loaded, x.added, x.config, x.cut, x.applying, x.early)
+	flags := uint64(x.state)<<8 | bitsOf(x.loaded, x.added, x.config, x.cut, x.applying, x.early, x.recovered)
 	p.put(p.entry[:], x.born, uint64(x.id), uint64(x.size), flags, refer(p, x.node), x.term, uint64(x.life), refer(p, x.wrong), x.sum)
 	p.putLabel(x.label)
 }
@@ -126,7 +126,7 @@ func (*entry) unpack(p *packer, index uint64) *entry {
 		index: index, born: n[0], id: sm.ID(n[1]), size: int64(n[2]), state: state(n[3] >> 8), node: resolve[node](p, n[4]),
 		term: n[5], life: uint32(n[6]), wrong: resolve[wrongApply](p, n[7]), sum: n[8], label: p.getLabel(),
 	}
-	setFlags(n[3], &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early)
+	setFlags(n[3], &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early, &x.recovered)
 	return x
 }
 

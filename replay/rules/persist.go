@@ -139,7 +139,7 @@ func (x *entry) persist(c *persist.Codec) {
 	persist.Ints(c, &x.id)
 	persist.Ints(c, &x.life)
 	persist.Ints(c, &x.state)
-	persist.Bools(c, &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early)
+	persist.Bools(c, &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early, &x.recovered)
 	persist.Pointer(c, &x.wrong, (*wrongApply).persist)
 }
 
@@ -211,7 +211,7 @@ func (n *node) persist(c *persist.Codec) {
 	persistDifferences(&n.difference, c)
 	persist.Ints(c, &n.differenceAt)
 	persist.Ints(c, &n.upgradedAt, &n.foundData)
-	persist.Pointer(c, &n.diverged, (*wrongApply).persist)
+	persist.Pointer(c, &n.diverged, (*wrongData).persist)
 	n.uncompared.persist(c)
 
 	persist.Slice(c, &n.votes, (*vote).persist)
@@ -229,6 +229,7 @@ func (v *volatile) persist(c *persist.Codec) {
 	v.members.persist(c)
 	persistEntry(&v.replaced, c)
 	persist.Slice(c, &v.committedConfigs, (*entry).persist)
+	persist.Map(c, &v.rewritten, persist.String, persist.Int)
 }
 
 func (l *log) persist(c *persist.Codec) {
@@ -294,10 +295,15 @@ func persistAssignment(a *Assignment, c *persist.Codec) {
 }
 
 func (o *override) persist(c *persist.Codec) {
-	persist.Strings(c, &o.what)
+	persist.Slice(c, &o.all, (*occurrence).persist)
 	persist.Ints(c, &o.seq)
-	persistNode(&o.node, c)
 	persist.Slice(c, &o.reported, persist.String)
+}
+
+func (x *occurrence) persist(c *persist.Codec) {
+	persist.Strings(c, &x.what)
+	persist.Ints(c, &x.seq)
+	persistNode(&x.node, c)
 }
 
 // Power cuts.
@@ -332,12 +338,18 @@ func persistOutage(o *Outage, c *persist.Codec) {
 
 func (a *wrongApply) persist(c *persist.Codec) {
 	persistEntry(&a.entry, c)
-	persist.Strings(c, &a.reason)
-	persist.Bools(c, &a.injected, &a.reported)
+	persist.Strings(c, &a.fault, &a.key)
+	persist.Ints(c, &a.mishap)
+	persist.Bools(c, &a.hasMore)
+}
+
+func (d *wrongData) persist(c *persist.Codec) {
+	persist.Slice(c, &d.applies, (*wrongApply).persist)
+	persist.Bools(c, &d.reported, &d.seemsRepaired)
 }
 
 func (s *wrongState) persist(c *persist.Codec) {
-	persist.Pointer(c, &s.origin, (*wrongApply).persist)
+	persist.Pointer(c, &s.origin, (*wrongData).persist)
 	persist.Ints(c, &s.from)
 }
 

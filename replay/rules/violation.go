@@ -65,8 +65,9 @@ type finding struct {
 	reason Reason
 
 	// What it is about.
-	entries []catalog.Position
-	term    uint64 // of an election, or 0
+	entries   []catalog.Position
+	recovered []*entry // those of them that a recovery has committed
+	term      uint64   // of an election, or 0
 }
 
 // found starts a violation. Call report to add it.
@@ -81,6 +82,9 @@ func (f *finding) say(format string, args ...any) *finding {
 	for i, arg := range args {
 		if x, ok := arg.(*entry); ok {
 			arg = x.position()
+			if x.recovered {
+				f.recovered = append(f.recovered, x)
+			}
 		}
 		if p, ok := arg.(catalog.Position); ok {
 			spelled[i] = fmt.Sprintf("%d (term %d)", p.Index, p.Term)

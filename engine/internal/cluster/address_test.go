@@ -34,7 +34,8 @@ func TestSwapElectsTwoLeaders(t *testing.T) {
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		w.do("run until commit all = 2", "crash n1", "crash n2", "crash n3", "address n1 n2", "address n2 n1", "start n1")
 		w.do("run until state n1 leader", "crash n1", "start n2", "run until state n2 leader")
-		const want = "n1 and n2 were both elected leader of term 3. Raft cannot prevent that after a wrong address led a request of n2 to n2"
+		const want = "n1 and n2 were both elected leader of term 3. Raft cannot prevent that after " +
+			"a wrong address led a request of n1 to n1, and after a wrong address led a request of n2 to n2"
 		if got := w.Timeline().BrokenRules(); len(got) != 1 || got[0].Sentence != want {
 			t.Errorf("the broken rules are %v", got)
 		}

@@ -22,7 +22,10 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 
 	for _, id := range broken.Machines {
 		for _, step := range facts.Origin(v, v.Machine(id), 0) {
-			all = Join(all, Failure(v, v.Of(step)))
+			// While a failed apply spoils a node's data, that rule is not checked.
+			if isRepaired := broken.Rule == rules.StateMachineSafety && facts.Is(v.Of(step), catalog.Entry); !isRepaired {
+				all = Join(all, Failure(v, v.Of(step)))
+			}
 		}
 		if m := v.Machine(id); facts.Is(m, catalog.Entry) {
 			all = Join(all, departures(v, facts.AccountOf(v, m.Machine)))

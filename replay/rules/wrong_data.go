@@ -1,0 +1,169 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"raftscope/internal/base/human"
+	"raftscope/sm/catalog"
+)
+
+// Several applies can spoil a node's data, and later ones can repair a part of it:
+//
+//	entry 3  add a 1   applied               a restart applies it again: a stays wrong
+//	entry 4  set x=1   failed: x is wrong    the restart applies it again: x is repaired
+
+// mishap is how an apply goes wrong.
+type mishap uint8
+
+const (
+	failedApply mishap = iota
+	wrongResult
+	appliedTwice
+)
+
+// wrongApply is an apply that has spoiled a key.
+type wrongApply struct {
+	entry   *entry
+	key     string // empty if it is not known
+	mishap  mishap
+	fault   string // "a restart"
+	hasMore bool   // it also stands for the later ones that are like it, so nothing repairs it
+}
+
+func (a wrongApply) isLike(b wrongApply) bool {
+	return a.mishap == b.mishap && a.fault == b.fault && a.entry.node == b.entry.node
+}
+
+// isRepairedBy reports whether the apply of an entry, which has gone right, makes up for a.
+func (a wrongApply) isRepairedBy(x *entry) bool {
+	return !a.hasMore && (a.hasSkipped(x) || x.overwrites() && a.key != "" && a.key == x.key())
+}
+
+func (a wrongApply) hasSkipped(x *entry) bool { return a.mishap == failedApply && a.entry.same(x) }
+
+// overwrites reports whether the entry's key has the same value after it, whatever it had before.
+func (x *entry) overwrites() bool {
+	verb := catalog.ParseRequest(x.label).Verb
+	return verb == catalog.VerbSet || verb == catalog.VerbDelete
+}
+
+// key returns the entry's key. It is empty if the label does not show all of it, or quotes it.
+func (x *entry) key() string {
+	label, _ := catalog.ParseClipped(x.label)
+	args := catalog.ParseRequest(label.Kept).Args
+	end := strings.IndexAny(args, " =")
+	switch {
+	case strings.HasPrefix(args, `"`), end < 0 && x.cut:
+		return ""
+	case end < 0:
+		return args
+	}
+	return args[:end]
+}
+
+// wrongData is the origin of diverged data. Nodes and snapshots share it, so its applies never change.
+type wrongData struct {
+	applies  []wrongApply // those that are not repaired, the oldest first; never empty
+	reported bool
+
+	// seemsRepaired means that all of them are repaired, but no comparison with an intact node has confirmed that yet.
+	seemsRepaired bool
+}
+
+// alikeMax is how many applies of one fault a wrongData tells apart.
+const alikeMax = 8
+
+// after returns the origin once an entry is applied. d may be nil.
+func (d *wrongData) after(x *entry) *wrongData {
+	switch {
+	case d == nil && x.wrong == nil:
+		return nil
+	case x.wrong == nil:
+		return d.without(func(a wrongApply) bool { return a.isRepairedBy(x) })
+	case d == nil || d.seemsRepaired:
+		return &wrongData{applies: []wrongApply{*x.wrong}}
+	}
+
+	alike := d.like(*x.wrong)
+	if slices.ContainsFunc(alike, func(a wrongApply) bool { return a.hasMore || a.entry.same(x) }) {
+		return d
+	}
+	next := *x.wrong
+	next.hasMore = len(alike) >= alikeMax
+	return &wrongData{applies: append(slices.Clone(d.applies), next), reported: d.reported}
+}
+
+// upTo returns the origin for data that ends with an index. d may be nil.
+func (d *wrongData) upTo(index uint64) *wrongData {
+	if d == nil {
+		return nil
+	}
+	return d.without(func(a wrongApply) bool { return a.entry.index > index })
+}
+
+// without leaves out some applies.
+func (d *wrongData) without(isGone func(wrongApply) bool) *wrongData {
+	if d.seemsRepaired || !slices.ContainsFunc(d.applies, isGone) {
+		return d
+	}
+	rest := slices.DeleteFunc(slices.Clone(d.applies), isGone)
+	if len(rest) == 0 {
+		return &wrongData{applies: d.applies, reported: d.reported, seemsRepaired: true}
+	}
+	return &wrongData{applies: rest, reported: d.reported}
+}
+
+func (d *wrongData) like(a wrongApply) []wrongApply {
+	return slices.DeleteFunc(slices.Clone(d.applies), func(b wrongApply) bool { return !a.isLike(b) })
+}
+
+// continues reports whether d begins with the applies of an earlier origin.
+func (d *wrongData) continues(earlier *wrongData) bool {
+	return len(d.applies) > len(earlier.applies) && slices.Equal(d.applies[:len(earlier.applies)], earlier.applies)
+}
+
+// lacks reports whether the apply of an entry has failed.
+func (d *wrongData) lacks(x *entry) bool {
+	return slices.ContainsFunc(d.applies, func(a wrongApply) bool { return a.hasSkipped(x) })
+}
+
+// isInjected reports whether the user has asked for a difference, which then breaks no rule.
+func (d *wrongData) isInjected() bool {
+	return slices.ContainsFunc(d.applies, func(a wrongApply) bool { return a.mishap != appliedTwice })
+}
+
+// reasonOn says why a node has this data, with a clause for each fault.
+func (d *wrongData) reasonOn(n *node) string {
+	var clauses []string
+	for i, a := range d.applies {
+		if slices.ContainsFunc(d.applies[:i], a.isLike) {
+			continue
+		}
+		clause := a.fault + " made " + a.entry.node.name + " " + mishapWords(d.like(a))
+		if a.entry.node != n {
+			clause += ", and a snapshot passed that on"
+		}
+		clauses = append(clauses, clause)
+	}
+	return strings.Join(clauses, ", and ")
+}
+
+// mishapWords says what a node has done in some applies that are alike.
+func mishapWords(alike []wrongApply) string {
+	first := alike[0]
+	entries := []string{first.entry.withContents()}
+	switch {
+	case first.mishap == appliedTwice:
+		return "apply entries twice, from " + entries[0] + " on"
+	case len(alike) > 2, alike[len(alike)-1].hasMore:
+		entries = append(entries, "some later entries")
+	case len(alike) == 2:
+		entries = append(entries, alike[1].entry.withContents())
+	}
+
+	if first.mishap == failedApply {
+		return "fail to apply " + human.JoinAnd(entries)
+	}
+	return "apply " + human.JoinAnd(entries) + " with a wrong result"
+}
