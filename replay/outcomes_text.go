@@ -55,8 +55,8 @@ func (v View) shownFate(o Outcome) string {
 
 func (v View) outcomeRow(m MachineView) CallRow {
 	o := v.outcome(m)
-	if r := v.LostInRecovery(o.Entry); r != nil {
-		o.Fate += " in the recovery of " + r.Node()
+	if nodes := v.LostInRecovery(o.Entry); nodes != nil {
+		o.Fate += " in the recovery of " + human.JoinAnd(nodes)
 	}
 	o.Fate = v.shownFate(o)
 	told, entry := "nothing yet", ""

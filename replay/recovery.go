@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftscope/internal/base/nodename"
 	"raftscope/sm/catalog"
 )
 
@@ -122,9 +123,9 @@ func (v View) recoveredAt(n *node) uint32 {
 	return 0
 }
 
-// LostInRecovery returns the recovery because of which no member of the cluster has a committed entry, although a node
+// LostInRecovery returns the nodes after whose recoveries no member of the cluster has a committed entry, although a node
 // that was left out may. It returns nil if there is no such recovery.
-func (v View) LostInRecovery(entry *Machine) *Machine {
+func (v View) LostInRecovery(entry *Machine) (nodes []string) {
 	if v.lastRecovery(nil) == nil || entry == nil || entry.key == nil || v.Cluster() == nil {
 		return nil
 	}
@@ -142,13 +143,14 @@ func (v View) LostInRecovery(entry *Machine) *Machine {
 	}
 
 	committed := v.t.At(commit + 1)
-	for _, r := range slices.Backward(items(&v.t.recoveries)) {
+	for _, r := range items(&v.t.recoveries) {
 		isEarlier := int(r.born) < commit
 		if isEarlier && committed.isCommittedOutside(r, entry) || !isEarlier && r.born < v.n && v.omits(r, entry) {
-			return r
+			nodes = append(nodes, r.Node())
 		}
 	}
-	return nil
+	slices.SortFunc(nodes, nodename.Compare)
+	return slices.Compact(nodes)
 }
 
 // omits reports whether a recovery's snapshot lacks an entry that was committed before it, and that some node still had then.

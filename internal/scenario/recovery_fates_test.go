@@ -26,7 +26,7 @@ func TestWritesOnTheSameNodesShareTheirFate(t *testing.T) {
 	for name, c := range map[string]struct {
 		nodes      int
 		lines      string
-		fate, lost string // lost is the node whose recovery has lost them
+		fate, lost string // lost has the nodes whose recoveries have lost them
 	}{
 		"not started yet":     {3, alone + y + "advance 1s", replay.FateApplied, ""},
 		"a split":             {3, split, replay.FateLost, "n3"},
@@ -36,7 +36,7 @@ func TestWritesOnTheSameNodesShareTheirFate(t *testing.T) {
 		"they are wiped":      {3, split + " ; crash n1 n2 ; wipe n1 ; wipe n2", replay.FateLost, "n3"},
 		"they are added":      {3, split + " ; crash n2 ; heal ; add voter n1 wait ; advance 1s", replay.FateLost, "n3"},
 		"recovered twice":     {3, split + " ; crash n3 ; recover n3 ; start n3 ; run until state n3 leader", replay.FateLost, "n3"},
-		"two of five":         {5, "cut n4 n5 | n1 n2 n3" + x + "crash n4 n5 ; recover n4 n5" + y + "start n4 n5 ; advance 8s", replay.FateLost, "n5"},
+		"two of five":         {5, "cut n4 n5 | n1 n2 n3" + x + "crash n4 n5 ; recover n4 n5" + y + "start n4 n5 ; advance 8s", replay.FateLost, "n4 n5"},
 		"one of four":         {4, "cut n4" + x + "crash n4 ; recover n4" + y + "start n4 ; advance 4s", replay.FateLost, "n4"},
 		"the recovery has it": {3, kept, replay.FateApplied, ""},
 		"forged afterwards":   {3, kept + " ; crash all ; forge n1 n2 n3 terms=1,9 ; start all ; advance 4s", replay.FateOverwritten, ""},
@@ -51,10 +51,7 @@ func TestWritesOnTheSameNodesShareTheirFate(t *testing.T) {
 
 			for n := 1; n <= 2; n++ {
 				o := v.Outcome(v.Nth(catalog.Exec, n).Machine)
-				lost := ""
-				if r := v.LostInRecovery(o.Entry); r != nil {
-					lost = r.Node()
-				}
+				lost := strings.Join(v.LostInRecovery(o.Entry), " ")
 				if o.Told != catalog.ToldOK || o.Fate != c.fate || lost != c.lost {
 					t.Errorf("write %d: expected the fate %s, and the recovery of %q:\n%s", n, c.fate, c.lost, &table)
 				}

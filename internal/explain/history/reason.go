@@ -123,8 +123,8 @@ func (h *setting) lostInRecovery(calls []*Call) string {
 		if c.Effect != Took || c.index == 0 || h.view.Timeline() == nil {
 			continue
 		}
-		if r := h.view.LostInRecovery(h.view.Outcome(h.view.Machine(c.ID).Machine).Entry); r != nil {
-			return ". The recovery of " + r.Node() + " lost " + c.Name
+		if nodes := h.view.LostInRecovery(h.view.Outcome(h.view.Machine(c.ID).Machine).Entry); nodes != nil {
+			return ". The recovery of " + human.JoinAnd(nodes) + " lost " + c.Name
 		}
 	}
 	return ""

@@ -30,9 +30,9 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	}
 	o := v.Outcome(m.Machine)
 	var f finding
-	switch recovery := v.LostInRecovery(o.Entry); {
-	case recovery != nil:
-		f = lostInRecovery(what, o, recovery.Node())
+	switch recovered := v.LostInRecovery(o.Entry); {
+	case recovered != nil:
+		f = lostInRecovery(what, o, human.JoinAnd(recovered))
 	case o.Fate == replay.FateReplaced && v.UndoneByBackup(o.Entry):
 		f = found(what+" was undone by the restore of a backup", "The backup is older than its entry "+indexOf(v.Of(o.Entry))+".")
 	case o.Never:

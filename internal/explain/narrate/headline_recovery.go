@@ -62,10 +62,10 @@ func recoveryFinding(v replay.View, life replay.MachineView) finding {
 }
 
 // lostInRecovery describes a committed write that no member has since a recovery.
-func lostInRecovery(what string, o replay.Outcome, node string) finding {
+func lostInRecovery(what string, o replay.Outcome, nodes string) finding {
 	text := what + " is lost"
 	if o.Told == catalog.ToldOK {
 		text += ", although it was acknowledged"
 	}
-	return onlyFate(found(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+node+", no member of the cluster has it."))
+	return onlyFate(found(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+nodes+", no member of the cluster has it."))
 }
