@@ -60,8 +60,6 @@ func (x *Item) continues(earlier *Item, own, faults []int) bool {
 		return hasNoNewFault || isWithin || isBacklog || waitsAlike && (len(own) == 0 || slices.ContainsFunc(own, isOld))
 	case Stall:
 		return hasNoNewFault || waitsAlike && hasNoFaults
-	case Lag:
-		return hasNoNewFault && x.Period.Behind[0].Node == earlier.Period.Behind[0].Node
 	}
 	return hasNoNewFault
 }

@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"maps"
 	"slices"
 
 	"raftscope/internal/explain/latency"
@@ -65,15 +66,44 @@ func (r *Run) oddities() (all []Item) {
 
 // lags returns the times in which a follower lagged, unless there was worse then.
 func (r *Run) lags(worse []Item) (all []Item) {
-	for _, p := range r.Table.Streaks((*periods.Period).Lags, nil) {
-		if p.Took() >= periods.LagMin {
-			all = append(all, r.lag(p))
+	byNode := map[string][]Item{}
+	for _, rows := range r.Table.Streaks((*periods.Period).Lags, nil) {
+		hasWorse := slices.ContainsFunc(worse, func(x Item) bool { return x.From <= rows.To && rows.From <= x.To })
+		if hasWorse || rows.Took() < periods.LagMin {
+			continue
+		}
+		for _, lag := range rows.Lagging() {
+			for _, p := range r.Episodes.LagsOf(lag.Node, rows.Span) {
+				if isWorst := p.Behind[0] == lag; isWorst || p.Took() >= periods.LagMin {
+					byNode[lag.Node] = append(byNode[lag.Node], r.lag(p))
+				}
+			}
 		}
 	}
 
-	return slices.DeleteFunc(r.incidents(all), func(lag Item) bool {
-		return slices.ContainsFunc(worse, func(x Item) bool { return x.From <= lag.To && lag.From <= x.To })
-	})
+	for _, node := range slices.Sorted(maps.Keys(byNode)) {
+		for _, x := range r.incidents(byNode[node]) {
+			i := slices.IndexFunc(all, x.sharesMoment)
+			if i < 0 {
+				all = append(all, x)
+				continue
+			}
+			all[i] = r.withFollower(all[i], x)
+		}
+	}
+	return all
+}
+
+// sharesMoment reports whether one time is true of the figures of two items.
+func (x *Item) sharesMoment(other Item) bool {
+	return max(x.Moment()-other.Moment(), other.Moment()-x.Moment()) < periods.Noticeable
+}
+
+// withFollower adds the lag of another follower to an item.
+func (r *Run) withFollower(x, other Item) Item {
+	p := periods.Join(x.Period, periods.Period{Behind: other.Period.Behind})
+	p.Span = latency.Span{From: min(x.From, other.From), To: max(x.To, other.To)}
+	return r.lag(p)
 }
 
 func (r *Run) lag(p periods.Period) Item {

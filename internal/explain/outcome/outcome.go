@@ -110,7 +110,7 @@ func (x *Item) Moment() sm.Time {
 	switch x.Kind {
 	case Stuck:
 		return x.To
-	case Lag: // its span only has the limits of rows
+	case Lag:
 		return x.Period.Behind[0].At
 	}
 	return x.From
