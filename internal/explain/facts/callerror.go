@@ -61,10 +61,22 @@ func ErrorOf(v replay.View, m replay.MachineView) CallError {
 // A healthy cluster gives such errors too.
 func FailedByValue(v replay.View, m replay.MachineView) bool {
 	isRaftsError := catalog.ParseFailure(m.Text(catalog.AttrTold)) != ""
-	if isRaftsError || !Simulated(v) {
+	if isRaftsError || !Simulated(v) || InjectedApplyError(v, m) != "" {
 		return false
 	}
 	return m.Text(catalog.AttrStored) == catalog.StoredYes || ErrorOf(v, m).Cause == Rejected
+}
+
+// InjectedApplyError returns the error with which a fault has made FSM.Apply fail an attempt, or "". The client gets it with the
+// entry's position in front.
+func InjectedApplyError(v replay.View, m replay.MachineView) string {
+	if m.Text(catalog.AttrStored) != catalog.StoredYes {
+		return ""
+	}
+	if entry := v.Of(v.Outcome(m.Machine).Entry); entry.Known() {
+		return entry.Fault().Error
+	}
+	return ""
 }
 
 // TimeoutStage says why the timeout of Raft.Apply has not ended a write. It is zero without a timeout, or if the write has ended in time.

@@ -203,5 +203,8 @@ func (t *tracer) tellAnswer(e Completion) {
 		a.Twice = len(facts.CallOf(facts.AtEnd(t.v, e.Attempt), e.First).Applied) > 1
 	}
 	a.ByValue = e.Status == replay.CallFailed && facts.FailedByValue(t.v, e.Attempt)
+	if e.Error != "" { // without their positions, the errors of one fault count as one
+		a.Error = cmp.Or(facts.InjectedApplyError(t.v, e.Attempt), e.Error)
+	}
 	t.observer.Answered(a)
 }

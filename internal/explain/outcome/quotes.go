@@ -83,7 +83,7 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 	switch x.Kind {
 	case Stall:
 		if e.kind == Failed {
-			beginsIn := x.From <= e.From && e.From < x.To
+			beginsIn := x.From-periods.Noticeable <= e.From && e.From < x.To // the first to fail is often in flight already
 			return beginsIn && endsIn || waitsIn && x.Overlap(e.Span) >= stallWait
 		}
 		return isSlow && waitsIn && (took >= stallWait || e.isCutOff)
