@@ -27,8 +27,25 @@ func absence(v replay.View, node, peer string) Causes {
 	return all
 }
 
-// endOf returns the crash or the shutdown that has ended a node's life, which may be the zero view.
+// Absence returns the faults behind one way in which a peer is absent for a node.
+func Absence(v replay.View, node, peer string, how facts.Absence) Causes {
+	switch how {
+	case facts.Down:
+		return End(v, v.Newest(catalog.Node, peer))
+	case facts.Frozen:
+		return freeze(v, peer)
+	case facts.CutOff, facts.Unreachable, facts.Unheard:
+		return cuts(v, node, peer)
+	}
+	return nil
+}
+
+// endOf returns the crash or the shutdown that has ended a node's life, which may be the zero view. A recovery ends nothing:
+// its node was already down.
 func endOf(v replay.View, life replay.MachineView) (all Causes) {
+	for life.IsRecovery() && !facts.IsIn(life, catalog.Crashed) {
+		life = v.Of(v.Timeline().At(life.BornEvent()).Newest(catalog.Node, life.Node()).Machine)
+	}
 	if life.Known() && life.Number(catalog.AttrStopping) != 0 { // a shutdown can take long, or forever
 		began := v.Timeline().At(facts.SetAt(life, catalog.AttrStopping))
 		all = commandsOf(began.Injected().StopSince(life.Node(), life.BornEvent()))

@@ -229,7 +229,7 @@ func (r *reader) removed() Cell {
 	}
 
 	switch {
-	case !r.isLost || !r.Holds():
+	case !r.isLost || !r.IsInLog():
 		return Cell{}
 	case r.hasGap():
 		return Cell{Status: Unknown}

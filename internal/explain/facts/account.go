@@ -54,6 +54,11 @@ type Copy struct {
 // Holds reports whether the node has the entry on its disk, in its log or in a snapshot. It may only be cached.
 func (c *Copy) Holds() bool { return c.Stored.Reached && !c.Removed.Reached }
 
+// IsInLog reports whether the node holds the entry in its log. Only then can a leader make it remove the entry.
+func (c *Copy) IsInLog() bool {
+	return c.Holds() && !c.Install.Known() && !IsIn(c.Newest, catalog.Compacted)
+}
+
 // AccountOf returns the account of an entry, which may be any node's copy or nil. In a long run, load the entry's tree first.
 func AccountOf(v replay.View, entry *replay.Machine) Account {
 	if !v.Of(entry).Known() {

@@ -91,6 +91,8 @@ func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []repl
 		switch {
 		case was == 0:
 			text = node + " started"
+		case after.Newest(catalog.Node, node).IsRecovery():
+			text = node + " was recovered"
 		case len(fields) > 1: // nearly all of them change
 			text = node + " restarted"
 		default:

@@ -107,8 +107,8 @@ func awaitsOthers(v replay.View, n replay.NodeState) Activity {
 // NotKnown is what Down returns if the recording has lost the start of the node.
 const NotKnown = "not known"
 
-// Down says what became of a node that does not run: "not started", "crashed", "shut down", NotKnown or
-// NotRecorded. It returns "" for a node that runs.
+// Down says what became of a node that does not run: "not started", "crashed", "recovered", "shut down",
+// NotKnown or NotRecorded. It returns "" for a node that runs.
 func Down(v replay.View, n replay.NodeState) string {
 	switch {
 	case n.Up:
@@ -121,6 +121,8 @@ func Down(v replay.View, n replay.NodeState) string {
 		return "not started"
 	case n.Role == catalog.Crashed:
 		return "crashed"
+	case v.Newest(catalog.Node, n.Name).IsRecovery():
+		return "recovered"
 	}
 	return "shut down"
 }

@@ -69,7 +69,6 @@ func Waiting(v replay.View, write *replay.Machine) string {
 
 // awaitsFate is Waiting for a write whose client has its last answer.
 func awaitsFate(v replay.View, write *replay.Machine) string {
-	isUp := func(node string) bool { return v.Node(node).Up || v.Unseen(node) }
 	for _, attempt := range facts.CallOf(v, write).Attempts {
 		o := v.Outcome(attempt.Machine)
 		if o.Entry == nil || facts.IsFinal(o.Fate) {
@@ -77,16 +76,14 @@ func awaitsFate(v replay.View, write *replay.Machine) string {
 		}
 
 		entry := "entry " + indexOf(v.Of(o.Entry))
-		_, holders := facts.AccountOf(v, o.Entry).Holders()
+		holders := facts.AccountOf(v, o.Entry).Where((*facts.Copy).IsInLog)
 		switch {
 		case o.Fate == replay.FateUndecided:
 			return Sentence(v, entry+" is waiting for a leader to commit "+toCommit(facts.ProspectOf(v, o.Entry)))
 		case o.Fate == replay.FateCommitted:
 			return Sentence(v, entry+" is committed, and is waiting to be applied")
-		case len(holders) > 0 && !slices.ContainsFunc(holders, isUp):
-			return Sentence(v, "the lost "+entry+" stays on "+List(holders)+" until a restart")
 		case len(holders) > 0:
-			return Sentence(v, "the lost "+entry+" is waiting to be removed from "+List(holders))
+			return Sentence(v, "the lost "+entry+" is still on "+List(holders))
 		}
 		return Sentence(v, entry+" is lost")
 	}

@@ -180,16 +180,13 @@ func lostFinding(v replay.View, what string, entry *replay.Machine) finding {
 		_, instead, _ = other.Position()
 	}
 	f := lostBecause(what, "Another entry "+itoa(instead)+" is committed")
-	_, nodes := facts.AccountOf(v, entry).Holders()
-	n, old := len(nodes), "the old entry "+itoa(instead)
-	hear := human.Pick(n, " when it hears", " when they hear") + " from the leader."
-	switch {
-	case n == 0:
+	nodes := facts.AccountOf(v, entry).Where((*facts.Copy).IsInLog)
+	switch old := "the old entry " + itoa(instead); {
+	case len(nodes) == 0:
 	case instead == at:
-		f.Why += " " + listDoes(nodes, " still has ", " still have ") + old + human.Pick(n, ". It removes it", ". They remove it") + hear
+		f.Why = listDoes(nodes, " still has ", " still have ") + old + "."
 	default:
-		f.Why += " On " + List(nodes) + ", entry " + itoa(at) + " comes after " + old + ". " + listDoes(nodes, " removes both", " remove both") + hear
+		f.Why = "On " + List(nodes) + ", entry " + itoa(at) + " comes after " + old + "."
 	}
-	f.Why = strings.TrimSpace(f.Why)
 	return f
 }

@@ -77,6 +77,8 @@ func wasDown(v replay.View, life, call replay.MachineView) string {
 	switch {
 	case !life.Known():
 		return call.Node() + " had not started."
+	case life.IsRecovery():
+		return call.Node() + " had not started since its recovery."
 	case life.Open():
 		return call.Node() + " was shutting down."
 	}

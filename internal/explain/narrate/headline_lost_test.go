@@ -28,11 +28,11 @@ run until commit n1 >= 4 or commit n2 >= 4
 		1: {"set x 1 is lost. Another entry 4 is committed.",
 			"n3 was cut off. Only n3 stored entry 4. n3 stepped down, " +
 				"because its lease (LeaderLeaseTimeout=500ms) expired. n1 became leader and stored another entry 4. " +
-				"n3 still has the old entry 4. It removes it when it hears from the leader."},
+				"n3 still has the old entry 4."},
 		2: {"set y 2 is lost. Another entry 4 is committed.",
 			"n3 was cut off. Only n3 stored entry 5. n3 stepped down, " +
 				"because its lease (LeaderLeaseTimeout=500ms) expired. n1 became leader without entry 5. On n3, " +
-				"entry 5 comes after the old entry 4. n3 removes both when it hears from the leader."},
+				"entry 5 comes after the old entry 4."},
 	} {
 		m := v.Exec(ordinal + 1).Machine
 		if got := [2]string{narrate.HeadlineOf(v, m).Text, narrate.Explain(v, m)}; got != want {
@@ -55,8 +55,7 @@ run until commit n1 >= 4 and commit n2 >= 4
 `).View()
 	const want = "n4 and n5 were cut off from n1, n2 and n3. Only n4 and n5 stored entry 4. " +
 		"n5 stepped down, because its lease (LeaderLeaseTimeout=500ms) expired. " +
-		"n3 became leader and stored another entry 4. n4 and n5 still have the old entry 4. " +
-		"They remove it when they hear from the leader."
+		"n3 became leader and stored another entry 4. n4 and n5 still have the old entry 4."
 	if got := narrate.Explain(v, v.Exec(2).Machine); got != want {
 		t.Errorf("got %q\nwant %q", got, want)
 	}

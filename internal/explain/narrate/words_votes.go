@@ -154,6 +154,8 @@ func downWords(r facts.VoteReason) string {
 			return "it failed to start: " + cause
 		}
 		return "it crashed at " + human.Rounded(r.Since, 3)
+	case r.Op.IsRecovery():
+		return "it has not started since its recovery"
 	}
 	return "it shut down at " + human.Rounded(r.Since, 3)
 }

@@ -79,7 +79,6 @@ type Event struct {
 	Repeats int
 	LastAt  sm.Time
 
-	isStep     bool   // of a recovery, which starts and stops a node at once
 	postscript string // to the Text of a panic: see rules.Tampering
 	isRoutine  bool   // it is a part of the cluster's first start
 	command    grammar.Command
@@ -326,6 +325,7 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 	isBirth := life.BornEvent() == event
 	e.Led = !isBirth && life.Kind().StateName(life.StateBefore()) == catalog.Leader
 	switch state := life.StateName(); {
+	case then.Of(life.Machine).IsRecovery() && state != catalog.Crashed: // raft does not run in it
 	case isBirth && !life.Resumed():
 		e.Kind = Start
 		e.isRoutine = then.Node(e.Node).Life <= 1 && then.NewestLeader() == ""
@@ -343,7 +343,6 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 		}
 	case state == catalog.Stopped:
 		e.Kind = Stop
-		e.isStep = life.Born() == e.At
 	case state == catalog.Unseen:
 		e.Kind = Unrecorded
 		e.IsAbrupt = catalog.EndsAbruptly(then.Of(life.Machine).Text(catalog.AttrReason))

@@ -26,7 +26,7 @@ func (e Event) IsFault() bool { return e.Kind == Crash || e.Effect == Injects ||
 
 // Disturbs reports whether an event can lead to harm.
 func (e Event) Disturbs() bool {
-	if hasOwnEvent := is[grammar.Stop](e.command) && e.Until-e.At < Step; hasOwnEvent || e.isStep {
+	if hasOwnEvent := is[grammar.Stop](e.command) && e.Until-e.At < Step; hasOwnEvent {
 		return false
 	}
 	return e.IsFault() || e.Effect == Asks || slices.Contains([]Kind{Stop, StepDown, Deadlock, Failure}, e.Kind)
