@@ -95,7 +95,7 @@ func TestOversizedBatch(t *testing.T) {
 
 func TestSnapshotsThatDoNotArrive(t *testing.T) {
 	expect(t, stuck.At(end(t, sized("bandwidth=1Mbit snapshot-size=1MiB TrailingLogs=2")+n3Late+"advance 16s")),
-		"install: n1 has sent n3 a snapshot # times: 1 MB take 8.4 s at 1Mbit, but its deadline is 2 s (one rpc-timeout for each 256 KiB). n3 is # entries behind")
+		"install: n1 has sent n3 a snapshot at least # times: 1 MB take 8.4 s at 1Mbit, but its deadline is 2 s (one rpc-timeout for each 256 KiB). n3 is # entries behind")
 	dropped := end(t, sized(largeSnapshots)+n3Late+"drop install-rpc n1>n3; advance 15s")
 	expect(t, stuck.At(dropped), "follower: n3 is # entries behind, …: n1 has had no response to the snapshot for # s (dropped by rule 1)")
 }

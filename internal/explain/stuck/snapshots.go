@@ -18,16 +18,19 @@ func (m moment) installs(node string) []Item {
 	}
 	term, life := m.Node(m.leader).Term, m.Newest(catalog.Node, node)
 	var first, last replay.MachineView
-	sent, ended := 0, 0
+	sent, ended, hasEarlier := 0, 0, false
 	requests := m.Requests(m.leader, node)
 	for _, r := range slices.Backward(m.lastRequests(node, keyframe.StreakMax)) {
 		request := m.Of(r)
 		isInstall := r.Kind().Model() == catalog.InstallRPC
-		if !isInstall && request.StateName() == catalog.Done || request.Number(catalog.AttrTerm) != term || life.Known() && r.Born() < life.Born() {
+		if !isInstall && request.StateName() == catalog.Done {
 			break
 		}
 		if !isInstall {
 			continue
+		}
+		if hasEarlier = request.Number(catalog.AttrTerm) != term || life.Known() && r.Born() < life.Born(); hasEarlier {
+			break
 		}
 		if sent, first = sent+1, request; request.Open() {
 			continue
@@ -42,7 +45,7 @@ func (m moment) installs(node string) []Item {
 		return nil
 	}
 	times := human.Times(sent)
-	if len(requests) > keyframe.StreakMax && first.BornEvent() <= requests[len(requests)-keyframe.StreakMax+again].BornEvent() {
+	if hasEarlier || len(requests) > keyframe.StreakMax && first.BornEvent() <= requests[len(requests)-keyframe.StreakMax+again].BornEvent() {
 		times = "at least " + times
 	}
 	line := m.leader + " has sent " + node + " a snapshot " + times
@@ -125,25 +128,34 @@ func isOwnSnapshot(op replay.MachineView) bool {
 // snapshots reports a node whose own snapshots fail again and again, or hang. Its log then grows without a limit.
 func (m moment) snapshots(node string) []Item {
 	n := m.Node(node)
-	if op := m.Newest(catalog.Compact, node); n.Up && !n.Frozen && m.hangs(op) {
+	if !n.Up || n.Frozen {
+		return nil
+	}
+	if op := m.Newest(catalog.Compact, node); m.hangs(op) {
 		return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been compacting its log for %s%s", node, m.since(op.Born()), ByUser(m.View, op)), op)
 	}
 	var first, last replay.MachineView
-	count := 0
+	count, sinceStart := 0, 0 // a restart may have cured it, but it does not end a series
 	for op := range m.Recent(catalog.Snapshot, node, keyframe.StreakMax) {
-		if !n.Up || n.Frozen || op.Life() != n.Life || !isOwnSnapshot(op) || op.StateName() == catalog.Done {
+		if op.StateName() == catalog.Done {
 			break
 		}
-		if m.hangs(op) {
+		if !isOwnSnapshot(op) {
+			continue
+		}
+		if op.Life() == n.Life && m.hangs(op) {
 			return m.item(Snapshot, node, 1, op.Born(), fmt.Sprintf("%s has been taking a snapshot for %s%s", node, m.since(op.Born()), ByUser(m.View, op)), op)
 		}
 		if reason, _, failed := op.Failure(); failed && catalog.Meaning(reason) == "" { // raft's own refusals are routine
 			if count, first = count+1, op; !last.Known() {
 				last = op
 			}
+			if op.Life() == n.Life {
+				sinceStart++
+			}
 		}
 	}
-	if count < again {
+	if sinceStart < again {
 		return nil
 	}
 	line := fmt.Sprintf("%s has failed to take a snapshot %s in a row, the last time with %s%s", node, human.Times(count), quote(last.Reason()), ByUser(m.View, last))

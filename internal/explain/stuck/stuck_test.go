@@ -27,6 +27,9 @@ const (
 	five    = "; write n2 set a 1 x5; advance 3s"
 	n1Late  = "crash n1; write n2 set a 1 x10 wait; snapshot n2 wait; "
 
+	twoSnapshots    = "snapshot n1; advance 1s; snapshot n1; advance 1s"
+	failedSnapshots = "write n2 set a 1 wait; advance 200ms; fail snapshot n1; " + twoSnapshots
+
 	installLoop = "crash n1; write n2 set a 1 x10 wait; snapshot n2 wait; delay restore n1 by=3s; restart n1; advance 20s"
 	hungFSM     = "hold fsm n2; client rate=100 set=1 calls=200; advance 5s; write n2 set late 1 timeout=1s; advance 20s"
 )
@@ -137,6 +140,10 @@ func TestAt(t *testing.T) {
 			"requests: 1 read on n1 has had no response for 3 s, and waits for n1's FSM.Apply of entry 3, held by rule 1\nstate-machine: …"},
 		{"own snapshots", "write n2 set a 1 wait; fail snapshot n2; snapshot n2; advance 1s; snapshot n2; advance 1s",
 			`snapshot: n2 has failed to take a snapshot twice in a row, the last time with "input/output error" (rule 1)`},
+		{"own snapshots in two lives", failedSnapshots + "; restart n1; advance 1s; write n2 set b 1 wait; advance 200ms; " + twoSnapshots,
+			`snapshot: n1 has failed to take a snapshot 4 times in a row, the last time with "input/output error" (rule 1)`},
+		{"own snapshots before a restart", failedSnapshots + "; restart n1; advance 3s", ""},
+		{"installs in two lives", installLoop + "; restart n1; advance 40s", "install: … has sent it at least # times. …"},
 
 		{"no majority", "crash n1; crash n2; advance 8s", "elections: # elections in 8 s had no winner. Now only 1 of 3 voters is running"},
 		{"partitions", "cut n1 | n2 n3; cut n2 | n3; advance 8s", "elections: # elections in # s had no winner. Now no voter can reach a majority"},
