@@ -98,6 +98,24 @@ func (q *inquiry) askRace() {
 	q.addStops(q.stopsAt(failed, func(c *facts.Copy, kind facts.SetbackKind) bool {
 		return !c.Confirmed.Reached && facts.NotSent < kind && kind <= facts.AnswerLost
 	}))
+
+	for _, c := range q.accountAt(failed) {
+		if c.Stored.Reached && c.Node != q.entry.Node() {
+			q.add(thinLinks(facts.At(failed, c.Stored.At), q.entry.Node(), c.Node, q.attempt.Since()-q.attempt.Born()))
+		}
+	}
+}
+
+// thinLinks returns the rate limits between two nodes under which even the smallest message takes a part of a race that can decide
+// it. No event shows what a limit costs a response.
+func thinLinks(v replay.View, a, b string, race sm.Time) (all Causes) {
+	const smallestMessage, closePart = 50, 20 // bytes, and parts of the race
+	for _, link := range [...][2]string{{a, b}, {b, a}} {
+		if rate := v.Bandwidth(link[0], link[1]); rate > 0 && sm.Time(rate.Time(smallestMessage)) > race/closePart {
+			all = Join(all, bandwidth(v, link[0], link[1]))
+		}
+	}
+	return all
 }
 
 // askElection adds what has kept the other side from winning the election that decided the fate: the nodes with the entry if the

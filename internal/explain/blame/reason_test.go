@@ -36,6 +36,8 @@ var courses = []struct{ name, options, commands, faults string }{
 	{"crashes and a frozen leader", "", storing + "crash n2 for=300ms ; crash n3 for=300ms ; advance 2ms ; freeze n1 fully for=5s ; advance 8s", "crash n2, crash n3, freeze n1"},
 	{"full disk saves it", "", write + "step 2 ; freeze n1 for=5s ; disk n2 full ; advance 12s", "freeze n1, disk n2 full"},
 	{"lost race", "", "; cut n2 > n1" + write + "advance 9ms ; crash n1 ; heal ; advance 5s", "cut n2 > n1, crash n1"},
+	{"race lost on a thin link", "", write + "step 2 ; bandwidth n2 n3 > n1 100kbit ; run until commit n1 >= 3 ; crash n1 ; advance 5s", "bandwidth n2, crash n1"},
+	{"race lost on a wide link", "", write + "step 2 ; bandwidth n2 n3 > n1 1Gbit ; run until commit n1 >= 3 ; crash n1 ; advance 5s", "crash n1"},
 	{"frozen leader survives", "seed=2", storing + "drop prevote-rpc all>all ; freeze n1 fully for=4s ; advance 6s", "drop prevote-rpc, freeze n1"},
 	{"two timers", "", write + "timeout n2 ; timeout n3 ; advance 3s", "timeout n2, timeout n3"},
 	{"early commit", "", "; corrupt raft n1 matchIndex[n2]=9" + write + "advance 1s", "corrupt raft"},
