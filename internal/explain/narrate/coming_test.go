@@ -52,7 +52,7 @@ var comings = []struct {
 	{"a frozen node", func(s *script) {
 		s.num(2, "frozen", 1)
 		s.num(s.born("n2", "append", "start", "4..6", ""), "held", 1)
-	}, []string{"0 n2 is frozen until you thaw it."}},
+	}, []string{"0 n2 is frozen."}},
 	{"a write that will fail", func(s *script) {
 		s.due(s.born("n2", "append", "start", "4..4", ""), "writing")
 		s.text(s.last, "fault", "fails by rule 1, when it is done: EIO")

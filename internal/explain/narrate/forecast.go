@@ -146,7 +146,7 @@ func (c *coming) say(m *replay.Machine, text ...string) {
 func (c *coming) held(all []replay.Held) {
 	for _, name := range c.v.Nodes() {
 		if c.v.Node(name).Frozen {
-			c.say(nil, name, " is frozen until you thaw it")
+			c.say(nil, name, " is frozen")
 		}
 	}
 	for _, h := range all {

@@ -60,7 +60,7 @@ func outlivingFinding(v replay.View, m replay.MachineView) finding {
 	if _, lost := v.Lost(m.Machine); lost || !m.Open() && !late {
 		return found(what + " did not reach " + to)
 	}
-	return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" went down meanwhile, but "+to+" will handle what arrives.")
+	return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" went down meanwhile.")
 }
 
 // unansweredFinding describes a message whose sender has given up. The message can still arrive.
@@ -72,7 +72,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	case late && p.What == catalog.Answered:
 		return found(to+"'s response is still on the way to "+from+ByUser(m), from+" no longer waits for it.")
 	case late:
-		return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for a response, but "+to+" will handle what arrives.")
+		return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for a response.")
 	}
 	f := found(from+" got no response from "+to, "The message or its response was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()

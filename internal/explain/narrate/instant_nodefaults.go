@@ -39,7 +39,7 @@ func (s *scene) describeDiskFaults() {
 			s.say(rankUser, diskFull(c.node, false))
 		}
 		if e, ok := c.attr(catalog.AttrUnreadable); ok && e.Text != "" {
-			s.say(rankUser, unreadable(c.node, clipLabel(e.Text)), " until it is healed")
+			s.say(rankUser, unreadable(c.node, clipLabel(e.Text)))
 		} else if ok {
 			s.say(rankUser, unreadable(c.node, ""))
 		}

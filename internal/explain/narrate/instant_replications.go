@@ -23,7 +23,7 @@ func (s *scene) describeReplications() {
 			s.say(rankOther, leader, " begins to read its snapshot, to send it to ", peer, s.withFault(c, false))
 		case reads && facts.StoppedAtRead(s.after, leader, peer).Known():
 			s.important = true
-			s.say(rankOther, leader, " could not read its snapshot for ", peer, "; it will try again")
+			s.say(rankOther, leader, " could not read its snapshot for ", peer)
 		case reads && c.m.StateName() == catalog.SendingSnapshot:
 			s.say(rankDetail, leader, " has read its snapshot for ", peer)
 		case facts.IsReading(c.m): // describeInterventions covers a fault of the read

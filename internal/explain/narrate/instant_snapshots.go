@@ -202,7 +202,7 @@ func (s *scene) describeInstallRPCs() {
 
 func (s *scene) describeNotInstalled(c *change) {
 	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); facts.IsIn(r, catalog.Failed) && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
-		s.say(rankRejection, c.from, " hears that ", c.to, " could not install its ", covering(c.m), because(c), "; it will send it again")
+		s.say(rankRejection, c.from, " hears that ", c.to, " could not install its ", covering(c.m), because(c))
 		return
 	}
 	s.say(rankArrived, s.unanswered(c, "its "+covering(c.m)))
