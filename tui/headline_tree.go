@@ -40,6 +40,7 @@ type statement struct {
 	verdicts []string // the forms of the title, the longest first. Without any, Text is the title
 	detail   string   // it must follow the title
 	reason   narrate.Reason
+	isHarmed bool        // the subject has a reason, even if detail says all of it
 	subject  breadcrumbs // stands on a hairline that has no room for the title
 }
 
@@ -79,8 +80,12 @@ func (d *display) statement(bug string) statement {
 	if !hasVerdict {
 		st.Headline = d.viewPane().Headline(s)
 	}
-	if repeatsCourse := hasVerdict && d.courseTellsReason(); d.page() == pageTree && !repeatsCourse {
+	if d.page() == pageTree {
 		st.reason = s.Reason().Words
+		st.isHarmed = st.reason.Brief != ""
+	}
+	if request := s.View.Machine(s.Subject); hasVerdict && st.isHarmed && st.detail != "" {
+		st.reason = narrate.ReasonAfterHeadline(s.View, request, s.Path(request).Stretches, s.Reason().Reason)
 	}
 	if !hasVerdict && st.Value != "" && facts.InLesson(s.View) {
 		st.subject = d.subjectCrumb()
@@ -105,13 +110,6 @@ func (d *display) statement(bug string) statement {
 		*text = s.Shown(*text)
 	}
 	return st
-}
-
-// courseTellsReason reports whether a lesson would only repeat the course of a request with its reason.
-func (d *display) courseTellsReason() bool {
-	s := d.scene
-	request := s.View.Machine(s.Subject)
-	return facts.InLesson(s.View) && narrate.CourseTellsReason(s.View, request, s.Path(request).Stretches, &s.Reason().Reason)
 }
 
 // verdict returns the statement about a request. ok is false if the subject has no verdict.
@@ -210,7 +208,7 @@ func (st statement) layOut(crumbs breadcrumbs, w, rows, gap, spare int) treeHead
 		h.titleRow = 1
 	}
 
-	if isRoutine := st.verdicts != nil && st.reason.Brief == ""; isRoutine { // the tree stays still for such a request
+	if isRoutine := st.verdicts != nil && !st.isHarmed; isRoutine { // the tree stays still for such a request
 		spare = 0
 	}
 

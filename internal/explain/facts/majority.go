@@ -16,7 +16,8 @@ type Majority struct {
 	AllVote bool    // the run has no other nodes
 	Needs   int     // voters that must have the entry
 	Known   int     // voters that the leader knows to have it
-	Stored  int     // voters that have it on disk
+	Stored  int     // voters that have stored it, as raft sees that
+	Cached  int     // those of them that have not synced it
 	Unseen  int     // voters that may have it, because they are not recorded
 	Open    []Voter // the other voters, the closest to an answer first
 	Away    []Voter // those that cannot answer now
@@ -37,6 +38,9 @@ func MajorityOf(v replay.View, entry replay.MachineView) Majority {
 		switch unseen := v.Unseen(name); {
 		case stores(v, name, term, index), unseen && v.Progress(q.Leader, name).Match >= index:
 			q.Stored++
+			if IsCached(v, name, index) {
+				q.Cached++
+			}
 		case unseen:
 			q.Unseen++
 		}

@@ -84,5 +84,5 @@ func (t Tree) headline() string {
 	}
 
 	reason := blame.Explain(v, root, nil)
-	return text + narrate.Around("\n", narrate.ReasonOf(v, &reason).Plain, "")
+	return text + narrate.Around("\n", narrate.ReasonAfterHeadline(v, root, nil, reason).Plain, "")
 }

@@ -19,6 +19,8 @@ func TestHeadlinesKnowAllCopies(t *testing.T) {
 		{"nodes=5", "cut n1 n2 | n3 n4 n5; write n1 set x 1; advance 50ms", both},
 		{"nodes=5", "cut n1 n2 | n3 n4 n5; write n1 set x 1 wait; crash n1 n2; forge n1 empty", "Entry 3 is on n2's disk."},
 		{"nodes=4 nonvoters=1", "hold append n2; hold append n3; write n1 set x 1; advance 50ms", "1 voter has stored it; 2 are needed."},
+		{"nodes=5", "disk n2 nosync; cut n1 n2 | n3 n4 n5; write n1 set x 1; advance 50ms", "2 nodes have it (1 only cached); 3 are needed."},
+		{"nodes=3", "disk n1 nosync; cut n1; write n1 set x 1; advance 50ms", "1 node has cached it; 2 are needed."},
 	} {
 		v := scenariotest.Lines(t, "cluster leader=n1 "+c.options+"\nrun until leader; run until logs equal and idle; "+c.commands).View()
 		h, why := narrate.Describe(v, v.Exec(1).Machine, nil)

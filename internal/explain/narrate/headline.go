@@ -60,6 +60,7 @@ type finding struct {
 	Absent   bool               // it names the voters without which there is no majority
 	Stalled  bool               // no request that could make the majority is in flight, and Since dates that whole wait
 	Located  bool               // it names the message or the disk that a majority waits for
+	Named    namedFaults
 }
 
 // found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.

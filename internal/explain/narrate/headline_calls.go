@@ -84,7 +84,9 @@ func told(m replay.MachineView, o replay.Outcome) string {
 // callWaits describes a request that has not been answered.
 func callWaits(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
 	if node := v.Node(m.Node()); node.Frozen {
-		return found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
+		f := found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
+		f.Named.absent = []facts.Voter{{Node: node.Name, Absence: facts.Frozen}}
+		return f
 	} else if node.Stopping {
 		f := found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get a response.")
 		f.More = shutdownFinding(v, node).Text
@@ -100,7 +102,7 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 	}
 
 	wait := latency.Last(path)
-	f := withWait(writeWaits(v, m, what), what, wait)
+	f := withWait(v, writeWaits(v, m, what), what, wait)
 	f.Since = cmp.Or(f.Since, wait.From)
 	return f
 }
@@ -184,7 +186,7 @@ func applyFinding(v replay.View, m replay.MachineView) finding {
 func pathlessWaits(v replay.View, m replay.MachineView, what string) finding {
 	f := applyWaits(v, m, what, m.Node())
 	if entry := newestEffect(v, m, catalog.Entry, ""); entry.Known() && !f.Located {
-		return withWait(f, what, latency.PendingEntry(v, entry))
+		return withWait(v, f, what, latency.PendingEntry(v, entry))
 	}
 	return f
 }
@@ -206,7 +208,9 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 	switch entry.StateName() {
 	case catalog.Created:
 		disk := newestEffect(v, entry, catalog.Append, "")
-		return found(what+" is waiting for "+node+"'s disk"+ByUser(disk), node+" first writes "+index+" to its own "+nodeMedium(v, node).noun+". Then it sends it to the other nodes.")
+		f := found(what+" is waiting for "+node+"'s disk"+ByUser(disk), node+" first writes "+index+" to its own "+nodeMedium(v, node).noun+". Then it sends it to the other nodes.")
+		f.Named.operations = []replay.MachineView{disk}
+		return f
 	case catalog.Stored:
 		return quorumFinding(v, entry, what)
 	case catalog.Committed, catalog.Applying:
@@ -234,12 +238,13 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 	}
 	group, _ := q.Deciding()
 	f.Absent = len(group) == 0
+	f.Named = q.named(v)
 	f.Stalled = f.Absent || group[0].Stage == facts.Resending
 	if f.Stalled { // the wait is for the majority, whatever the leader has tried since
 		_, f.Since, _ = entry.Entered(catalog.EntryStored)
 	}
 	f.Located = !f.Absent && group[0].Stage < facts.Unsent && group[0].Stage != facts.Handling
-	f.More = q.have(q.Stored) + " stored it"
+	f.More = q.copies()
 	switch needs := strconv.Itoa(q.Needs); {
 	case q.Stored >= q.Needs:
 		f.More += ", but " + q.Leader + " does not know that yet."

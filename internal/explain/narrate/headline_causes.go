@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // This file puts the critical path of a write into its headline. The words for the causes are those of package latency.
@@ -117,13 +118,19 @@ func isBlocked(s latency.Stretch) bool {
 }
 
 // withWait replaces the first sentence about a request that is blocked. The others say what must happen next.
-func withWait(f finding, what string, s latency.Stretch) finding {
+func withWait(v replay.View, f finding, what string, s latency.Stretch) finding {
 	switch {
 	case !isBlocked(s), f.Absent:
+		return f
 	case s.Stage > latency.ToCommit:
 		f.Text = human.Sentence(what + " is committed, but is waiting for " + s.Reason())
 	default:
 		f.Text = human.Sentence(what + " is waiting for " + s.Awaited())
+	}
+
+	f.Named = namedFaults{}
+	if op := v.Of(s.Operation()); s.Faulted() || op.Known() && op.Fault().Verb == catalog.FaultDropped {
+		f.Named.operations = []replay.MachineView{op}
 	}
 	return f
 }

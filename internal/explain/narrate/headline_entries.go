@@ -22,12 +22,15 @@ func committedFinding(v replay.View, entry replay.MachineView, what string) find
 		return found(what+" is committed, but "+node+" has not begun to apply it", strings.TrimSpace(safe))
 	}
 	if !first.Known() || first.Machine == entry.Machine {
-		f := onlyFate(found(what+" is committed", safe+"Once "+node+" has applied it, the client gets ok."))
+		f := onlyFate(found(what+" is committed", safe+"Once "+node+" has applied it, the client gets its response."))
 		f.Text += " " + human.Sentence(node+" is applying it"+ByUser(entry))
+		f.Named.operations = []replay.MachineView{entry}
 		return f
 	}
-	return found(what+" is committed, but "+node+" is still applying entry "+indexOf(first)+ByUser(first),
+	f := found(what+" is committed, but "+node+" is still applying entry "+indexOf(first)+ByUser(first),
 		safe+node+" applies entries in order, and answers once it has applied this one.")
+	f.Named.operations = []replay.MachineView{first}
+	return f
 }
 
 // afterWrongApply says what follows if an injected fault has spoiled an entry's apply, or returns "".

@@ -47,6 +47,17 @@ func (q *quorum) waits(v replay.View) string {
 	return "is on its way to " + List(names)
 }
 
+// copies counts the voters that have the entry. "Stored" would promise that a cached copy survives a power cut.
+func (q *quorum) copies() string {
+	switch q.Cached {
+	case 0:
+		return q.have(q.Stored) + " stored it"
+	case q.Stored:
+		return q.have(q.Stored) + " cached it"
+	}
+	return q.have(q.Stored) + " it (" + strconv.Itoa(q.Cached) + " only cached)"
+}
+
 // have is "1 node has" or "2 nodes have".
 func (q *quorum) have(nodes int) string {
 	one := q.noun() + " has"

@@ -4,11 +4,9 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
-	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
-	"raftscope/replay/grammar"
 	"raftscope/sm/catalog"
 )
 
@@ -93,16 +91,6 @@ func CourseOf(v replay.View, request replay.MachineView, path []latency.Stretch)
 
 	h, _ = f.cleaned()
 	return h, f.Broken == nil || facts.IsHeldStall(*f.Broken)
-}
-
-// CourseTellsReason reports whether CourseOf says that the leader is cut off, and that cut is the request's whole reason.
-func CourseTellsReason(v replay.View, request replay.MachineView, path []latency.Stretch, r *blame.Reason) bool {
-	if len(r.Causes) != 1 || !request.Open() || !v.CutOff(request.Node()) {
-		return false
-	}
-
-	_, isCut := v.Timeline().CommandAt(r.Causes[0]).Done().(grammar.Cut)
-	return isCut && callOutcome(v, request, it, path).Absent
 }
 
 func withSince(f finding, since string) string {

@@ -307,3 +307,20 @@ func TestOnlyAShiftInTimingIsExempt(t *testing.T) {
 		}
 	}
 }
+
+func TestCachedCopyDoesNotCountAsStored(t *testing.T) {
+	for words, wantsCache := range map[string]bool{"1 node has stored it": false, "1 node has cached it": true} {
+		for _, isCached := range []bool{false, true} {
+			trial := lostTrial().replace("Only n2 stored it", words)
+			if isCached {
+				trial.Events = slices.Insert(trial.Events, 0, Event{Type: "note", Text: "n2 stops syncing"})
+				trial.Looks[0].Events++
+			}
+
+			isWrong := slices.ContainsFunc(Judge(trial).Findings, func(f Finding) bool { return f.Check == "wrong copies" })
+			if isWrong != (isCached != wantsCache) {
+				t.Errorf("%q of a copy that is cached (%t): the oracle objects (%t)", words, isCached, isWrong)
+			}
+		}
+	}
+}

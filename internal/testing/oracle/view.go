@@ -146,7 +146,7 @@ func wrongTime(s *scene) string {
 }
 
 var (
-	countOfCopies = regexp.MustCompile(`(\d) nodes? ha\w+ stored it`)
+	countOfCopies = regexp.MustCompile(`(\d) nodes? ha\w+ (stored |cached )?it(?: \((\d) only cached\))?`)
 	onlyHolders   = regexp.MustCompile(`Only ((?:n\d|, | and )+) (?:has |have )?stored`)
 )
 
@@ -154,6 +154,12 @@ func wrongCopies(s *scene) string {
 	for _, found := range countOfCopies.FindAllStringSubmatch(s.said(), -1) {
 		if n := number(found[1]); n < len(s.write.holders)-s.formerVoters() || n > len(s.write.holders) {
 			return fmt.Sprintf("%q, but the holders are %v", found[0], s.write.holders.sorted())
+		}
+
+		claimed := map[string]string{"stored ": "0", "cached ": found[1], "": found[3]}[found[2]]
+		cached := len(s.write.holders) - len(slices.DeleteFunc(s.write.holders.sorted(), s.write.isCachedOn))
+		if n := number(claimed); n < cached-s.formerVoters() || n > cached {
+			return fmt.Sprintf("%q, but %d have only cached it", found[0], cached)
 		}
 	}
 
