@@ -162,11 +162,8 @@ func unelectable(v replay.View) Causes {
 			continue
 		}
 
-		w := wait{View: v, node: node, messages: votes, since: v.Now(), took: facts.TimeoutsOf(v, node).Election}
-		if election := v.Newest(catalog.Election, node); election.Known() && n.Role == catalog.Candidate {
-			w.since = election.Born()
-			isTried = true
-		}
+		w, campaigns := votesFor(v, node)
+		isTried = isTried || campaigns
 
 		found := Join(w.noMajority(func(string) bool { return true }), faultsOf(v, facts.BlockerOf(v, node).Root, w.took))
 		if len(found) == 0 {
@@ -182,6 +179,16 @@ func unelectable(v replay.View) Causes {
 		return Join(denied, wiped)
 	}
 	return nil
+}
+
+// votesFor returns a node's wait for votes. It is empty unless the node campaigns.
+func votesFor(v replay.View, node string) (w wait, campaigns bool) {
+	w = wait{View: v, node: node, messages: votes, since: v.Now(), took: facts.TimeoutsOf(v, node).Election}
+	if election := v.Newest(catalog.Election, node); election.Known() && v.Node(node).Role == catalog.Candidate {
+		w.since = election.Born()
+		return w, true
+	}
+	return w, false
 }
 
 // hasLostItsVote reports whether the last leader had committed a configuration in which a node is no voter. The node itself may

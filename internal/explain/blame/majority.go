@@ -66,6 +66,9 @@ func (w wait) decisive(blocked map[string]Causes) (all Causes) {
 	if len(sufficient) > 0 {
 		all = sufficient
 	}
+	if slices.ContainsFunc(all, w.hitsAll) { // other members would have fared no better
+		return all
+	}
 	return Join(all, w.costlyChange(isBlocked))
 }
 
