@@ -148,10 +148,14 @@ func (l *Log) Read(p window.Part) {
 	found = appendPowerCuts(found, p.View, from)
 	l.markPlanned(t, commands[first:], found)
 
-	slices.SortStableFunc(found, func(a, b Event) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Position, b.Position)) })
+	slices.SortStableFunc(found, inOrder)
 	for _, e := range found {
 		l.add(e)
 	}
+}
+
+func inOrder(a, b Event) int {
+	return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Position, b.Position))
 }
 
 func (l *Log) begin(p window.Part) {

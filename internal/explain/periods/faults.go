@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
+	"raftscope/sm/catalog"
 )
 
 // Effect says what a Command does to a run.
@@ -32,20 +33,37 @@ func (e Event) Disturbs() bool {
 	return e.IsFault() || e.Effect == Asks || slices.Contains([]Kind{Stop, StepDown, Deadlock, Failure}, e.Kind)
 }
 
-// faultsIn returns the events for the newest commands that have injected a fault.
-func faultsIn(v replay.View) (all []Event) {
+// Slows reports whether an event is a command that only makes work take longer.
+func (e Event) Slows() bool {
+	rule, _ := e.command.(grammar.Fault)
+	return rule.Verb == grammar.Delay || is[grammar.Bandwidth](e.command)
+}
+
+// faultsIn returns the events for the newest faults. A crash or a shutdown is the end of a life, because that is what harm leads to.
+// It can also come from a rule or a panic.
+func faultsIn(v replay.View) []Event {
+	var found []Event
 	for _, position := range slices.Backward(v.Commands()) {
 		c := v.Timeline().CommandAt(int(position))
-		if isListed(c) && effectOf(c) == Injects && len(all) < eventsMax {
-			e := commandEvent(v.Timeline(), position)
-			e.detach()
-			e.Until = e.At
-			all = append(all, e)
+		if isListed(c) && effectOf(c) == Injects && len(found) < eventsMax {
+			found = append(found, commandEvent(v.Timeline(), position))
 		}
 	}
+	for _, m := range v.ByKind(catalog.Node) {
+		if life := v.Of(m); facts.IsIn(life, catalog.Crashed) || facts.IsIn(life, catalog.Stopped) {
+			e := Event{At: life.Since(), Position: facts.LastMove(life), Node: m.Node(), Operation: m.Ref()}
+			e.describeNode(v, life, e.Position)
+			found = append(found, e)
+		}
+	}
+	found = appendPowerCuts(found, v, 0)
+	slices.SortStableFunc(found, inOrder)
 
-	slices.Reverse(all)
-	return all
+	var l Log
+	for _, e := range found[max(0, len(found)-eventsMax):] {
+		l.add(e)
+	}
+	return l.Events
 }
 
 // commandEvent returns the event for the command at a position.

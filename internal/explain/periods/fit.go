@@ -17,10 +17,15 @@ func (t Table) Fitted(lines int) (_ Table, between int) {
 func (t Table) Fit(lines int, length func(t *Table, between int) int) (_ Table, between int) {
 	const fewRows = 3
 	ranked := t.ranked()
+	vital := 1
+	for t.KeepsLosses && vital < len(ranked) && t.Periods[ranked[vital]].severity() == damaged {
+		vital++
+	}
+
 	for _, pass := range [...]struct {
 		keepsFaults bool
 		rowsMin     int
-	}{{true, fewRows}, {false, 1}} {
+	}{{true, max(fewRows, vital)}, {false, vital}} {
 		for rows := min(lines, len(ranked)); rows >= min(pass.rowsMin, len(ranked)); rows-- {
 			short := t.without(ranked[rows:])
 			short.KeepsFaults = pass.keepsFaults
@@ -35,7 +40,7 @@ func (t Table) Fit(lines int, length func(t *Table, between int) int) (_ Table, 
 			return short, between
 		}
 	}
-	return t.without(ranked[min(1, len(ranked)):]), 1
+	return t.without(ranked[min(vital, len(ranked)):]), 1
 }
 
 // ranked returns the indexes of the periods that have a line, in the order in which they keep it.

@@ -24,12 +24,16 @@ type Line struct {
 // Between two periods, there are at most some lines of events. It keeps those that matter most, and faults first.
 func (t *Table) Lines(between int) (all []Line) {
 	rest := Folded(t.Events)
+	var vital map[int]Kind
+	if t.KeepsLosses {
+		vital = t.Vital()
+	}
 	until := func(end sm.Time) {
 		n := slices.IndexFunc(rest, func(e Event) bool { return e.At > end && !looksSame(e.At, end) })
 		if n < 0 {
 			n = len(rest)
 		}
-		all = append(all, t.eventLines(rest[:n], between, end)...)
+		all = append(all, t.eventLines(rest[:n], vital, between, end)...)
 		rest = rest[n:]
 	}
 
@@ -40,6 +44,25 @@ func (t *Table) Lines(between int) (all []Line) {
 		}
 	}
 	until(timeMax)
+	return all
+}
+
+// Vital returns the kinds of the events that take a node or writes away, and of the first leader after each crash, by position.
+func (t *Table) Vital() map[int]Kind {
+	all := map[int]Kind{}
+	hasCrashed := false
+	for i := range t.Events {
+		switch e := &t.Events[i]; {
+		case e.Kind == Crash:
+			all[e.Position] = e.Kind
+			hasCrashed = true
+		case e.Kind == Leader && hasCrashed:
+			all[e.Position] = e.Kind
+			hasCrashed = false
+		case e.Kind == Truncation, e.Kind == Restore:
+			all[e.Position] = e.Kind
+		}
+	}
 	return all
 }
 
@@ -54,7 +77,7 @@ var worstFirst = []Kind{Violation, Restore, Deadlock, Crash, Command, StepDown, 
 
 // eventLines puts events into at most some lines. Those of the same millisecond share one.
 // Faults and requests keep their place first, because the rest follows from them. Next come the events at the border with the next period.
-func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line) {
+func (t *Table) eventLines(events []Event, vital map[int]Kind, most int, border sm.Time) (all []Line) {
 	const perLine = 3
 	for _, e := range events {
 		last := len(all) - 1
@@ -64,15 +87,19 @@ func (t *Table) eventLines(events []Event, most int, border sm.Time) (all []Line
 			all = append(all, Line{Events: []Event{e}})
 		}
 	}
-	most = max(1, most)
-	if t.KeepsFaults {
-		most = max(most, len(slices.DeleteFunc(slices.Clone(all), func(l Line) bool { return l.faults() == 0 && !l.asks() })))
+	isVital := func(l Line) bool {
+		return slices.ContainsFunc(l.Events, func(e Event) bool { return vital[e.Position] == e.Kind })
 	}
+	mayGo := func(l Line) bool { return !isVital(l) && (!t.KeepsFaults || l.faults() == 0 && !l.asks()) }
+	most = max(1, most, len(slices.DeleteFunc(slices.Clone(all), mayGo)))
 	if len(all) <= most {
 		return all
 	}
 
 	rank := func(l Line) int {
+		if isVital(l) {
+			return -3
+		}
 		if l.faults() > 0 {
 			return -2
 		}

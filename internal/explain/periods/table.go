@@ -13,11 +13,12 @@ type Table struct {
 	Periods []Period // in order. A view leaves out the idle ones
 	Omitted []Period // those for which Fit had no room. Only they leave gaps
 	Events  []Event  // in order, also those before the first period and after the last
-	Earlier []Event  // the faults that commands have injected before a chosen span. They can still do harm in it
+	Earlier []Event  // the faults before a chosen span. They can still do harm in it
 	Since   sm.Time  // when that span begins
 	Origin
 
 	KeepsFaults bool // Lines has every fault and request, however many lines that takes
+	KeepsLosses bool // Lines has each of the Vital events, and Fit each period with lost writes
 	IsCrowded   bool // the run has more events or incidents than a log or a sheet has room for
 
 	usual  sm.Time // see usualTime
