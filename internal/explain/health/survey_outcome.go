@@ -65,6 +65,7 @@ func (s *Survey) itemOf(v replay.View, f Finding, memo *latency.Memo) outcome.It
 		x.Count = f.Stuck.Count
 		x.Operation = refOf(operationOf(end, f.Stuck))
 		x.SparesClients = f.Stuck.Kind.SparesClients()
+		x.AwaitsLeader = f.Stuck.Kind == stuck.Elections
 		x.Causes = causesOf(end, f.Stuck, memo)
 		if b := f.Stuck.Cause.Blockage; b.Exists() {
 			x.Named = blame.Causes{facts.CommandOf(end, b.Change)}

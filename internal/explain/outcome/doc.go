@@ -21,6 +21,7 @@
 //   - It has delayed or failed a write, or decided its fate.
 //   - It has kept the leader from a majority. A membership change can count too. If one fault was enough, the others are left out.
 //   - It has ended a leadership, or kept a follower behind.
+//   - It has held up the elections, while no voter had a free way. See elections.go.
 //   - It has changed the files or variables of a node that lost a write or broke an invariant.
 //   - It is a power cut that explains a violation, or the nosync before it.
 //

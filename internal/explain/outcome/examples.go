@@ -17,7 +17,7 @@ import (
 
 // example is a harm to one attempt or one follower, with its causes.
 type example struct {
-	kind Kind // Slow for any write without an error, or else Failed, Twice, FailedReads, StaleReads or Lag
+	kind Kind // Slow for any write without an error, Stall for an election, or else Failed, Twice, FailedReads, StaleReads or Lag
 	latency.Span
 	call      sm.ID // the first attempt
 	attempt   sm.ID // of a write
@@ -25,6 +25,7 @@ type example struct {
 	isCutOff  bool   // it has no recorded response, because its node went down
 	node      string // that lags
 	causes    blame.Causes
+	hurdles   []blame.Hurdle // of an election
 }
 
 // examples explains some calls of a run, and its events. The items are only known at the end, when a long run has forgotten
@@ -40,6 +41,7 @@ type examples struct {
 	measured sm.Time // when a write has last led to addLags
 	isFull   bool    // later examples had no room
 
+	pinned     pinnedClients
 	unanswered []periods.Sample // of the writes that end together without a recorded response, the oldest
 }
 
@@ -68,8 +70,10 @@ func (all *examples) read(p window.Part, events []periods.Event, memo *latency.M
 	all.events = maps.Collect(maps.All(all.events))
 	all.requests = maps.Collect(maps.All(all.requests))
 	all.picked = maps.Collect(maps.All(all.picked))
+	all.pinned = all.pinned.fork()
 
 	all.explainAgain(p.View)
+	all.addElections(p)
 	for _, e := range events {
 		if e.Position >= p.From && e.Position < p.Events() {
 			all.addEvent(p.View, e)
@@ -77,6 +81,7 @@ func (all *examples) read(p window.Part, events []periods.Event, memo *latency.M
 	}
 	for e := range latency.Completions(p.View, p.From) {
 		all.addWrite(p.View, e)
+		all.pinned.add(p.View, e, events)
 		if at := e.Attempt.Since(); at-all.measured >= periods.StallMin {
 			all.measured = at
 			all.addLags(p.Timeline().At(e.Event + 1))

@@ -23,7 +23,7 @@ func (r *Run) placeOf(kind *sm.Kind, s periods.Sample) Place {
 func (r *Run) summed() []Item {
 	var failures []Item
 	for _, p := range r.Episodes.Failures {
-		failures = append(failures, r.failures(p))
+		failures = append(failures, r.partedByFaults(r.failures(p))...)
 	}
 
 	all := slices.Concat(r.incidents(r.stalls()), r.incidents(failures), r.incidents(r.slowTimes()))

@@ -85,6 +85,7 @@ type Item struct {
 	Causes        blame.Causes // that its maker knows; examples add the others
 	Named         blame.Causes // those that its Finding names, so that its text does not quote them again
 	SparesClients bool         // Stuck: no client waits for it
+	AwaitsLeader  bool         // Stuck: it needs an election
 	isForScreen   bool         // see ForScreen
 
 	Period  periods.Period // of the kinds that come from sums
@@ -97,6 +98,11 @@ type Item struct {
 
 	Responses []facts.Response // of the nodes, for the entry of the Subject
 	HeldStall facts.HeldStall  // zero unless a Violation is one
+
+	onset       sm.Time        // Stall: see findOnset. Zero if it has none
+	hurdles     []blame.Hurdle // of its elections
+	misdirected misdirected
+	toldEarlier blame.Causes // the step-downs that a worse item has words for
 
 	suffering float64 // see Run.suffering
 	weight    float64 // orders the items of a kind with equal suffering
@@ -190,8 +196,12 @@ func Of(r Run) Outcome {
 
 	for i := range o.Items {
 		x := &o.Items[i]
-		x.beginAtItsFault(r.linkedTo(x))
+		linked := r.linkedTo(x)
+		x.beginAtItsFault(linked)
+		x.findOnset(linked)
 		x.quote(r.linkedTo(x))
+		x.hurdles = r.hurdlesOf(x)
+		x.misdirected = r.Calls.examples.pinned.of(x)
 	}
 	o.Items = r.withoutUsual(o.Items)
 	o.Items = append(o.Items, r.unquoted(o.Items)...)
@@ -206,7 +216,7 @@ func Of(r Run) Outcome {
 
 	ranked := o.Items
 	o.inStalls = where(ranked, func(x Item) bool { return x.isInStall(ranked) })
-	o.Items = where(ranked, func(x Item) bool { return !x.isInStall(ranked) })
+	o.Items = withoutRepeats(where(ranked, func(x Item) bool { return !x.isInStall(ranked) }))
 	return o
 }
 

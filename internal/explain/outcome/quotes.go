@@ -12,8 +12,17 @@ import (
 func (r *Run) linkedTo(x *Item) []periods.Event {
 	known := &r.Calls.examples
 	found := []blame.Causes{x.Causes}
+	slowing := r.slowingBefore(x)
 	for _, e := range known.all {
-		if r.isExampleOf(x, e) {
+		switch {
+		case !r.isExampleOf(x, e):
+		case e.kind == Stall && x.AwaitsLeader: // it has its own causes for the voters that are still away
+			for _, h := range e.hurdles {
+				found = append(found, h.By)
+			}
+		case e.kind == Failed || e.isCutOff: // the delay has not ended it
+			found = append(found, where(e.causes, func(position int) bool { return !slowing.Has(position) }))
+		default:
 			found = append(found, e.causes)
 		}
 	}
@@ -80,6 +89,10 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 
 	endsIn := x.From <= e.To && e.To <= x.To
 	waitsIn := x.Overlap(e.Span) > min(took, x.To-x.From)/2
+	if e.kind == Stall {
+		return endsIn && (x.Kind == Stall || x.AwaitsLeader)
+	}
+
 	switch x.Kind {
 	case Stall:
 		if e.kind == Failed {
@@ -137,6 +150,33 @@ func (x *Item) beginAtItsFault(linked []periods.Event) {
 	if x.Kind == Stall {
 		x.Stalls[0].From = at
 	}
+}
+
+// findOnset notes when a fault has turned slow writes into a stall. Slow writes succeed in bursts, so the last success can be well
+// before that fault.
+func (x *Item) findOnset(linked []periods.Event) {
+	plain := slices.DeleteFunc(where(linked, isPlain), isQuickShutdown)
+	i := slices.IndexFunc(plain, func(e periods.Event) bool { return !e.Slows() || e.At >= x.From })
+	if len(x.Stalls) != 1 || i <= 0 || plain[i].Slows() {
+		return
+	}
+
+	if before := plain[i].At - x.From; 0 <= before && before < min(periods.StallMin, x.To-plain[i].At) {
+		x.onset = plain[i].At
+	}
+}
+
+// slowingBefore returns the delays under which writes still succeeded before the onset of a stall.
+func (r *Run) slowingBefore(x *Item) (all blame.Causes) {
+	if x.onset == 0 {
+		return nil
+	}
+	for _, e := range slices.Concat(r.Table.Earlier, r.Table.Events) {
+		if e.Slows() && e.At < x.From {
+			all = append(all, e.Position)
+		}
+	}
+	return blame.Join(all)
 }
 
 // quote sets After and During. An event that is later than the harm has not caused it, whatever links the two.

@@ -34,9 +34,11 @@ func (o *Outcome) wholeLines(items int) []string {
 }
 
 // Texts words each item.
-func (o *Outcome) Texts() (all []string) {
-	for i := range o.Items {
-		all = append(all, o.Items[i].Text())
+func (o *Outcome) Texts() []string { return textsOf(o.Items) }
+
+func textsOf(items []Item) (all []string) {
+	for i := range items {
+		all = append(all, items[i].Text())
 	}
 	return all
 }
@@ -48,14 +50,14 @@ func (o *Outcome) Lead() string {
 		return o.Lines(1)[0]
 	}
 
-	var all []string
+	var shown []Item
 	failed := slices.IndexFunc(o.Items, func(x Item) bool { return x.Kind == Failed && len(x.Writes) > 0 })
 	for i := range o.Items {
 		if i == 0 || i == failed || o.Items[i].Kind == WrongData {
-			all = append(all, o.Items[i].Text())
+			shown = append(shown, o.Items[i])
 		}
 	}
-	return narrate.JoinSentences(all...)
+	return narrate.JoinSentences(textsOf(withoutRepeats(shown))...)
 }
 
 // Headline returns the Harm of the worst item, or else the Totals.

@@ -81,8 +81,8 @@ func nodesOf(events []periods.Event) string {
 	return human.JoinAnd(slices.Compact(append(followers, leaders...)))
 }
 
-// sentencesOf words the events that say most, in their order.
-func (x Item) sentencesOf(events []periods.Event) (all []string) {
+// mostTelling returns the groups of events that say most, in their order.
+func mostTelling(events []periods.Event) [][]periods.Event {
 	const sentencesMax = 2
 	rank := func(alike []periods.Event) int {
 		return slices.Index([]periods.Kind{periods.Crash, periods.Deadlock, periods.StepDown, periods.Failure, periods.Stop, periods.Command}, alike[0].Kind)
@@ -91,11 +91,7 @@ func (x Item) sentencesOf(events []periods.Event) (all []string) {
 	slices.SortStableFunc(groups, func(a, b []periods.Event) int { return rank(a) - rank(b) })
 	groups = groups[:min(len(groups), sentencesMax)]
 	slices.SortFunc(groups, func(a, b []periods.Event) int { return cmp.Compare(a[0].Position, b[0].Position) })
-
-	for _, alike := range groups {
-		all = append(all, x.sentenceOf(alike))
-	}
-	return all
+	return groups
 }
 
 // sentenceOf words the first of some events that are alike, and counts the others.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
@@ -22,8 +23,12 @@ func (x Item) Harm() string { return human.Sentence(human.Clean(x.harm())) }
 func (x Item) Text() string {
 	after := x.after()
 	opening := narrate.JoinSentences(x.Harm(), x.cameAfter(after))
-	if isOneClause := x.Finding == "" && x.Kind != Other; isOneClause && after != "" {
-		opening = x.harm() + ", after " + after + "."
+	if isOneClause := x.Finding == "" && x.Kind != Other && !x.isMostlyMisdirected(); isOneClause && after != "" {
+		preposition := ", after "
+		if x.onset > x.From {
+			preposition = ", mostly after "
+		}
+		opening = narrate.JoinSentences(x.harm()+preposition+after+".", x.aboutPinned())
 	}
 	return human.Clean(narrate.JoinSentences(opening, x.rest()))
 }
@@ -36,9 +41,12 @@ func (x Item) Context() string {
 // isNamed reports whether the Finding of an item has an event that came before it.
 func (x Item) isNamed(e periods.Event) bool { return x.Named.Has(e.Position) }
 
+// isAtOnset reports whether an event of During is worded like those of After.
+func (x Item) isAtOnset(e periods.Event) bool { return isPlain(e) && e.At <= x.onset }
+
 // after lists the plain events before an item.
 func (x Item) after() string {
-	plain := slices.DeleteFunc(where(x.After, isPlain), x.isNamed)
+	plain := append(slices.DeleteFunc(where(x.After, isPlain), x.isNamed), where(x.During, x.isAtOnset)...)
 	if x.Fault.Call == "" {
 		return x.listOf(plain)
 	}
@@ -50,24 +58,61 @@ func (x Item) after() string {
 	return human.JoinAnd(where([]string{others, restarts}, func(nouns string) bool { return nouns != "" }))
 }
 
+// cameAfter returns the sentences that follow Harm, if that does not end with some nouns itself.
 func (x Item) cameAfter(nouns string) string {
-	if x.Kind == Stall {
-		return narrate.Around("That began after ", nouns, ".")
+	lead := "That came after "
+	switch {
+	case x.isMostlyMisdirected():
+		return narrate.JoinSentences(x.aboutPinned(), narrate.Around("The others came after ", nouns, "."))
+	case x.onset > x.From:
+		lead = "Most of that came after "
+	case x.Kind == Stall:
+		lead = "That began after "
 	}
-	return narrate.Around("That came after ", nouns, ".")
+	return narrate.JoinSentences(narrate.Around(lead, nouns, "."), x.aboutPinned())
 }
 
 // rest returns the sentences on the other events, and on the writes.
 func (x Item) rest() string {
-	var events []string
-	if x.Kind != Other {
-		// The plan of one truncation has several steps.
-		namesPlan := slices.ContainsFunc(x.After, func(e periods.Event) bool { return e.IsPlanned })
-		during := where(x.During, func(e periods.Event) bool { return !e.IsPlanned || !namesPlan })
-		before := where(x.After, func(e periods.Event) bool { return !isPlain(e) && !x.isNamed(e) })
-		events = x.sentencesOf(slices.Concat(before, during))
+	all := []string{x.aboutSubject()}
+	for _, alike := range x.inSentences() {
+		all = append(all, x.sentenceOf(alike))
 	}
-	return narrate.JoinSentences(slices.Concat([]string{x.aboutSubject()}, events, x.details(), x.Remarks)...)
+	return narrate.JoinSentences(slices.Concat(all, x.details(), []string{heldUp(x.hurdles)}, x.Remarks)...)
+}
+
+// inSentences returns the groups of events that get a sentence of their own.
+func (x Item) inSentences() [][]periods.Event {
+	if x.Kind == Other {
+		return nil
+	}
+
+	// The plan of one truncation has several steps.
+	namesPlan := slices.ContainsFunc(x.After, func(e periods.Event) bool { return e.IsPlanned })
+	during := where(x.During, func(e periods.Event) bool { return (!e.IsPlanned || !namesPlan) && !x.isAtOnset(e) })
+	before := where(x.After, func(e periods.Event) bool { return !isPlain(e) && !x.isNamed(e) })
+	isOld := func(e periods.Event) bool { return e.Kind == periods.StepDown && x.toldEarlier.Has(e.Position) }
+	return mostTelling(slices.DeleteFunc(slices.Concat(before, during), isOld))
+}
+
+// withoutRepeats returns copies of some items. Only the first one words a step-down, or what holds up the elections at the end.
+func withoutRepeats(items []Item) (all []Item) {
+	var told blame.Causes
+	for _, x := range items {
+		isHeldUpAlike := func(worse Item) bool { return worse.Open && heldUp(worse.hurdles) == heldUp(x.hurdles) }
+		if x.Open && slices.ContainsFunc(all, isHeldUpAlike) {
+			x.hurdles = nil
+		}
+
+		x.toldEarlier = told
+		for _, e := range slices.Concat(x.inSentences()...) {
+			if e.Kind == periods.StepDown {
+				told = blame.Join(told, blame.Causes{e.Position})
+			}
+		}
+		all = append(all, x)
+	}
+	return all
 }
 
 func (x Item) harm() string {
