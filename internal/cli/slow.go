@@ -97,7 +97,7 @@ func newSlow(s streams) *cobra.Command {
 	}
 	read.add(c)
 	addNumber(c.Flags(), &top, "top", 1, slowestMax, "list the `N` slowest writes; without this flag, the text has up to 3")
-	c.Flags().BoolVar(&all, "all", false, "print the whole outcome, all periods and events, the errors, an average write, each disk and a histogram")
+	c.Flags().BoolVar(&all, "all", false, "print all periods and events, the errors, an average write, each disk and a histogram")
 	addJSON(c, &asJSON)
 	return c
 }

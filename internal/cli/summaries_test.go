@@ -80,12 +80,14 @@ func TestViewsShowTheSameRows(t *testing.T) {
 	}
 }
 
+// Only the outcome, crashes and lost writes may take more room.
 func TestSlowFitsOneScreen(t *testing.T) {
 	tier.SlowSweep(t)
 	needsEqualRuns(t)
 	scenarios := []string{
 		"cluster net=30ms..60ms HeartbeatTimeout=100ms ElectionTimeout=100ms LeaderLeaseTimeout=50ms" + leadsAndRests + "client rate=10 set=1; advance 4s",
-		"cluster" + leadsAndRests + "client rate=10 set=1; " + strings.Repeat("advance 1s; delay append n1 by=600ms count=1; advance 1s; crash n3 for=300ms; ", 6) + "advance 1s",
+		"cluster" + leadsAndRests + "client rate=10 set=1; " + strings.Repeat("advance 1s; cut n3 for=200ms; ", 12) +
+			strings.Repeat("advance 1s; delay append n1 by=600ms count=1; advance 1s; crash n3 for=300ms; ", 2) + "advance 1s",
 	}
 	for _, c := range troubledRuns {
 		scenarios = append(scenarios, c.scenario)

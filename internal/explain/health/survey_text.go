@@ -19,9 +19,11 @@ func (s *Survey) Fitted(lines int) (t periods.Table, between int) {
 // screenLines is what a small terminal shows above the next prompt.
 const screenLines = 23
 
+// tableLinesMin is the room that a table needs besides its vital events.
+const tableLinesMin = 8
+
 // layout says how much a text has around its table.
 type layout struct {
-	items            int // of the outcome
 	slowest, reasons int
 	hasDetails       bool
 	between          int // lines of events that the table must have room for between two periods
@@ -29,12 +31,12 @@ type layout struct {
 
 // layouts has the longest first.
 var layouts = [...]layout{
-	{items: 3, slowest: 3, reasons: 1, hasDetails: true, between: 3},
-	{items: 3, slowest: 1, reasons: 1, hasDetails: true, between: 3},
-	{items: 3, slowest: 3, reasons: 1, between: 2},
-	{items: 3, slowest: 1, reasons: 1},
-	{items: 3, slowest: 1},
-	{items: 2},
+	{slowest: 3, reasons: 1, hasDetails: true, between: 3},
+	{slowest: 1, reasons: 1, hasDetails: true, between: 3},
+	{slowest: 3, reasons: 1, between: 2},
+	{slowest: 1, reasons: 1},
+	{slowest: 1},
+	{},
 }
 
 // Screen says where a Text is shown.
@@ -45,16 +47,25 @@ type Screen struct {
 }
 
 // Text returns a survey for one screen: the outcome, the table and the slowest writes. If there is room, it adds the details
-// that explain the worst item. The rest gives way before the table does.
+// that explain the worst item. The rest gives way before the table does. It rather exceeds the screen than leave out an item of the
+// outcome, a crash or lost writes.
 func (s *Survey) Text(on Screen) (text string) {
 	whole := s.Table(PeriodsMax)
+	whole.KeepsLosses = true
+	vital := len(whole.Vital())
+	head := wrap("", on.Width, s.Outcome.Lines(math.MaxInt)...)
 	length := func(t *periods.Table, between int) int { return strings.Count(t.TextIn(on.Width, between), "\n") }
 
-	for _, l := range layouts {
-		head := wrap("", on.Width, s.Outcome.Lines(l.items)...)
+	for i, l := range layouts {
 		foot := s.footText(&whole, l, on)
 		room := screenLines - strings.Count(head+"\n"+foot, "\n")
-		t, between := whole.Fit(max(room, 1), length)
+		if room < tableLinesMin+vital && i == len(layouts)-1 { // the text exceeds the screen anyway
+			room = 2*tableLinesMin + vital
+		}
+		if room < 1 {
+			continue
+		}
+		t, between := whole.Fit(room, length)
 
 		if on.KeepsSlowest {
 			foot = s.footText(&whole, layout{slowest: math.MaxInt, reasons: 1, hasDetails: l.hasDetails}, on)
