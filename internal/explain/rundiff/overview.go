@@ -173,13 +173,20 @@ func grownWait(before, after []latency.Wait) (most latency.Wait) {
 	return most
 }
 
-// growthSentence is empty unless the diff hasAverages.
+// successSentence counts the writes that the averages cover. They lack those that fail or never end, so a cure can raise them.
+func (d *Diff) successSentence() string {
+	a, b := d.figures[0].OK, d.figures[1].OK
+	if a == b {
+		return human.Count(a, "write") + " succeeded in each run."
+	}
+	return fmt.Sprintf("%s succeeded in %s, and %s in %s.", human.Count(a, "write"), d.runs[0].Name, human.Thousands(b), d.runs[1].Name)
+}
+
+// growthSentence compares the averages of a diff that hasAverages.
 func (d *Diff) growthSentence() string {
 	a, b := human.Duration(d.figures[0].Average), human.Duration(d.figures[1].Average)
 	s, clearly := slower(d.figures)
 	switch {
-	case !d.hasAverages():
-		return ""
 	case a == b:
 		return fmt.Sprintf("On average, a successful write takes %s in both runs.", a)
 	case !clearly:
@@ -231,8 +238,8 @@ func (d *Diff) overview(width int) (paragraphs []string) {
 	if !d.hasWrites() {
 		return nil
 	}
-	if sentence := d.growthSentence(); sentence != "" {
-		paragraphs = append(paragraphs, human.Indent("", sentence, width))
+	if d.hasAverages() {
+		paragraphs = append(paragraphs, human.Indent("", d.successSentence()+" "+d.growthSentence(), width))
 	}
 	grid := d.table().Grid(width)
 	if d.isAboutLoad() { // else it would push the first difference off the screen

@@ -180,7 +180,7 @@ func TestOneMoreWriteIsNotSlower(t *testing.T) {
 	tier.Slow(t)
 	const slowDisks = "delay append all by=50ms\n"
 	x := forked(t, leads, sets("a")+"advance 1s", sets("a")+slowDisks+sets("b")+"advance 1s")
-	if d := x.diff(t); d.growth() != nil || d.growthSentence() != "" {
+	if d := x.diff(t); d.growth() != nil || strings.Contains(flatText(d), "a successful write takes") {
 		t.Errorf("got %q", d.growthSentence())
 	}
 

@@ -1,0 +1,39 @@
+package rundiff
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftscope/internal/testing/tier"
+)
+
+func TestDiffKnowsAFaultFromBeforeTheFork(t *testing.T) {
+	for fault, want := range map[string]string{
+		"crash n3": "the crash of n3",
+		"disk n3 nosync; advance 300ms; crash n3 power": "the power cut of n3",
+		"stop n3":                        "the shutdown of n3",
+		"crash append n3 before count=1": "the crash of n3",
+	} {
+		t.Run(fault, func(t *testing.T) {
+			tier.Slow(t)
+			const load = "cluster leader=n1\nrun until leader; client rate=10 set=1; advance 1s; "
+			x := forked(t, load+"crash n2 for=100ms; advance 1s; "+fault+"; advance 1s", "hold append n2; advance 900ms", "advance 900ms")
+			text := flatText(x.diff(t))
+			if !strings.Contains(text, "after "+want+` and "hold append n2"`) {
+				t.Errorf("want %q and the hold:\n%s", want, text)
+			}
+		})
+	}
+}
+
+func TestAveragesFollowTheNumberOfSuccesses(t *testing.T) {
+	tier.Slow(t)
+	const votes = " leader=n1\nrun until leader; client rate=20 set=1 retry=on; advance 1s; delay meta all by=400ms; crash n1; advance 8s"
+	d := of(run(t, "cluster"+votes), run(t, "cluster rpc-timeout=2s HeartbeatTimeout=2s ElectionTimeout=3s"+votes+"; advance 4s"))
+	broken, cured := d.figures[0].OK, d.figures[1].OK
+	want := fmt.Sprintf("%d writes succeeded in a.rsc, and %d in b.rsc. In b.rsc, a successful write takes", broken, cured)
+	if text := flatText(d); cured < 2*broken || !strings.Contains(text, want) {
+		t.Errorf("want %q:\n%s", want, text)
+	}
+}
