@@ -61,3 +61,14 @@ crash n3 for=200ms; advance 1s`)
 		t.Errorf("got %s, want %q, and no failed apply", got, want)
 	}
 }
+
+func TestShortLagNamesItsDelay(t *testing.T) {
+	tier.Slow(t)
+	run := scenariotest.Lines(t, "cluster nodes=6 voters=5 nonvoters=1 disk-mode=pipelined leader=n1 seed=718\n"+
+		"run until leader; run until logs equal and idle; client rate=25 set=1; advance 1s\n"+
+		"delay disk n6 by=300ms for=4s; delay append n2 by=250ms for=4s; advance 1s; transfer n2; advance 5500ms")
+	const want = `entries behind, after "delay disk n6 by=300ms for=4s".`
+	if got := strings.Join(outcomeOf(t, run.View()).Texts(), "\n"); !strings.Contains(got, want) {
+		t.Errorf("%q is missing in:\n%s", want, got)
+	}
+}

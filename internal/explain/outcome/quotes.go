@@ -111,7 +111,9 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 		return e.kind == Failed && !e.isRetried && endsIn
 	case Lag:
 		isItsNode := func(lag periods.Lag) bool { return lag.Node == e.node }
-		return e.kind == Lag && endsIn && slices.ContainsFunc(x.Period.Lagging(), isItsNode)
+		// The followers are only looked at every StallMin, so a short lag can fall between two examples.
+		isNear := x.From-periods.StallMin <= e.To && e.To <= x.To
+		return e.kind == Lag && isNear && slices.ContainsFunc(x.Period.Lagging(), isItsNode)
 	}
 	return e.kind == x.Kind
 }
