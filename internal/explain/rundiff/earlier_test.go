@@ -32,8 +32,9 @@ func TestAveragesFollowTheNumberOfSuccesses(t *testing.T) {
 	const votes = " leader=n1\nrun until leader; client rate=20 set=1 retry=on; advance 1s; delay meta all by=400ms; crash n1; advance 8s"
 	d := of(run(t, "cluster"+votes), run(t, "cluster rpc-timeout=2s HeartbeatTimeout=2s ElectionTimeout=3s"+votes+"; advance 4s"))
 	broken, cured := d.figures[0].OK, d.figures[1].OK
-	want := fmt.Sprintf("%d writes succeeded in a.rsc, and %d in b.rsc. In b.rsc, a successful write takes", broken, cured)
-	if text := flatText(d); cured < 2*broken || !strings.Contains(text, want) {
+	all := func(i int) int { return d.figures[i].OK + d.figures[i].Failed + d.figures[i].Unanswered }
+	want := fmt.Sprintf("%d of %d writes succeeded in a.rsc, and %d of %d writes in b.rsc. In b.rsc, a successful write takes", broken, all(0), cured, all(1))
+	if text := flatText(d); cured < 2*broken || all(0) == broken || !strings.Contains(text, want) {
 		t.Errorf("want %q:\n%s", want, text)
 	}
 }

@@ -174,12 +174,17 @@ func grownWait(before, after []latency.Wait) (most latency.Wait) {
 }
 
 // successSentence counts the writes that the averages cover. They lack those that fail or never end, so a cure can raise them.
+// A bare count would read as lost throughput where one run only had a shorter load, so each comes with its total.
 func (d *Diff) successSentence() string {
-	a, b := d.figures[0].OK, d.figures[1].OK
-	if a == b {
-		return human.Count(a, "write") + " succeeded in each run."
+	share := func(f health.RunFigures) string {
+		return human.Thousands(f.OK) + " of " + human.Count(f.OK+f.Failed+f.Unanswered, "write")
 	}
-	return fmt.Sprintf("%s succeeded in %s, and %s in %s.", human.Count(a, "write"), d.runs[0].Name, human.Thousands(b), d.runs[1].Name)
+
+	a, b := share(d.figures[0]), share(d.figures[1])
+	if a == b {
+		return a + " succeeded in each run."
+	}
+	return fmt.Sprintf("%s succeeded in %s, and %s in %s.", a, d.runs[0].Name, b, d.runs[1].Name)
 }
 
 // growthSentence compares the averages of a diff that hasAverages.
