@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures what a user waits for: the time from a key to its result on the screen of tmux, with autosave on.
-# Usage: scripts/stopwatch.sh BINARY [saved] [undo] [search]
+# Usage: scripts/stopwatch.sh BINARY [saved] [undo] [search] [talk]
 set -euo pipefail
 raftscope=$(realpath "$1")
 shift
@@ -113,5 +113,24 @@ END
   done
 }
 
-[ $# -gt 0 ] || set -- saved undo search
+# talk_after DURATION puts a note before a load, loses an acknowledged write after it, and makes a talk of both.
+talk_after() {
+  enter "clear; $raftscope --seed 7" 'w write'
+  enter ':set first 1 wait ; note early' 'noted at'
+  enter ":client rate=200 set=1 ; advance $1 ; client stop ; advance 1s ; set last 2 wait" 'set last 2 is committed'
+  timed "X on an acknowledged write after $1" 'you are on branch 2' X Down Enter
+  timed 'f to its removal' 'removes entry [0-9]+ on n.*done ●' f
+  enter ':note late' 'noted at'
+  timed 'going to the first note' 'set first 1 is committed' '('
+  timed 'going to the last note' 'set last 2 is lost' ')'
+  timed ':save talk.txt' 'saved, with 2 slides' ":save talk$1.txt" Enter
+  leave
+}
+
+talk() {
+  talk_after 10s
+  talk_after 1200s
+}
+
+[ $# -gt 0 ] || set -- saved undo search talk
 for part; do "$part"; done
