@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -32,56 +33,67 @@ var slowExample = regexp.MustCompile(`raftscope (explore|shrink|bug) |--with .*-
 // example is a command line of the manual.
 type example struct {
 	line   string
-	status int    // from a comment like "# exit status 1"
-	output string // lines of its output, from a text block right below it
+	status int // from a comment like "# exit status 1"
 }
 
-func examplesIn(page string) (all []example) {
-	block := regexp.MustCompile("(?ms)^```sh\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?")
+// shellBlock has the examples of one shell block, and the blocks below it that show their output.
+type shellBlock struct {
+	examples []example
+	outputs  []codeBlock
+}
+
+func shellBlocks(page string) (all []shellBlock) {
+	for _, b := range codeBlocks(page) {
+		if b.language == "sh" {
+			all = append(all, shellBlock{examples: examplesIn(b.text)})
+		} else if b.isOutput() && len(all) > 0 { // TestDocsBlocksAreMarked rejects an output without a shell block
+			nearest := &all[len(all)-1]
+			nearest.outputs = append(nearest.outputs, b)
+		}
+	}
+	return all
+}
+
+func examplesIn(code string) (all []example) {
 	isExample := regexp.MustCompile(`(^(\w+=\S+ )*|\| )raftscope( |$)|^echo `) // echo writes a file for later lines
 	status := regexp.MustCompile(`# exit status (\d+)`)
 	tidy := strings.NewReplacer("\\\n", "", "go run ./cmd/raftscope", "raftscope")
-	for _, m := range block.FindAllStringSubmatch(page, -1) {
-		lines := strings.Split(strings.TrimSpace(tidy.Replace(m[1])), "\n")
-		for i, line := range lines {
-			var e example
-			e.line, _, _ = strings.Cut(line, " #")
-			e.line = strings.TrimSpace(e.line)
-			if s := status.FindStringSubmatch(line); s != nil {
-				e.status, _ = strconv.Atoi(s[1])
-			}
-			if i == len(lines)-1 {
-				e.output = m[2]
-			}
-			if isExample.MatchString(e.line) {
-				all = append(all, e)
-			}
+	for line := range strings.Lines(tidy.Replace(code)) {
+		var e example
+		e.line, _, _ = strings.Cut(line, " #")
+		e.line = strings.TrimSpace(e.line)
+		if s := status.FindStringSubmatch(line); s != nil {
+			e.status, _ = strconv.Atoi(s[1])
+		}
+		if isExample.MatchString(e.line) {
+			all = append(all, e)
 		}
 	}
 	return all
 }
 
 // TestDocsExamples types the raftscope commands of each page into a shell, in order, in a new directory.
+// It compares their exit statuses, and the blocks that are marked as their output.
 func TestDocsExamples(t *testing.T) {
 	tier.Slow(t)
 	needsEqualRuns(t)
 	var all []example
 	for _, page := range docs(t) {
-		examples := examplesIn(readDoc(t, page))
-		if len(examples) == 0 {
+		blocks := shellBlocks(readDoc(t, page))
+		if len(blocks) == 0 {
 			continue
 		}
-		all = append(all, examples...)
+		for _, b := range blocks {
+			all = append(all, b.examples...)
+		}
 		t.Run(filepath.Base(page), func(t *testing.T) {
 			t.Parallel()
 			sh := newExampleShell(t)
 			sh.prepare(t, page)
-			for _, e := range examples {
-				if why := e.whyNotRun(); why != "" {
-					t.Logf("%s: not run, because %s", e.line, why)
-					continue
+			for _, b := range blocks {
+				for _, problem := range sh.check(t, b) {
+					t.Errorf("%s: %s", page, problem)
 				}
-				sh.check(t, e)
 			}
 		})
 	}
@@ -92,19 +104,44 @@ func TestDocsExamples(t *testing.T) {
 	}
 }
 
-func (e example) whyNotRun() string {
+func TestDocsExamplesRejectWrongOutput(t *testing.T) {
+	tier.Slow(t)
+	shell := func(lines string) string { return "```sh\n" + lines + "\n```\n" }
+	output := func(lines string) string { return "It prints:\n\n" + outputMarker + "\n```text\n" + lines + "\n```\n" }
+	for page, want := range map[string]int{
+		shell("echo a\necho b") + output("a\nb"):        0,
+		shell("echo a") + output("b"):                   1,
+		shell("echo a") + output("a") + output("b"):     1,
+		shell("echo a") + shell("echo b") + output("a"): 1,
+		shell("echo a # exit status 1") + output("a"):   1,
+		shell("cat a") + output("a"):                    1,
+		shell("raftscope debug a.rsc") + output("a"):    1,
+	} {
+		sh := newExampleShell(t)
+		var problems []string
+		for _, b := range shellBlocks(page) {
+			problems = append(problems, sh.check(t, b)...)
+		}
+		if len(problems) != want {
+			t.Errorf("got %q, expected %d problems for\n%s", problems, want, page)
+		}
+	}
+}
+
+// whyNotRun says why the example is left out, if it is. runsElsewhere means that another tier or machine runs it.
+func (e example) whyNotRun() (why string, runsElsewhere bool) {
 	for part, why := range examplesNotRun {
 		if strings.Contains(e.line, part) {
-			return why
+			return why, false
 		}
 	}
 	if slowExample.MatchString(e.line) && !tier.Full() {
-		return "it is in the full tier"
+		return "it is in the full tier", true
 	}
 	if _, err := exec.LookPath("jq"); err != nil && strings.Contains(e.line, "jq ") {
-		return "jq is not installed"
+		return "jq is not installed", true
 	}
-	return ""
+	return "", false
 }
 
 // exampleShell runs command lines with raftscope on the PATH, and with a home directory of its own.
@@ -145,19 +182,44 @@ func (sh exampleShell) prepare(t *testing.T, page string) {
 	}
 }
 
-func (sh exampleShell) check(t *testing.T, e example) {
-	t.Helper()
-	run := sh.onTerminal
+// check runs the examples of a block, and returns where they contradict the page.
+func (sh exampleShell) check(t *testing.T, b shellBlock) (problems []string) {
+	var printed strings.Builder
+	outputs := b.outputs
+	for _, e := range b.examples {
+		if why, runsElsewhere := e.whyNotRun(); why != "" {
+			t.Logf("%s: not run, because %s", e.line, why)
+			if runsElsewhere {
+				outputs = nil // they are compared there
+			}
+			continue
+		}
+		status, out := sh.run(t, e.line, len(b.outputs) > 0)
+		if status != e.status {
+			problems = append(problems, fmt.Sprintf("%s: got status %d, expected %d\n%s", e.line, status, e.status, out))
+		}
+		printed.WriteString(out)
+	}
+
+	for _, shown := range outputs {
+		if !isExcerpt(shown.text, printed.String()) {
+			problems = append(problems, fmt.Sprintf("line %d shows\n%s\nbut the examples above it print\n%s", shown.line, shown.text, &printed))
+		}
+	}
+	return problems
+}
+
+// run uses a terminal, as a reader does. But if the page shows output, it needs a pipe: a screen only keeps its last rows.
+func (sh exampleShell) run(t *testing.T, line string, isShown bool) (status int, out string) {
 	// A search on a terminal has a screen, which onTerminal would quit before the search ends.
-	if e.output != "" || strings.HasPrefix(e.line, "raftscope explore ") {
-		run = sh.piped
+	if isShown || strings.HasPrefix(line, "raftscope explore ") {
+		status, out = sh.piped(t, line)
+		if opensCockpit := strings.Contains(out, "needs a terminal"); !opensCockpit {
+			return status, out
+		}
 	}
-	status, out := run(t, e.line)
-	if status != e.status {
-		t.Errorf("%s: got status %d, expected %d\n%s", e.line, status, e.status, out)
-	} else if !strings.Contains("\n"+out, "\n"+e.output) {
-		t.Errorf("%s: the page shows\n%s\nbut it prints\n%s", e.line, e.output, out)
-	}
+	status, out = sh.onTerminal(t, line)
+	return status, out + "\n"
 }
 
 func (sh exampleShell) piped(t *testing.T, line string) (status int, out string) {
