@@ -46,10 +46,9 @@
 //  4. To offer it in the last row, add it to footer_rows.go or footer_last.go. If it can refuse, write an asker in place of the
 //     handler: see intent.go. Then it is dim whenever it would.
 //
-// Then look for keys with two meanings or none, and update the manual:
+// Then look for keys with two meanings or none:
 //
 //	go test ./tui -run Key
-//	go test ./tui -run Docs -update
 //
 // # Add a page to view 1
 //

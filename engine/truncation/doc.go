@@ -14,5 +14,8 @@
 //
 // With acknowledged=, both forms first let the client be told ok, and make nodes forget the entry: see plan_forget.go.
 //
+// Either form may have to advance the clock before it can inject its faults, and breakpoints do not stop it meanwhile. A node that
+// is down keeps its copy until it restarts. If a snapshot replaces the entry first, it is lost without a truncation.
+//
 // The package runs nothing. The cluster runs the first form, engine.Session the second, and the cockpit's menu words it.
 package truncation

@@ -7,18 +7,18 @@ type envVariable struct {
 	page   string // the manual's page with the details, from the root of the source; it can be empty
 }
 
-// envVariables are the environment variables for users. The man page and docs/reference/commands.md both show this list.
+// envVariables are the environment variables for users. The man page shows this list.
 // TestEnvironmentIsListed fails if the code reads a variable that is missing here.
 var envVariables = []envVariable{
 	{
 		names:  []string{"RAFTSCOPE_DATA", "TMPDIR"},
 		effect: "Chooses the directory for the nodes' files and for unpacked archives. Other temporary files go to `TMPDIR`.",
-		page:   "docs/reference/simulation.md#network-and-disks",
+		page:   "docs/reference/simulation.md",
 	},
 	{
 		names:  []string{"RAFTSCOPE_PAYLOAD"},
 		effect: "Sets how much your tests record of commands and responses: `on`, `off` or `deep`.",
-		page:   "docs/reference/recorder.md#commands-and-answers",
+		page:   "docs/reference/recorder.md",
 	},
 	{
 		names:  []string{"RAFTSCOPE_RECORD"},
@@ -28,12 +28,12 @@ var envVariables = []envVariable{
 	{
 		names:  []string{"RAFTSCOPE_WINDOW"},
 		effect: "Sets the number of events in each window of a long run.",
-		page:   "docs/reference/limits.md#long-runs",
+		page:   "docs/reference/limits.md",
 	},
 	{
 		names:  []string{"RAFTSCOPE_CHECKPOINTS"},
 		effect: "With `off`, Linux works without checkpoints, like the other systems.",
-		page:   "docs/reference/limits.md#without-checkpoints",
+		page:   "docs/reference/limits.md",
 	},
 	{
 		names:  []string{"RAFTSCOPE_SOURCE"},
@@ -73,7 +73,7 @@ var envVariables = []envVariable{
 	{
 		names:  []string{"GOMEMLIMIT"},
 		effect: "Limits raftscope's memory, for example to `2GiB`.",
-		page:   "docs/reference/limits.md#memory",
+		page:   "docs/reference/limits.md",
 	},
 	{
 		names:  []string{"GOGC", "GODEBUG", "GORACE"},
@@ -95,7 +95,7 @@ var envVariables = []envVariable{
 		names: []string{"XDG_CACHE_HOME"},
 		effect: "Holds `raftscope/`, the cache for long runs and for the source that `raftscope go` builds. " +
 			"The default is your system's cache directory.",
-		page: "docs/reference/limits.md#the-cache",
+		page: "docs/reference/limits.md",
 	},
 	{
 		names: []string{"XDG_STATE_HOME"},

@@ -68,9 +68,8 @@ func writeManEnvironment(b *strings.Builder) {
 	b.WriteString(".SH ENVIRONMENT\n")
 	for _, v := range envVariables {
 		text := strings.ReplaceAll(v.effect, "`", "")
-		page, _, _ := strings.Cut(v.page, "#")
-		if page != "" {
-			text += " See " + page + "."
+		if v.page != "" {
+			text += " See " + v.page + "."
 		}
 		fmt.Fprintf(b, ".TP\n.B %s\n%s\n", strings.Join(v.names, ", "), roff.Replace(text))
 	}

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"raftscope/internal/testing/tier"
@@ -22,17 +21,17 @@ var privateVariables = []string{
 	"RAFTSCOPE_UNSEEDED",
 }
 
-var (
-	ownVariable    = regexp.MustCompile(`^RAFTSCOPE_[A-Z0-9_]+$`)
-	quotedVariable = regexp.MustCompile("`([A-Z][A-Z0-9_]+)`")
-)
+// variableList is the file with the variables that the man page shows.
+const variableList = "internal/cli/environment.go"
+
+var ownVariable = regexp.MustCompile(`^RAFTSCOPE_[A-Z0-9_]+$`)
 
 func TestEnvironmentIsListed(t *testing.T) {
 	tier.Slow(t)
 	known := slices.Concat(listedVariables(t), privateVariables)
 	readers := map[string]string{}
 	for file, f := range goFiles(t) {
-		if isProduct(file) {
+		if isProduct(file) && file != variableList {
 			for _, name := range variablesIn(f) {
 				readers[name] = file
 			}
@@ -41,8 +40,8 @@ func TestEnvironmentIsListed(t *testing.T) {
 
 	for _, name := range slices.Sorted(maps.Keys(readers)) {
 		if !slices.Contains(known, name) {
-			t.Errorf("%s reads %s. Add it to envVariables in internal/cli/environment.go, and run: go test ./internal/cli -run Docs -update. "+
-				"If users do not set it, add it to privateVariables", readers[name], name)
+			t.Errorf("%s reads %s. Add it to envVariables in %s. If users do not set it, add it to privateVariables",
+				readers[name], name, variableList)
 		}
 	}
 	for _, name := range known {
@@ -52,17 +51,10 @@ func TestEnvironmentIsListed(t *testing.T) {
 	}
 }
 
-// listedVariables returns the names in the manual's table, which TestDocsEnvironment compares with the man page's list.
-func listedVariables(t *testing.T) (names []string) {
-	_, table, _ := strings.Cut(read(t, "docs/reference/commands.md"), "<!-- environment -->")
-	table, _, _ = strings.Cut(table, "<!-- end of environment -->")
-	for row := range strings.Lines(table) {
-		firstCell, _, _ := strings.Cut(row, " | ")
-		for _, m := range quotedVariable.FindAllStringSubmatch(firstCell, -1) {
-			names = append(names, m[1])
-		}
-	}
-	return names
+// listedVariables returns the names in variableList, which are its only strings in capitals.
+func listedVariables(t *testing.T) []string {
+	name := regexp.MustCompile(`^[A-Z][A-Z0-9_]+$`)
+	return slices.DeleteFunc(stringsIn(goFiles(t)[variableList]), func(s string) bool { return !name.MatchString(s) })
 }
 
 // variablesIn returns a file's strings like RAFTSCOPE_NAME, and the literals that it passes to Getenv or LookupEnv.

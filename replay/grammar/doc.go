@@ -28,7 +28,7 @@
 //
 // They ask for these things:
 //
-//   - Every command needs an example in docs/reference/language.md. For a row in a table there, add its name to the table's marker.
+//   - Every command needs an example in docs/reference/language.md.
 //   - One without users' keys and values must be listed, or --payload cuts it: plainVerbs in recorder/strip/command.go.
 //   - A fault needs an item in the menu of the key x and an action of explore, or the reasons NotInMenu and NotInSearch in its row.
 //     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/yield_unix_test.go.
@@ -43,10 +43,6 @@
 //  2. Add its row to worldOptions in options.go, with a syntax from optiontypes.go. If it cannot work on the wall clock, end the
 //     row with simulated. The flag, its help and completion follow from the row.
 //  3. Use it in the engine. For an option of raft, that is configOf in engine/internal/cluster/config.go.
-//
-// Then update the manual:
-//
-//	go test ./internal/cli -run Docs -update
 //
 // The default must keep today's behavior. Recordings only name options that differ from their defaults, so old runs keep their
 // digests. An option of a client has the same kind of row: clientOptions in client.go.

@@ -13,7 +13,7 @@ import (
 
 var ruleTable = regexp.MustCompile("(?s)(<!-- rules: written by go test ./replay/rules -run Doc -update -->\n)(.*?)(<!-- end of rules -->\n)")
 
-// TestDocHasTheRules compares the table in docs/reference/invariants.md with the code.
+// TestDocHasTheRules compares the table of an app's invariants in docs/reference/invariants.md with the code.
 func TestDocHasTheRules(t *testing.T) {
 	const path = "../../docs/reference/invariants.md"
 	data, err := os.ReadFile(path)
@@ -22,11 +22,6 @@ func TestDocHasTheRules(t *testing.T) {
 	}
 	var b strings.Builder
 	b.WriteString("| invariant | what must hold |\n|---|---|\n")
-	for _, r := range rules.All() {
-		first, _, _ := strings.Cut(r.Doc, ". ") // check --rules prints the rest
-		fmt.Fprintf(&b, "| `%s` | %s. |\n", r.Name, strings.TrimSuffix(first, "."))
-	}
-	b.WriteString("\nWith [your own FSM](../your-system/fsm.md), the following invariants apply too. One bug often breaks several of them, so a run reports only the first violation.\n\n| invariant | what must hold |\n|---|---|\n")
 	for _, r := range rules.OfApps() {
 		fmt.Fprintf(&b, "| `%s` | %s |\n", r.Name, r.Doc)
 	}

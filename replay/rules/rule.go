@@ -62,7 +62,7 @@ const onlySimulated = "Real servers, the wall clock, missing events, and options
 //  2. Check it where its events arrive, as Watcher.elected in replay/rules/leader.go does for elections. To report a violation,
 //     call w.found(...).report().
 //  3. Add two runs to replay/rules/violations_test.go: one that violates it, and one that almost does.
-//  4. Write their recordings and docs/reference/invariants.md with "go test ./replay/rules -update".
+//  4. Write their recordings with "go test ./replay/rules -update".
 //
 // For liveness, see window.stalls in replay/liveness_rules.go. The invariants of an app are described in replay/rules/app.go, and
 // tested with the bugs in internal/testing/planted.

@@ -19,6 +19,19 @@
 //   - past.go has the cluster's own timeline. Breakpoints, run until and faults on named operations need it, because they must
 //     decide within an instant. catchup.go builds it when they do, and borrows most of a long run from the main process.
 //
+// # Edge cases of commands
+//
+//   - The timeout of a command that waits for a large transfer never exceeds 24 h.
+//   - With concurrency, a client's timeout covers a call and its retries. The caller then moves on, and the call stays in flight.
+//     The calls of a stopped client finish too.
+//   - If several fault rules match, they all apply, in the order of their numbers. reorder holds a request for at most twice the
+//     RPC timeout, and duplicate delivers its copy even if the original was lost.
+//   - A node that goes down discards its held disk operations and applies, and ends its freeze.
+//   - timeout waits up to 5 s for a busy raft, and makes Raft.LastContact zero. A nonvoter only forgets its leader.
+//   - A node keeps reloaded options when it restarts. On a stopped node, reload and timeouts lower LeaderLeaseTimeout to match.
+//   - recover replays the log into a temporary FSM. Fault rules do not hit it, but a full disk or an unreadable entry prevents it.
+//   - Forged entries with the same index and term get the same contents on all nodes.
+//
 // # What keeps runs deterministic
 //
 //   - Time is virtual: [Bubble].
