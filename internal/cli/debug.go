@@ -27,7 +27,13 @@ func newDebug(s streams) *cobra.Command {
 		Long: "Open Delve, Go's debugger, stopped in raft's code at the event of --at.\n\n" +
 			"FILE is a recording or a scenario. raftscope runs it again up to the event, and\n" +
 			"selects raft's frame on the goroutine that caused it. dlv must be on the PATH.\n" +
-			"raftscope events lists the events of a recording.",
+			"raftscope events lists the events of a recording.\n\n" +
+			"While raft waits for a disk, next, step and stepout let the other nodes run.\n" +
+			"continue runs the remaining commands, and then the cluster for another 10 s.\n" +
+			"Nothing that you do in Delve changes the original run.\n\n" +
+			"Delve needs debug information, so do not start raftscope with go run. To see\n" +
+			"variables that were optimized away, build it with\n" +
+			"-gcflags='github.com/hashicorp/raft=-N -l'. Your recordings still work.",
 		Example: "  raftscope debug run.rsc --at 412\n" +
 			"  echo bt | raftscope debug run.rsc --at 412",
 		Args: arguments(1, -1, "one FILE"),
