@@ -1,5 +1,5 @@
-// Package paper lists where hashicorp/raft v1.7.3 differs from the Raft paper. The cockpit's help, the command line's
-// help and docs/teach/paper.md all show this list.
+// Package paper lists where hashicorp/raft v1.7.3 differs from the Raft paper. The cockpit's help and the command line's
+// help show this list.
 package paper
 
 import (
