@@ -32,6 +32,22 @@
 //   - recover replays the log into a temporary FSM. Fault rules do not hit it, but a full disk or an unreadable entry prevents it.
 //   - Forged entries with the same index and term get the same contents on all nodes.
 //
+// # Details of the model
+//
+// docs/reference/simulation.md has what users must know. These details matter less often:
+//
+//   - Most commands call raft's own methods, and a new cluster calls BootstrapCluster. The command elect sends a real TimeoutNow.
+//     Unlike transfer, it does not wait for the new leader's log to catch up.
+//   - A monotonic store refuses overwrites. So after "fail append NODE after", it refuses every retry until the node restarts.
+//   - With log-cache, raft can read a cached entry that is unreadable on disk. Each truncation or compaction empties the cache.
+//   - A full disk does not track free pages. In 8 runs on a real ext4 or tmpfs, 0 to 16 more appends fit into them.
+//   - A write without a sync takes a twentieth of the usual time. NoFreelistSync needs no model, because bbolt still syncs.
+//   - A leader reads its snapshot in no time, unless there is a disk-rate, or a fault rule for restore or disk.
+//   - No fault can be injected into FSM.Snapshot. A fault rule for the FSM counts configuration entries too.
+//   - The command forge with terms=, from= or empty also deletes the data of fsm=disk.
+//   - After a thaw, a node's goroutines continue in a random order, within one network delay. A leadership transfer can time out
+//     during the freeze, but its client only gets the error after the thaw.
+//
 // # What keeps runs deterministic
 //
 //   - Time is virtual: [Bubble].

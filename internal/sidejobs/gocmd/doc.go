@@ -15,6 +15,16 @@
 //
 // The overlay does not reach three things: Go's module cache, vendor/modules.txt (see unpack.go), and the tool for coverage (see cover.go).
 //
+// # What a build records
+//
+//   - The files are only compressed if the program links klauspost/compress's zstd, v1.15.10 or newer.
+//   - Unlike a server, a test records what FSM.Apply returns, and the values of panics. It writes no dumps.
+//     Under -race, a result that is a pointer is only read with RAFTSCOPE_PAYLOAD=deep.
+//   - The nodes of one test process share a clock, so their times are exact.
+//   - An answer is not compared if it has more than 4,096 values, 16 levels of nesting or 1 MiB of strings.
+//   - Step 6 does not work in a toolchain that Go has downloaded, because that is in the module cache.
+//   - A binary from "go test -c" can spread one cluster over several directories. A failed test prints the command that opens them.
+//
 // # Change the recorder
 //
 // Recorder in the root package names its directories. In those, use nothing of Go that is newer than goOldest, and import no

@@ -14,6 +14,8 @@
 // Trials do not learn from each other, so any split of the seeds gives the same result. TestMutants
 // measures how soon they find a bug.
 //
+// If trials start from servers' files, a server without files stays down until the faults heal, and then starts empty.
+//
 // To add a fault, add an action to a family. Each family has a file, and Families lists them.
 //
 // run.go spends a seed, pool.go runs its trials in parallel, trial.go runs one cluster, and settle.go heals it.

@@ -16,4 +16,6 @@
 //
 // What the run really did becomes the next scenario. When no edit works anymore, the edits are tried
 // again with other random timeouts.
+//
+// The result keeps at least three nodes, and may not be the shortest scenario that exists.
 package shrink

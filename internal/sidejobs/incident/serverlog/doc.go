@@ -20,6 +20,15 @@
 //
 // It knows the wording of raft 1.0.0 to 1.7.3.
 //
+// # What a headline needs
+//
+//   - A partition: requests between two running sides fail in both directions. That takes a log from each side, with warnings on.
+//   - Failing replication: the leader keeps leading, but too few voters accept its entries to commit them.
+//   - An outage: no leader. The first election is planned, and so is a change after a transfer, a removal or a clean stop.
+//
+// A restart can turn INFO off, so later silence proves nothing. A corrected clock is an estimate, so no duration is reported that
+// starts on such a server and ends on another.
+//
 // # Add a form of log
 //
 // A wording of raft is a row in wording.go, and one of an application's lifecycle is a row in lifecycle.go.
