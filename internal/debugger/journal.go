@@ -18,7 +18,7 @@ import (
 	"raftscope/sm"
 )
 
-// Journal is a branch as a file stores it: its commands, and a digest in place of its events. docs/formats/recordings.md describes the text.
+// Journal is a branch as a file stores it: its commands, and a digest in place of its events. Package replay/save describes the text.
 type Journal struct {
 	cluster grammar.Cluster
 	lines   []engine.Line // without Start

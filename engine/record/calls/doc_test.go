@@ -11,26 +11,24 @@ import (
 	"time"
 
 	. "raftscope/engine/record/calls"
-
-	"raftscope/internal/testing/repo"
 )
 
-// TestFormatDoc compares the tags and the example in docs/formats/recordings.md with the code.
+// TestFormatDoc compares the tags and the example in the package's comment with the code.
 func TestFormatDoc(t *testing.T) {
-	doc, err := os.ReadFile(repo.Root + "/docs/formats/recordings.md")
+	doc, err := os.ReadFile("doc.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := func(text string) {
 		if !strings.Contains(string(doc), text) {
-			t.Errorf("docs/formats/recordings.md lacks\n%s", text)
+			t.Errorf("doc.go lacks\n%s", text)
 		}
 	}
 
 	head := len(encode(&Batch{}))
 	for _, r := range everything().Records {
 		tag := encode(&Batch{Records: []Record{{0, r.Call}}})[head+1]
-		want(fmt.Sprintf("| %d | %s |", tag, reflect.TypeOf(r.Call).Name()))
+		want(fmt.Sprintf("//   - %d %s: ", tag, reflect.TypeOf(r.Call).Name()))
 	}
 
 	example := Magic + string(encode(&Batch{Until: 200,
@@ -39,7 +37,7 @@ func TestFormatDoc(t *testing.T) {
 	}))
 	var lines strings.Builder
 	for line := range slices.Chunk([]byte(example), 32) {
-		lines.WriteString(hex.EncodeToString(line) + "\n")
+		lines.WriteString("//\t" + hex.EncodeToString(line) + "\n")
 	}
-	want("```hex\n" + lines.String() + "```")
+	want("//\n" + lines.String() + "package calls")
 }

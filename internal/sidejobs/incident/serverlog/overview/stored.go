@@ -10,13 +10,14 @@ import (
 // Attr is an attribute of the story in a derived run.
 type Attr struct{ Key, Text string }
 
-// The keys of a page. docs/formats/recordings.md describes them.
+// The keys of a page. They are in recordings, so never change one. A story without a keyFrame can hold its table as text,
+// with one catalog.AttrDetail for each line.
 const (
-	keyHeadline = "headline"
-	keyCause    = "cause"
-	keyFrame    = "chronology"
-	keyRow      = "row"
-	keyChange   = "change"
+	keyHeadline = "headline"   // the first sentence. catalog.AttrDetail has those after it
+	keyCause    = "cause"      // once for each line about a cause
+	keyFrame    = "chronology" // the page's Frame, as JSON
+	keyRow      = "row"        // once for each of its Rows, as JSON
+	keyChange   = "change"     // once for each of its Changes, as JSON
 )
 
 // Attrs returns what a run stores of the page.
