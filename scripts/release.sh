@@ -5,6 +5,16 @@
 # links to the source, and recording your own servers needs it for a replace line.
 # Its directory third_party has raft's source, and the licenses of what is linked.
 # Usage: scripts/release.sh [OS/ARCH ...], for example linux/amd64. Default: all.
+#
+# To give the module a public path first:
+#
+#   export NEW=example.com/you/raftscope
+#   git ls-files '*.go' | xargs perl -pi -e 's{"raftscope(?=/|"$)}{"$ENV{NEW}}g'
+#   git ls-files '*go.mod' | xargs perl -pi -e 's{\braftscope\b}{$ENV{NEW}}'
+#   go build ./...
+#
+# Package engine/internal/runtimeseed/early must be initialized before sync, and Go orders
+# packages by path. So choose a path that sorts before sync. TestEarlyComesFirst checks that.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [ $# -gt 0 ] || set -- linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64
