@@ -124,6 +124,7 @@ var written = []wordingCase{
 	{"hand", Holds{{Cause: HoldByHand}}},
 	{"freeze n1, rule 2", Holds{{Cause: HoldFreeze, Node: "n1"}, {Cause: HoldByRule, Rule: 2}}},
 	{"overtaking, overtaking by rule 3", Holds{{Cause: HoldOvertaking}, {Cause: HoldOvertaking, Rule: 3}}},
+	{"several faults", Holds{{Cause: HoldBySeveral}}},
 	{"", Holds(nil)},
 
 	{"connection refused: nobody listens at 10.0.0.9", Disconnect{PeerUnknown, "10.0.0.9"}},
