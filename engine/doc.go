@@ -25,6 +25,8 @@
 //
 // Without checkpoints, a [Standby] keeps one ordinary process shortly behind the user, and Resume takes that.
 //
+// [Results] remembers how commands have ended, which spares a saved scenario one re-execution.
+//
 // A [Trial] runs commands whose events only count if the caller keeps them. Otherwise a new process resumes from before them.
 //
 // # Looking into raft

@@ -61,7 +61,13 @@ func NewPool(opt Options) *Pool {
 	}
 	p := &Pool{opt: opt}
 	p.Header, p.payload = recorder.Header{Seed: opt.Seed, Start: time.Now().UTC(), Versions: engine.Versions()}, opt.Record.Payload
-	p.ahead.Options = engine.SessionOptions{Base: opt.Base, Checkpoints: engine.NewCheckpoints(), Sources: new(engine.Sources), Restarts: true}
+	p.ahead.Options = engine.SessionOptions{
+		Base:        opt.Base,
+		Checkpoints: engine.NewCheckpoints(),
+		Sources:     new(engine.Sources),
+		Results:     new(engine.Results),
+		Restarts:    true,
+	}
 	p.ahead.Options.Warn = func(text string) { p.warning.Store(&text) }
 	p.standby = engine.NewStandby(p.ahead.Options)
 	p.ahead.Options.Standby = p.standby

@@ -310,7 +310,8 @@ func (p *Pool) SavedScenario(ctx context.Context, run replay.View, marks []Mark,
 			return err
 		}
 		var text string
-		if text, left, err = scenario.Story(ctx, j, marks, engine.SessionOptions{Base: p.opt.Base}, noted...); err != nil {
+		opt := engine.SessionOptions{Base: p.opt.Base, Results: p.ahead.Options.Results}
+		if text, left, err = scenario.Story(ctx, j, marks, opt, noted...); err != nil {
 			return p.opt.Origin.Explain(err)
 		}
 		return os.WriteFile(name, []byte(text), fsutil.FileMode)

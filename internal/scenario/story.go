@@ -37,7 +37,7 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 	if err != nil {
 		return "", nil, fmt.Errorf("find the directory %s: %w", opt.Base, err)
 	}
-	lines, err := j.Rerun(ctx, opt)
+	lines, err := j.Results(ctx, opt)
 	if err != nil {
 		return "", nil, err
 	}

@@ -1,0 +1,114 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"raftscope/replay/window"
+	"raftscope/sm"
+)
+
+// Result is a line of a journal, and how it ended.
+type Result struct {
+	Line
+	Failed      bool   // it was refused, or it timed out
+	Interrupted bool   // by the user, or by the end of the journal
+	Breakpoint  string // the condition of the breakpoint that matched, or ""
+}
+
+// resultOf returns the result of the line that the session has just run.
+func (s *Session) resultOf(line Line, err error) Result {
+	r := Result{Line: line, Failed: errors.As(err, new(*CommandError)), Interrupted: errors.Is(err, ErrInterrupted)}
+	if stop := s.Stop(); stop != nil && stop.Break > 0 {
+		r.Breakpoint = stop.Cond
+	}
+	return r
+}
+
+// Results remembers how the commands of some sessions have ended. Their events do not say that, so it would take a re-execution
+// of the whole run to find out. The zero value is ready, and may be used from any goroutine.
+type Results struct {
+	mu     sync.Mutex
+	byLine map[lineKey]Result
+}
+
+// lineKey identifies a line in all branches that share it.
+type lineKey struct {
+	before  sm.Digest // of the events
+	at      sm.Time
+	command string
+}
+
+func keyOf(before sm.Digest, l Line) lineKey {
+	return lineKey{before, l.Start.At, l.Command.String()}
+}
+
+// add accepts a nil receiver.
+func (all *Results) add(before sm.Digest, r Result) {
+	if all == nil {
+		return
+	}
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.byLine == nil {
+		all.byLine = map[lineKey]Result{}
+	}
+
+	// A branch interrupts the line in which it forks. Its parent still needs the whole one.
+	key := keyOf(before, r.Line)
+	if known, ok := all.byLine[key]; !ok || !r.Interrupted || r.End.At > known.End.At {
+		all.byLine[key] = r
+	}
+}
+
+func (all *Results) find(before sm.Digest, line Line) (Result, bool) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+
+	known, ok := all.byLine[keyOf(before, line)]
+	switch {
+	case !ok || line.End.At > known.End.At:
+		return Result{}, false
+	case line.End.At < known.End.At:
+		return Result{Line: line, Interrupted: true}, true
+	}
+	known.Line = line
+	return known, true
+}
+
+var errUnknownResult = errors.New("no session has run this line")
+
+// of returns the result of each line of a journal. It fails with errUnknownResult, or like window.Events.
+func (all *Results) of(ctx context.Context, j *Journal) (results []Result, err error) {
+	if all == nil {
+		return nil, errUnknownResult
+	}
+
+	var before sm.Digest
+	position := 0
+	err = window.Events(ctx, j.past, 0, func(events []sm.Event) error {
+		for i := range events {
+			if n := len(results); n < len(j.Lines) && j.Lines[n].Start.Events == position {
+				r, ok := all.find(before, j.Lines[n])
+				if !ok {
+					return errUnknownResult
+				}
+				results = append(results, r)
+			}
+			before.Add(&events[i])
+			position++
+		}
+		return nil
+	})
+	return results, err
+}
+
+// Results returns how each line has ended. If opt.Results does not know that, it is Rerun.
+func (j *Journal) Results(ctx context.Context, opt SessionOptions) ([]Result, error) {
+	results, err := opt.Results.of(ctx, j)
+	if errors.Is(err, errUnknownResult) {
+		return j.Rerun(ctx, opt)
+	}
+	return results, err
+}
