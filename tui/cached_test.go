@@ -38,10 +38,14 @@ func TestFigureNamesWhatEachPageDid(t *testing.T) {
 	c := newCockpit(t, lessonSource(t, shippedLesson(t, "fsync")), 160, 40)
 	c.command("pace max")
 	answers := rightAnswers["fsync"]
-	for _, key := range []string{"space", "space", answers[0], "space", answers[1]} {
+	for _, key := range []string{"space", "space", answers[0], "P"} {
 		c.played(key)
 	}
-	c.matches(`n1, n2 append +n2 loses power`)
+	c.matches(`n1 wins term 2 +n3 loses power`)
+
+	c.played("space")
+	c.played(answers[1])
+	c.matches(`n1, n2 append +n3 wins term 3`)
 }
 
 func TestLiveViewCountsWhatAPowerCutLost(t *testing.T) {
