@@ -56,7 +56,7 @@ var envVariables = []envVariable{
 	{
 		names:  []string{"OTEL_EXPORTER_OTLP_HEADERS", "OTEL_EXPORTER_OTLP_TRACES_HEADERS"},
 		effect: "Adds headers for the collector that you export to.",
-		page:   "docs/keep/export.md",
+		page:   "docs/formats/exports.md",
 	},
 	{
 		names:  []string{"SSL_CERT_FILE"},
