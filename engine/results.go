@@ -55,7 +55,7 @@ func (all *Results) add(before sm.Digest, r Result) {
 		all.byLine = map[lineKey]Result{}
 	}
 
-	// A branch interrupts the line in which it forks. Its parent still needs the whole one.
+	// The user can interrupt the same line sooner in another branch. The longer result also serves the shorter line.
 	key := keyOf(before, r.Line)
 	if known, ok := all.byLine[key]; !ok || !r.Interrupted || r.End.At > known.End.At {
 		all.byLine[key] = r

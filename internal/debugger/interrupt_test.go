@@ -71,8 +71,7 @@ var slowTasks = []slowTask{
 		u.saveOver()
 		u.enter("advance 200ms")
 	}, savesAs(ownFile)},
-	{"save a scenario", "re-executing the run", func(*user) {}, savesAs("story.txt")},
-	{"test a scenario", "testing the scenario", func(*user) {}, savesAs("story.txt")},
+	{"save a scenario", "testing the scenario", func(*user) {}, savesAs("story.txt")},
 }
 
 func advances(d *Debugger) (Task, error) {
