@@ -12,7 +12,7 @@
 //
 // A link can have a rate, which its connections share: see capacity. Modeled sizes only count there, and take no memory.
 //
-// Deadlines are those of NetworkTransport. InstallSnapshot gets one timeout per 256 KiB, and at least one. A request on a pipeline
+// Deadlines work as in NetworkTransport. InstallSnapshot gets one timeout per 256 KiB, and at least one. A request on a pipeline
 // gets one to hand its bytes to the kernel, and another for the response. A timeout closes the pipeline, but a rejection does not.
 //
 // The model has no tail loss probe, and lacks the shorter pauses of newer kernels between attempts to connect. TCP never

@@ -17,7 +17,7 @@ type Majority struct {
 	Needs   int     // voters that must have the entry
 	Known   int     // voters that the leader knows to have it
 	Stored  int     // voters that have stored it, as raft sees that
-	Cached  int     // those of them that have not synced it
+	Cached  int     // voters that have it, but have not synced it
 	Unseen  int     // voters that may have it, because they are not recorded
 	Open    []Voter // the other voters, the closest to an answer first
 	Away    []Voter // those that cannot answer now

@@ -36,7 +36,7 @@ func (c pinnedClients) fork() pinnedClients {
 	return pinnedClients{maps.Collect(maps.All(c.isPinned)), slices.Clone(c.streaks), maps.Collect(maps.All(c.newest))}
 }
 
-// add notes the end of an attempt. events are those of the table so far.
+// add notes the end of an attempt. events are the table's events so far.
 func (c *pinnedClients) add(v replay.View, e latency.Completion, events []periods.Event) {
 	if e.Status != replay.CallFailed || !c.has(v, e.Attempt) {
 		return
@@ -77,7 +77,7 @@ type misdirected struct {
 	failed int
 }
 
-// of returns that of a stall or of failed writes. An error or two at the end of a failover have not made it last.
+// of returns the misdirected calls of a stall or of failed writes. An error or two at the end of a failover did not prolong the stall.
 func (c *pinnedClients) of(x *Item) (m misdirected) {
 	for _, s := range c.streaks {
 		hasFailed := x.Kind == Failed && len(x.Writes) == 0 && x.From <= s.From && s.To <= x.To

@@ -41,7 +41,7 @@ func (x Item) Context() string {
 // isNamed reports whether the Finding of an item has an event that came before it.
 func (x Item) isNamed(e periods.Event) bool { return x.Named.Has(e.Position) }
 
-// isAtOnset reports whether an event of During is worded like those of After.
+// isAtOnset reports whether an event of During is worded like an event of After.
 func (x Item) isAtOnset(e periods.Event) bool { return isPlain(e) && e.At <= x.onset }
 
 // after lists the plain events before an item.

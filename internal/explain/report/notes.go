@@ -9,7 +9,7 @@ import (
 type Note struct {
 	Text    string
 	Clock   string // its moment
-	Branch  int    // 0 if it is on that of the page
+	Branch  int    // 0 if the note is on the page's own branch
 	Picture Picture
 	Table   string // lines of plain text, for a page that has no picture
 }

@@ -24,7 +24,7 @@ func (t *told) has(sentence string) bool {
 	return slices.Contains(t.sentences, strings.TrimSuffix(sentence, "."))
 }
 
-// mentions reports whether a clause is a part of some sentence, as that of a violation is after "An invariant is broken: ".
+// mentions reports whether some sentence contains a clause. For example, a violation follows "An invariant is broken: ".
 func (t *told) mentions(clause string) bool {
 	clause = strings.TrimSuffix(clause, ".")
 	return slices.ContainsFunc(t.sentences, func(s string) bool { return strings.Contains(s, clause) })
