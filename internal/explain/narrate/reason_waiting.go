@@ -26,7 +26,7 @@ func (q *quorum) named(v replay.View) (n namedFaults) {
 
 	for _, x := range group {
 		switch {
-		case !x.Fault.Held():
+		case !x.Fault.Slows():
 		case x.Stage == facts.Storing:
 			n.operations = append(n.operations, facts.BlockerOf(v, x.Node).Root)
 		case x.Stage == facts.Sending, x.Stage == facts.Answering:
@@ -67,12 +67,12 @@ func isRule(v replay.View, position int) bool {
 	return ok
 }
 
-// hasMoreToTell reports whether a reason knows more about a cause than "held", "dropped", "down", "frozen" or "cut off": how long a
-// delay is, what a power cut has taken, or why a node has gone without a command.
+// hasMoreToTell reports whether a reason knows more about a cause than "held", "delayed", "dropped", "down", "frozen" or "cut off":
+// which error a rule injects, what a power cut has taken, or why a node has gone without a command.
 func hasMoreToTell(v replay.View, position int) bool {
 	switch c := v.Timeline().CommandAt(position).Done().(type) {
 	case grammar.Fault:
-		return c.Verb != grammar.Hold && c.Verb != grammar.Drop
+		return c.Verb != grammar.Hold && c.Verb != grammar.Delay && c.Verb != grammar.Drop
 	case grammar.Crash:
 		return c.Power
 	case grammar.Cut, grammar.Stop, grammar.Freeze:

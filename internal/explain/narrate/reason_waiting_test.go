@@ -22,10 +22,18 @@ func TestReasonDoesNotRepeatTheHeadline(t *testing.T) {
 		{"hold append-rpc n1>all" + waits, ""},
 		{"drop append-rpc n1>all" + waits, ""},
 		{"hold fsm n1" + waits, ""},
+		{"delay append n1 by=1s" + waits, ""},
+		{"delay append n1 by=700ms ; delay disk n1 by=500ms" + waits, ""},
+		{"delay append n2 by=1s ; delay append n3 by=1s" + waits, ""},
+		{"delay append-rpc n1>all by=200ms" + waits, ""},
+		{"delay fsm n1 by=1s" + waits, ""},
+		{"delay append n1 by=1s ; write n1 set y 1 ; advance 10ms" + waits, ""},
+		{"delay fsm n1 by=1s ; write n1 set y 1 ; advance 20ms" + waits, ""},
 
 		// The headline has only a part of these.
 		{"hold append n2 ; crash n3" + waits, "n3 crashed."},
-		{"delay append n1 by=1s" + waits, "Disk writes on n1 were delayed by 1.00 s."},
+		{"delay append n2 by=1s ; crash n3" + waits, "n3 crashed."},
+		{"delay append n1 by=30ms ; delay fsm n1 by=1s" + waits, "Disk writes on n1 were delayed by 30.0 ms."},
 		{"cut n1" + waits + " ; advance 1s", "n1 was cut off. Only n1 stored entry 3. n1 stepped down."},
 	} {
 		t.Run(c.commands, func(t *testing.T) {
