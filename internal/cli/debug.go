@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"path/filepath"
 	"slices"
 
@@ -100,7 +99,7 @@ func runSilently(ctx context.Context, s streams, term *terminal, name string) (*
 	if err := s.allow(ctx, term, reachOf(ctx, file)); err != nil {
 		return nil, err
 	}
-	verdict, err := scenario.Run(ctx, file, io.Discard, scenario.Options{})
+	verdict, err := scenario.Judge(ctx, file, scenario.Options{})
 	if verdict.Kept == nil || ctx.Err() != nil {
 		return nil, cmp.Or(ctx.Err(), err)
 	}

@@ -97,7 +97,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 			return err
 		}
 		reachOf(c.Context(), file).name(s.err)
-		verdict, err := scenario.Run(c.Context(), file, io.Discard, scenario.Options{Whole: true})
+		verdict, err := scenario.Judge(c.Context(), file, scenario.Options{Whole: true})
 		if err != nil {
 			return err
 		}

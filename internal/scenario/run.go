@@ -47,9 +47,9 @@ type Options struct {
 	Whole bool
 
 	failFast bool // an expectation that fails ends the run, like an error
+	silent   bool // nobody reads the transcript, so it lacks the events and the summary
 
-	// tally gets all parts of the run but the last. The transcript then lacks the events and the summary.
-	tally *health.Survey
+	tally *health.Survey // gets all parts of a silent run but the last; may be nil
 
 	acts *acts // gets what each command stood for; may be nil
 }
@@ -67,6 +67,12 @@ func (e *PlaceError) Error() string {
 }
 
 func (e *PlaceError) Unwrap() error { return e.Err }
+
+// Judge is Run without a transcript. Wording a long run takes about as much time as following it.
+func Judge(ctx context.Context, f *grammar.File, opt Options) (Verdict, error) {
+	opt.silent = true
+	return Run(ctx, f, io.Discard, opt)
+}
 
 // Run runs a scenario and writes its transcript. The first error of a command ends the run, as a
 // *PlaceError. A failed expectation does not. When ctx ends, the run ends at once.
@@ -111,7 +117,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return v, unread
 	}
 	v.Diagnoses = knownbugs.Explain(s.Timeline().View(), v.History)
-	if err == nil && opt.tally == nil {
+	if err == nil && !opt.silent {
 		r.w.summary(r.paper.Lines()...)
 		err = r.printOutcome(v.Status.At)
 	}
@@ -120,7 +126,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		r.w.summary("a known bug let two nodes lead at once: see raftscope bug " + r.twoLeaders)
 	}
 	if err == nil {
-		if opt.tally != nil {
+		if opt.silent {
 			return v, nil
 		}
 		r.w.unused(v.Status.Rules)
@@ -165,8 +171,11 @@ type runner struct {
 func (r *runner) retire(p window.Part) error {
 	r.tell(p.Timeline())
 	r.review(p)
-	if r.opt.tally != nil {
+	switch {
+	case r.opt.tally != nil:
 		return r.opt.tally.Add(r.ctx, p)
+	case r.opt.silent:
+		return nil
 	}
 	return r.totals.add(r.ctx, p)
 }
@@ -327,7 +336,7 @@ func (r *runner) narrate() {
 // tell prints or collects the lines for the events since the last call.
 func (r *runner) tell(t *replay.Timeline) {
 	switch {
-	case r.opt.tally != nil:
+	case r.opt.silent:
 	case r.stepping:
 		r.steps(t)
 	case r.opt.Explain:

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -98,7 +97,7 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 	same := &sameEvents{past: past, events: window.NewCursor(ctx, past.Timeline()), wanted: wanted}
 	defer same.events.Close()
 	defer progress.Show(ctx, "testing the scenario", same.share)()
-	v, err := Run(ctx, file, io.Discard, Options{Pause: opt.Pause, Out: same})
+	v, err := Judge(ctx, file, Options{Pause: opt.Pause, Out: same})
 	if err != nil {
 		return v, err
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"iter"
 
 	"raftscope/engine"
@@ -22,7 +21,7 @@ type trial struct {
 func try(ctx context.Context, f grammar.File, c grammar.Cluster, opt Options) trial {
 	t := trial{cluster: c}
 	if f.Cluster = c; ctx.Err() == nil {
-		t.Verdict, t.err = Run(ctx, &f, io.Discard, opt)
+		t.Verdict, t.err = Judge(ctx, &f, opt)
 	}
 	if t.Stopped != nil && !errors.Is(t.err, engine.ErrHost) {
 		t.err = nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 
 	"raftscope/engine"
@@ -16,7 +15,7 @@ import (
 // classOfBug runs a file, and returns the last class that a known bug explains. Earlier ones only lead up to the damage.
 // If the process dies without showing one, the death may be the bug. The zero class then leaves the choice to the first run.
 func classOfBug(ctx context.Context, file *grammar.File, bug string) (knownbugs.Class, error) {
-	v, err := scenario.Run(ctx, file, io.Discard, scenario.Options{Whole: true})
+	v, err := scenario.Judge(ctx, file, scenario.Options{Whole: true})
 	if ctx.Err() != nil {
 		return knownbugs.Class{}, ctx.Err()
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -151,7 +150,7 @@ func (l *lab) check(ctx context.Context, text, name string) error {
 	if err != nil {
 		return err
 	}
-	v, err := scenario.Run(ctx, file, io.Discard, scenario.Options{Whole: true})
+	v, err := scenario.Judge(ctx, file, scenario.Options{Whole: true})
 	switch {
 	case v.Kept == nil || errors.Is(err, engine.ErrHost):
 		return err
