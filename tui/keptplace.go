@@ -52,7 +52,8 @@ func (d *display) keptPlace() (p grammar.Place) {
 	}
 
 	s, page := d.scene, d.page()
-	p.Page = keptPages[slices.IndexFunc(keptPages, func(k keptPage) bool { return k.view == d.view && (d.view != viewTree || k.page == page) })].name
+	isShown := func(k keptPage) bool { return k.view == d.view && (d.view != viewTree || k.page == page) } // only view 1 has pages
+	p.Page = keptPages[slices.IndexFunc(keptPages, isShown)].name
 	p.Pane = keptPanes[d.focus]
 	p.HasTimers = s.Heartbeats
 	p.From, p.To = s.Range.From, s.Range.To

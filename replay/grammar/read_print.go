@@ -55,7 +55,8 @@ func (r *Reader) print() Command {
 		known = append(known, words.Choice{Text: string(p.What), Doc: p.Doc})
 	}
 	c, w := Print{Pos: r.At}, r.Peek()
-	lacksArgument := (What(w.Text).AboutSource() || What(w.Text) == PrintPages || What(w.Text) == PrintView) && r.PeekSecond().Text == ""
+	needsArgument := What(w.Text).AboutSource() || What(w.Text) == PrintPages || What(w.Text) == PrintView
+	lacksArgument := needsArgument && r.PeekSecond().Text == "" // so a node of that name is the only meaning
 	switch isNode := w.Is(LeaderNode) || !r.Done() && r.script.scope.HasNode(w); {
 	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
 		c.What = PrintMachine

@@ -13,7 +13,7 @@
 // # Batches
 //
 // A batch has the records of one life in one flush interval. A life begins with a call of raft.NewRaft. Times are nanoseconds
-// since then, on the server's monotonic clock. These fields of the frame's header differ from those of an events frame:
+// since then, on the server's monotonic clock. A batch is one frame, whose header has:
 //
 //   - count: the number of records
 //   - first: the number of the batch in its life, from 1

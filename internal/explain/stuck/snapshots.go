@@ -45,7 +45,9 @@ func (m moment) installs(node string) []Item {
 		return nil
 	}
 	times := human.Times(sent)
-	if hasEarlier || len(requests) > keyframe.StreakMax && first.BornEvent() <= requests[len(requests)-keyframe.StreakMax+again].BornEvent() {
+	// If the streak goes back about as far as the loop has looked, it may have begun before that.
+	reachesLimit := len(requests) > keyframe.StreakMax && first.BornEvent() <= requests[len(requests)-keyframe.StreakMax+again].BornEvent()
+	if hasEarlier || reachesLimit {
 		times = "at least " + times
 	}
 	line := m.leader + " has sent " + node + " a snapshot " + times
