@@ -20,13 +20,13 @@ type request struct {
 	commands   []grammar.Command // what it stood for, at least one
 	start, end Moment
 	old        replay.View // at its start
-	ending     ending      // of its last command
+	result     Result      // of its last command
 }
 
 // requestAt returns the request that begins with the first of some lines of a run. It fails like window.LoadBetween.
 func requestAt(ctx context.Context, run replay.View, lines []Line, typed save.Typed) (request, error) {
 	n := 1
-	for n < len(lines) && lines[n].Start.Events < typed.To && needsEnding(lines[n]) {
+	for n < len(lines) && lines[n].Start.Events < typed.To && isRepeated(lines[n]) {
 		n++
 	}
 	start := lines[0].Start

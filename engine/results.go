@@ -5,6 +5,7 @@ import (
 	"errors"
 	"sync"
 
+	"raftscope/replay"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )
@@ -13,13 +14,17 @@ import (
 type Result struct {
 	Line
 	Failed      bool   // it was refused, or it timed out
+	Refused     bool   // it failed, but not by a timeout
 	Interrupted bool   // by the user, or by the end of the journal
 	Breakpoint  string // the condition of the breakpoint that matched, or ""
 }
 
+// isCutShort reports whether the line has failed, or the user, a breakpoint or the end of the run has stopped it.
+func (r Result) isCutShort() bool { return r.Failed || r.Interrupted || r.Breakpoint != "" }
+
 // resultOf returns the result of the line that the session has just run.
 func (s *Session) resultOf(line Line, err error) Result {
-	r := Result{Line: line, Failed: errors.As(err, new(*CommandError)), Interrupted: errors.Is(err, ErrInterrupted)}
+	r := Result{Line: line, Failed: errors.As(err, new(*CommandError)), Refused: isRefusal(err), Interrupted: errors.Is(err, ErrInterrupted)}
 	if stop := s.Stop(); stop != nil && stop.Break > 0 {
 		r.Breakpoint = stop.Cond
 	}
@@ -77,20 +82,27 @@ func (all *Results) find(before sm.Digest, line Line) (Result, bool) {
 	return known, true
 }
 
-var errUnknownResult = errors.New("no session has run this line")
+var (
+	errUnknownResult = errors.New("no session has run this line")
+	errAllFound      = errors.New("the remaining events do not matter")
+)
 
-// of returns the result of each line of a journal. It fails with errUnknownResult, or like window.Events.
-func (all *Results) of(ctx context.Context, j *Journal) (results []Result, err error) {
+// of returns the results of a run's first lines. It fails with errUnknownResult, or like window.Events.
+func (all *Results) of(ctx context.Context, run replay.View, lines []Line) (results []Result, err error) {
 	if all == nil {
 		return nil, errUnknownResult
 	}
 
 	var before sm.Digest
 	position := 0
-	err = window.Events(ctx, j.past, 0, func(events []sm.Event) error {
+	err = window.Events(ctx, run, 0, func(events []sm.Event) error {
 		for i := range events {
-			if n := len(results); n < len(j.Lines) && j.Lines[n].Start.Events == position {
-				r, ok := all.find(before, j.Lines[n])
+			n := len(results)
+			if n == len(lines) {
+				return errAllFound
+			}
+			if lines[n].Start.Events == position {
+				r, ok := all.find(before, lines[n])
 				if !ok {
 					return errUnknownResult
 				}
@@ -101,12 +113,15 @@ func (all *Results) of(ctx context.Context, j *Journal) (results []Result, err e
 		}
 		return nil
 	})
+	if errors.Is(err, errAllFound) {
+		return results, nil
+	}
 	return results, err
 }
 
 // Results returns how each line has ended. If opt.Results does not know that, it is Rerun.
 func (j *Journal) Results(ctx context.Context, opt SessionOptions) ([]Result, error) {
-	results, err := opt.Results.of(ctx, j)
+	results, err := opt.Results.of(ctx, j.past, j.Lines)
 	if errors.Is(err, errUnknownResult) {
 		return j.Rerun(ctx, opt)
 	}

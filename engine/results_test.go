@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/testing/enginetest"
 	"raftscope/replay"
+	"raftscope/sm"
 )
 
 // doAny runs commands, which may be refused or time out.
@@ -30,7 +31,7 @@ func wantResultsOfRerun(t *testing.T, all *Results, v replay.View) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := all.of(t.Context(), j); err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
+	if got, err := all.of(t.Context(), j.past, j.Lines); err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("up to event %d, got %v (%v),\nexpected %v", v.Events(), got, err, want)
 	}
 }
@@ -62,6 +63,29 @@ func TestResultsAreThoseOfARerun(t *testing.T) {
 	wantResultsOfRerun(t, opt.Results, end)
 }
 
+func TestVariationIsTheSameWithKnownResults(t *testing.T) {
+	opt := SessionOptions{Results: new(Results)}
+	s := start(t, "cluster seed=7", opt)
+	doAny(t, s, "run until leader ; crash n3 ; crash n3 ; run until last n1 = 99 timeout=300ms ; write leader set x 1 wait ; advance 1s")
+	j := journalAtEnd(t, s)
+	c, err := j.Cluster.With("nodes=5")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	digestWith := func(opt SessionOptions) sm.Digest {
+		varied, err := j.With(c).Run(t.Context(), opt)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer varied.Close()
+		return varied.Digest()
+	}
+	if known, repeated := digestWith(opt), digestWith(SessionOptions{}); known != repeated {
+		t.Errorf("got the digest %v, but %v after a re-execution", known, repeated)
+	}
+}
+
 func TestResultsOfAnotherRunDoNotCount(t *testing.T) {
 	opt := SessionOptions{Results: new(Results)}
 	doAny(t, start(t, "cluster seed=7", opt), "run until leader")
@@ -72,7 +96,7 @@ func TestResultsOfAnotherRunDoNotCount(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := opt.Results.of(t.Context(), j); !errors.Is(err, errUnknownResult) {
+	if got, err := opt.Results.of(t.Context(), j.past, j.Lines); !errors.Is(err, errUnknownResult) {
 		t.Errorf("got %v, %v", got, err)
 	}
 	if got, err := j.Results(t.Context(), opt); err != nil || len(got) != 1 || got[0].Interrupted {

@@ -80,10 +80,10 @@ func (v *Variation) Fits(ctx context.Context, opt SessionOptions) bool {
 }
 
 func (v *Variation) runLines(ctx context.Context, opt SessionOptions) error {
-	endings, stop := v.journal.endings(ctx, opt)
-	defer stop()
+	results := v.journal.streamResults(ctx, opt, isRepeated)
+	defer results.close()
 	for rest := v.journal.Lines; len(rest) > 0 && v.Ended == nil; {
-		if !needsEnding(rest[0]) {
+		if !isRepeated(rest[0]) {
 			rest = rest[1:]
 			continue
 		}
@@ -92,8 +92,8 @@ func (v *Variation) runLines(ctx context.Context, opt SessionOptions) error {
 			return err
 		}
 		for range r.commands {
-			if r.ending = <-endings; r.ending.err != nil {
-				return r.ending.err
+			if r.result, err = results.next(); err != nil {
+				return err
 			}
 		}
 		rest = rest[len(r.commands):]
@@ -110,7 +110,7 @@ func (v *Variation) runLines(ctx context.Context, opt SessionOptions) error {
 
 // repeat runs a request at its time, and notes whether it fits.
 func (v *Variation) repeat(r request, faultFollows bool) {
-	if r.ending.refused && r.end.Events == r.start.Events+1 { // it did nothing, and here it might
+	if r.result.Refused && r.end.Events == r.start.Events+1 { // it did nothing, and here it might
 		return
 	}
 	if v.reach(r.start.At); v.Ended != nil {
@@ -132,7 +132,7 @@ func (v *Variation) repeat(r request, faultFollows bool) {
 	if what != "" {
 		v.Misfits = append(v.Misfits, Misfit{Command: r.String(), At: endOf(before), What: what})
 	}
-	if len(ran) == 0 || r.ending.cutShort {
+	if len(ran) == 0 || r.result.isCutShort() {
 		return
 	}
 	now, due := s.Now(), v.timeOf(r.end.At)
@@ -144,7 +144,7 @@ func (v *Variation) repeat(r request, faultFollows bool) {
 // carryOut runs what a request means in the new run, and returns those commands. The error is a Misfit.What.
 func (v *Variation) carryOut(r request) (ran []grammar.Command, _ error) {
 	s, limit := v.session.Load(), endless
-	if r.ending.cutShort {
+	if r.result.isCutShort() {
 		limit.At = v.timeOf(r.end.At)
 	}
 	parsed, err := r.parse(s.Timeline().View())
@@ -163,10 +163,10 @@ func (v *Variation) carryOut(r request) (ran []grammar.Command, _ error) {
 				return ran, fmt.Errorf("is left out: %w", err)
 			}
 			err := v.do(c, limit)
-			if isRefusal(err) && !r.ending.refused {
+			if isRefusal(err) && !r.result.Refused {
 				return ran, fmt.Errorf("is refused: %w", withoutAdvice(err))
 			}
-			if ran = append(ran, c); errors.As(err, new(*CommandError)) && !r.ending.cutShort {
+			if ran = append(ran, c); errors.As(err, new(*CommandError)) && !r.result.isCutShort() {
 				return ran, err
 			}
 		}
@@ -206,6 +206,11 @@ var endless = cluster.Moment{At: math.MaxInt64}
 func isRefusal(err error) bool {
 	failed, ok := errors.AsType[*CommandError](err)
 	return ok && !failed.TimedOut()
+}
+
+// isRepeated reports whether a variation runs a line again.
+func isRepeated(line Line) bool {
+	return !onlyPassesTime(line) && !grammar.AboutBreakpoints(line.Command)
 }
 
 // onlyPassesTime reports whether all that matters about a line is when it ended. Steps differ from run to run, and so do the
