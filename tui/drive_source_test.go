@@ -39,6 +39,11 @@ func stackReader(t testing.TB) *engine.StackReader {
 
 func startSession(t testing.TB, cluster string, first ...string) *engine.Session {
 	t.Helper()
+	return startSessionWith(t, engine.SessionOptions{}, cluster, first...)
+}
+
+func startSessionWith(t testing.TB, opt engine.SessionOptions, cluster string, first ...string) *engine.Session {
+	t.Helper()
 	if race.Enabled && !strings.HasPrefix(t.Name(), "TestSoak") {
 		t.Skip("what it expects follows from the seed, and under the race detector runs are not equal")
 	}
@@ -46,7 +51,7 @@ func startSession(t testing.TB, cluster string, first ...string) *engine.Session
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := engine.Start(cmds[0].(grammar.Cluster), engine.SessionOptions{})
+	s, err := engine.Start(cmds[0].(grammar.Cluster), opt)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/engine"
 	"raftscope/replay"
 	"raftscope/sm/catalog"
 )
@@ -13,9 +14,10 @@ import (
 const trouble = "advance 1s ; delay append n1 by=80ms count=1 ; advance 1s ; delay append n1 by=1500ms count=1 ; advance 2s ; " +
 	"delay disk n3 by=20ms ; crash n1 ; advance 4s"
 
+// loadedRun returns a whole run in one timeline, however long it is.
 func loadedRun(tb testing.TB, rate int, then ...string) *replay.Timeline {
 	lines := []string{"run until leader", fmt.Sprintf("client rate=%d set=1", rate)}
-	return startSession(tb, "cluster seed=1 leader=n1", append(lines, then...)...).Timeline()
+	return startSessionWith(tb, engine.SessionOptions{Whole: true}, "cluster seed=1 leader=n1", append(lines, then...)...).Timeline()
 }
 
 // BenchmarkLive200x60 reports the average and the worst frame of the live view: early and late in a run, and in trouble.
