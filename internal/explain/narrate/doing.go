@@ -128,7 +128,8 @@ func Down(v replay.View, n replay.NodeState) string {
 }
 
 // FaultOn says what a user did to a node that still lasts: "frozen", "cut off" or, if messages still pass
-// in one direction, "hears nobody" or "nobody hears it". It returns "" for all other nodes.
+// in one direction, "hears nobody" or "nobody hears it". If a minority gets through the other way too, "too few" replaces "nobody".
+// It returns "" for all other nodes.
 func FaultOn(v replay.View, n replay.NodeState) string {
 	switch {
 	case n.Frozen:
@@ -140,9 +141,16 @@ func FaultOn(v replay.View, n replay.NodeState) string {
 	for _, other := range v.Voters(n.Name) {
 		out, in = out || v.IsCut(n.Name, other), in || v.IsCut(other, n.Name)
 	}
+	anyPeer := func(passes func(peer string) bool) bool {
+		return slices.ContainsFunc(v.Nodes(), func(peer string) bool { return peer != n.Name && v.Node(peer).Up && passes(peer) })
+	}
 	switch {
+	case !out && anyPeer(func(peer string) bool { return !v.IsCut(peer, n.Name) }):
+		return "hears too few"
 	case !out:
 		return "hears nobody"
+	case !in && anyPeer(func(peer string) bool { return !v.IsCut(n.Name, peer) }):
+		return "too few hear it"
 	case !in:
 		return "nobody hears it"
 	}

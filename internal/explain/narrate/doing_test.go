@@ -119,3 +119,20 @@ func TestSlowDisk(t *testing.T) {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
+
+func TestFaultOnANodeWithOneWayCuts(t *testing.T) {
+	for cut, want := range map[string]string{
+		"cut n2 > n1":          "",
+		"cut n2 n3 n4 > n1":    "hears too few",
+		"cut n2 n3 n4 n5 > n1": "hears nobody",
+		"cut n1 > n2 n3 n4":    "too few hear it",
+		"cut n1 > n2 n3 n4 n5": "nobody hears it",
+
+		"crash n5 ; cut n2 n3 n4 > n1": "hears nobody",
+	} {
+		v := scenariotest.Lines(t, "cluster nodes=5\n"+cut).View()
+		if got := narrate.FaultOn(v, v.Node("n1")); got != want {
+			t.Errorf("%s: got %q, want %q", cut, got, want)
+		}
+	}
+}

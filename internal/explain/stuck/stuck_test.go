@@ -69,6 +69,22 @@ func TestNodeThatReplacesEntriesIsNotStuck(t *testing.T) {
 	}
 }
 
+func TestBacklogThatIsJustCommittedIsNotStuck(t *testing.T) {
+	run := scenariotest.Lines(t, n2Leads+"hold append n1; hold append n3"+five+"; clear all; advance 1s")
+	began := run.View().Newest(catalog.Exec, "n2").BornEvent()
+	asked := 0
+	for n := began; n < run.Events(); n = run.EndOfInstant(n) {
+		v := run.At(run.EndOfInstant(n))
+		if open := v.Unfinished(catalog.Exec); len(open) > 0 && v.Node("n2").Commit == v.Node("n2").Last {
+			asked++
+			expect(t, slices.DeleteFunc(stuck.At(v), func(x stuck.Item) bool { return x.Kind != stuck.Writes }), "")
+		}
+	}
+	if asked == 0 {
+		t.Error("no write has waited after its commit")
+	}
+}
+
 func TestAt(t *testing.T) {
 	const stalled = "follower: n1 is 5 entries behind, and has made no progress for 3 s: "
 	for i, c := range []struct{ name, text, want string }{

@@ -22,7 +22,7 @@ type group struct {
 	rule      int             // that reason cites
 	oldest    replay.MachineView
 	count     int
-	moving    bool // bytes that move explain the wait
+	moving    bool // bytes that move explain the wait, or it has just begun
 
 	first   latency.Stretch // what the oldest waits for
 	varies  bool            // reason is not true of all
@@ -112,7 +112,8 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		at := placeOf(s)
 		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
 		if i < 0 {
-			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], first: s, reason: s.RootReason(), rule: s.Rule(), operation: s.Operation(), moving: m.waitsForBytes(s)})
+			moving := m.waitsForBytes(s) || !s.Faulted() && m.isJustCommitted(queue[0])
+			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], first: s, reason: s.RootReason(), rule: s.Rule(), operation: s.Operation(), moving: moving})
 		}
 		g := &all[i]
 		g.varies = g.varies || !m.waitAlike(g.first, s)
@@ -126,6 +127,17 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 		queue = queue[n:]
 	}
 	return all
+}
+
+// isJustCommitted reports whether a write has spent nearly all of its time before its commit. A backlog is committed at once, and
+// then queues for the FSM, however fast that is.
+func (m moment) isJustCommitted(write replay.MachineView) bool {
+	entry := m.Of(m.Outcome(write.Machine).Entry)
+	if !entry.Known() {
+		return false
+	}
+	_, at, isCommitted := entry.Entered(catalog.EntryCommitted)
+	return isCommitted && m.Now()-at < (m.Now()-write.Born())/100
 }
 
 // waitAlike reports whether one reason is true of two writes with the same root.
