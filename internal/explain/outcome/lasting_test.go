@@ -55,6 +55,12 @@ func TestItemsNameWhatMadeTheHarmLast(t *testing.T) {
 			texts{"mostly after the shutdown of the leader n1. No node led"}, nil,
 		},
 		{
+			"slow, then a removal", "nodes=5 voters=4 nonvoters=1 disk-mode=pipelined leader=n1 seed=715" + rests +
+				"client rate=20 set=70 get=30 retry=on; advance 1s; crash n5 for=3s; advance 200ms; delay message n1>all by=120ms for=3s; " +
+				"advance 1s; remove n1; advance 7s",
+			texts{`s, after "remove n1". At `}, texts{`for=3s" and "remove n1"`},
+		},
+		{
 			"a crash that is over", "leader=n1" + rests + load + "stop n2 n3; address n2 a; address n3 b; restart n2 n3; advance 1200ms; " +
 				"crash n1 for=3s; advance 9s",
 			texts{`nobody listens. That came after "address n2 a" and "address n3 b".`, "held up by a wrong address for n2 and n3."}, nil,

@@ -155,7 +155,7 @@ func (x *Item) beginAtItsFault(linked []periods.Event) {
 }
 
 // findOnset notes when a fault has turned slow writes into a stall. Slow writes succeed in bursts, so the last success can be well
-// before that fault.
+// before that fault. It can also be just after it, because the delay has kept that write in flight.
 func (x *Item) findOnset(linked []periods.Event) {
 	plain := slices.DeleteFunc(where(linked, isPlain), isQuickShutdown)
 	i := slices.IndexFunc(plain, func(e periods.Event) bool { return !e.Slows() || e.At >= x.From })
@@ -163,8 +163,8 @@ func (x *Item) findOnset(linked []periods.Event) {
 		return
 	}
 
-	if before := plain[i].At - x.From; 0 <= before && before < min(periods.StallMin, x.To-plain[i].At) {
-		x.onset = plain[i].At
+	if before := plain[i].At - x.From; -periods.StallMin < before && before < min(periods.StallMin, x.To-plain[i].At) {
+		x.onset = max(plain[i].At, x.From)
 	}
 }
 
