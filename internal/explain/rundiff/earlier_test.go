@@ -32,9 +32,21 @@ func TestAveragesFollowTheNumberOfSuccesses(t *testing.T) {
 	const votes = " leader=n1\nrun until leader; client rate=20 set=1 retry=on; advance 1s; delay meta all by=400ms; crash n1; advance 8s"
 	d := of(run(t, "cluster"+votes), run(t, "cluster rpc-timeout=2s HeartbeatTimeout=2s ElectionTimeout=3s"+votes+"; advance 4s"))
 	broken, cured := d.figures[0].OK, d.figures[1].OK
-	all := func(i int) int { return d.figures[i].OK + d.figures[i].Failed + d.figures[i].Unanswered }
+	all := func(i int) int { return d.figures[i].Outcome.Writes.All() }
 	want := fmt.Sprintf("%d of %d writes succeeded in a.rsc, and %d of %d writes in b.rsc. In b.rsc, a successful write takes", broken, all(0), cured, all(1))
 	if text := flatText(d); cured < 2*broken || all(0) == broken || !strings.Contains(text, want) {
+		t.Errorf("want %q:\n%s", want, text)
+	}
+}
+
+func TestSuccessesAreOutOfAllWrites(t *testing.T) {
+	tier.Slow(t)
+	const (
+		writes = "cluster leader=n1\nrun until leader; set a 1 wait; "
+		young  = "set b 2; set c 3; advance 100ms" // they are not overdue
+	)
+	d := of(run(t, writes+"hold append n1; "+young), run(t, writes+young))
+	if text, want := flatText(d), "1 of 3 writes succeeded in a.rsc, and 3 of 3 writes in b.rsc."; !strings.Contains(text, want) {
 		t.Errorf("want %q:\n%s", want, text)
 	}
 }

@@ -177,7 +177,8 @@ func grownWait(before, after []latency.Wait) (most latency.Wait) {
 // A bare count would read as lost throughput where one run only had a shorter load, so each comes with its total.
 func (d *Diff) successSentence() string {
 	share := func(f health.RunFigures) string {
-		return human.Thousands(f.OK) + " of " + human.Count(f.OK+f.Failed+f.Unanswered, "write")
+		writes := f.Outcome.Writes
+		return human.Thousands(writes.OK) + " of " + human.Count(writes.All(), "write")
 	}
 
 	a, b := share(d.figures[0]), share(d.figures[1])
