@@ -32,13 +32,14 @@ type usage struct {
 const (
 	simulated = "recording line export"
 	anyRun    = simulated + " servers trace"
+	isCutOff  = "not decided: an archive is cut off"
 )
 
 // usages has each command. The root has no name.
 var usages = map[string][]usage{
 	"":           {{line: "@"}},
 	"bug":        {{line: "bug @"}},
-	"check":      {{line: "check @", reads: anyRun + " several"}},
+	"check":      {{"check @", anyRun + " several", isCutOff}},
 	"completion": {{line: "completion @"}},
 	"debug":      {{"debug @ --at 1", simulated + " scenario", "no line of raft caused event 1"}},
 	"diff":       {{line: "diff @ @", reads: simulated + " trace"}},
@@ -49,7 +50,7 @@ var usages = map[string][]usage{
 		{line: "export @ --to recording --payload off -o out", reads: anyRun}},
 	"go":      {}, // its arguments are the go command's
 	"help":    {{line: "help @"}},
-	"history": {{line: "history @", reads: simulated + " servers"}},
+	"history": {{"history @", simulated + " servers", isCutOff}},
 	"import":  {{line: "import dqlite @ -o out", reads: "trace"}, {line: "import ndjson @ -o out", reads: "export"}},
 	"info":    {{line: "info --json @", reads: anyRun}},
 	"kinds":   {{line: "kinds @"}, {line: "kinds --coverage @", reads: "scenario"}},
@@ -240,7 +241,7 @@ func (x *inputTable) check(u usage, in sample) {
 		}
 		status, all, errs = x.run(args, "", true)
 	}
-	hasRead := status != statusInput || u.then != "" && strings.Contains(errs, u.then)
+	hasRead := status != statusInput || u.then != "" && strings.Contains(all, u.then)
 	m := gotAndExpected.FindStringSubmatch(errs)
 	contradicts := m != nil && strings.Contains(" "+m[2], " "+m[1])
 	isOneLine := all == errs && (strings.Count(errs, "\n") == 1 || in.cut) // a warning may come first
