@@ -339,8 +339,7 @@ func evidenceSeeds() (seeds []uint64) {
 // a fault, which is 4 s by default. The test also reads the logs as if each server that went down had panicked. Go prints no timestamp
 // with a panic, so the reader must infer when it happened.
 //
-// If a new seed finds a false claim, remove that inference, and add the seed to hardTimedSeeds. Read the run first: the test takes
-// every claim of failing replication for false, but a follower can really keep rejecting entries.
+// If a new seed finds a false claim, remove that inference, and add the seed to hardTimedSeeds.
 func TestLessEvidenceGivesWeakerClaims(t *testing.T) {
 	tier.Slow(t)
 	if race.Enabled {

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"raftscope/internal/explain/stuck"
 	"raftscope/internal/scenario"
 	"raftscope/internal/sidejobs/incident/serverlog"
 	"raftscope/internal/testing/race"
@@ -313,7 +314,12 @@ var rareChecks = []string{"transfer", "two leaders", "late step-down"}
 var impossible = []serverlog.Topic{
 	serverlog.TopicUnread, serverlog.TopicClusters, serverlog.TopicSameTerm, serverlog.TopicLoopback, serverlog.TopicSameAddress,
 	serverlog.TopicPanic, serverlog.TopicDeath, serverlog.TopicLostData, serverlog.TopicRecovery,
-	serverlog.TopicSameID, serverlog.TopicMoved, serverlog.TopicSealed, serverlog.TopicStopped, serverlog.TopicRestore, serverlog.TopicReplication,
+	serverlog.TopicSameID, serverlog.TopicMoved, serverlog.TopicSealed, serverlog.TopicStopped, serverlog.TopicRestore,
+}
+
+// hasInstallLoop is the only way in which replication fails for long in a random run, while heartbeats pass. It is a bug of raft.
+func hasInstallLoop(v replay.View) bool {
+	return slices.ContainsFunc(stuck.At(v), func(x stuck.Item) bool { return x.Kind == stuck.Install })
 }
 
 // judge calls verdict for each claim of a story.
@@ -335,6 +341,9 @@ func (x *excerpt) judge(story *serverlog.Story, verdict verdictFunc) {
 			}
 		}
 		verdict("topic", !slices.Contains(impossible, f.Topic), text)
+		if f.Topic == serverlog.TopicReplication {
+			verdict("replication", x.ever(c.from, c.to+x.twoLeases(), hasInstallLoop), text)
+		}
 		if f.Topic == serverlog.TopicHealthy && len(x.ahead) == 0 {
 			verdict("all-clear", x.ever(x.end, x.end, func(v replay.View) bool { return v.NewestLeader() != "" }), text)
 		}
