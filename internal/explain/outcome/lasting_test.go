@@ -61,6 +61,11 @@ func TestItemsNameWhatMadeTheHarmLast(t *testing.T) {
 			texts{`s, after "remove n1". At `}, texts{`for=3s" and "remove n1"`},
 		},
 		{
+			"a transfer to a slow follower", "nodes=5 MaxAppendEntries=2 leader=n1 seed=706" + rests + "client rate=30 set=1 retry=off; " +
+				"advance 500ms; delay append n2 by=200ms for=6s; advance 1500ms; crash n5 for=2s; advance 1s; transfer n2; advance 6s",
+			texts{`s, after "delay append n2 by=200ms for=6s" and "transfer n2". At `}, nil,
+		},
+		{
 			"a crash that is over", "leader=n1" + rests + load + "stop n2 n3; address n2 a; address n3 b; restart n2 n3; advance 1200ms; " +
 				"crash n1 for=3s; advance 9s",
 			texts{`nobody listens. That came after "address n2 a" and "address n3 b".`, "held up by a wrong address for n2 and n3."}, nil,

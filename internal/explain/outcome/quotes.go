@@ -20,7 +20,7 @@ func (r *Run) linkedTo(x *Item) []periods.Event {
 			for _, h := range e.hurdles {
 				found = append(found, h.By)
 			}
-		case e.kind == Failed || e.isCutOff: // the delay has not ended it
+		case (e.kind == Failed || e.isCutOff) && e.From <= x.onset: // the delay has only kept it in flight until the onset
 			found = append(found, where(e.causes, func(position int) bool { return !slowing.Has(position) }))
 		default:
 			found = append(found, e.causes)
