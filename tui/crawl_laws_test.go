@@ -164,6 +164,9 @@ func (c *cockpit) hasDone(key, words string, from whereabouts, screen string) bo
 
 	switch key {
 	case "s", "f", "]", "e":
+		if isInVain := strings.HasPrefix(c.message(), "the clock stays: "); isInVain {
+			return to == from
+		}
 		return to.events > from.events || to.now > from.now
 	case "[":
 		return to.events < from.events || to.now < from.now
@@ -286,12 +289,26 @@ func (k *crawler) checkScreen(at path) {
 	}
 
 	seen, key := look{c.sight(), c.headlineWords()}, strings.Join(at, " ")
-	if past, ok := k.looks[key]; ok && k.way == crawlReplay {
+	if past, ok := k.looks[key]; ok && k.way == crawlReplay && !k.comesFromWholeList(at) {
 		k.check(replayIsSame, at, difference(seen, past))
 	}
 	if k.way == crawlPast {
 		k.looks[key] = seen
 	}
+}
+
+// comesFromWholeList reports whether a path has been on a list of a whole recording. The past of a live run lists nothing later.
+func (k *crawler) comesFromWholeList(at path) bool {
+	isOnLists := len(at) >= len(lists) && slices.Equal(at[:len(lists)], lists)
+	if !isOnLists {
+		return false
+	}
+
+	page := len(lists)
+	for page < len(at) && at[page] == "right" {
+		page++
+	}
+	return strings.Contains(k.at(at[:page]).headlineWords(), "The list covers the whole recording.")
 }
 
 // followerFault says how the tree of a write miscounts the nodes to which its entry was sent, or returns "".

@@ -1,5 +1,11 @@
 package tui
 
+import (
+	"strings"
+
+	"raftscope/tui/internal/grid"
+)
+
 // The laws about what a row opens.
 const (
 	doubleClickIsEnter law = "a double click equals enter"
@@ -21,7 +27,11 @@ func (k *crawler) checkDoubleClick(row crawlRow) {
 	}
 
 	want := k.at(row.then("enter")).whereabouts()
-	got := k.at(row.path).doubleClicksAt(labelColumn(text), y).whereabouts()
+	x := labelColumn(text)
+	if cells, _, hasLost := strings.Cut(text, "×"); hasLost && row.view == viewLogs && want.subject == row.selected.Machine {
+		x = grid.Width(cells) // the cursor is on the lost write, beside the cells of its row
+	}
+	got := k.at(row.path).doubleClicksAt(x, y).whereabouts()
 	k.check(doubleClickIsEnter, row.then("double click"), difference(got, want))
 }
 
