@@ -59,7 +59,8 @@ func callsForElection(cmd grammar.Command, before, after replay.View) bool {
 func (m *Model) openElections(command int) {
 	s, d := &m.scene, &m.display
 	isOnVoters := m.subjects().asked == pageVoters && m.subjects().chosen == 0
-	if isOnVoters || s.Traffic != nil || m.showsWriteAtRisk(s.View.Timeline().At(command)) {
+	isOnLoad := s.Traffic != nil && !m.isForgotten(m.subjects().chosen) // else the live view only stands in until that is loaded
+	if isOnVoters || isOnLoad || m.showsWriteAtRisk(s.View.Timeline().At(command)) {
 		return
 	}
 

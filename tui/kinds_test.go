@@ -93,6 +93,23 @@ func TestTreeOfAnOldWriteThatWasNotChosen(t *testing.T) {
 	})
 }
 
+func TestFaultAndUndoOnAWriteThatIsOlderThanTheWindow(t *testing.T) {
+	tier.Slow(t)
+	for name, inputs := range map[string][]string{
+		"the voters open":   {":root exec@1", ":goto 6.441111s", ":crash leader"},
+		"the write returns": {":goto end", ":root exec@2", ":crash leader", "1", ":undo"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runtest.Compare(t, func(s *runtest.Session) {
+				p := player{cockpit: newCockpit(s.T, sourceOf(s.T, runtest.Replayed, nil, 6), 140, 40)}
+				for _, input := range inputs {
+					s.Sees(p.play(input))
+				}
+			})
+		})
+	}
+}
+
 func TestEventsSelectAfterAJumpToAnotherBranch(t *testing.T) {
 	tier.Slow(t)
 	runtest.Compare(t, func(s *runtest.Session) {

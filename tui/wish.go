@@ -92,9 +92,12 @@ func (m *Model) recoverSubject(old *subjects) {
 
 	v := m.scene.View
 	for at := range old.history.Waypoints() {
-		if at.Events > v.Events() && v.Machine(at.Shown.Subject).Known() {
-			m.display.pick(at.Shown.Subject)
+		if id := at.Shown.Subject; at.Events > v.Events() && (v.Machine(id).Known() || m.isForgotten(id)) {
+			m.display.pick(id)
 			return
 		}
 	}
 }
+
+// isForgotten reports whether a machine exists, but a long run must load it first.
+func (m *Model) isForgotten(id sm.ID) bool { return id != 0 && m.dbg.Window().Lacks(id) }
