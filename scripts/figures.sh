@@ -3,6 +3,7 @@
 # It needs GNU time, tmux, and 5 GB in TMPDIR. Usage: scripts/figures.sh [SECTION...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
+unset GOGC GOMEMLIMIT # they would change the memory and the speed of all that is measured
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 raftscope=$tmp/raftscope
