@@ -91,7 +91,7 @@ type Sieve[R any] struct {
 	stretch window.Stretch // all events up to its end are read, from unread on
 	unread  int
 	isBegun bool
-	judged  set // by ID
+	judged  set // by their births, because a damaged recording can have any ID
 
 	found []*Listed[R] // the newest first
 
@@ -170,6 +170,7 @@ type Sifting[R any] struct {
 	read     pass
 	stretch  window.Stretch
 	verdicts map[sm.ID]*Listed[R]
+	births   []int // of the operations in verdicts
 
 	missesEvents bool
 }
@@ -250,6 +251,7 @@ func (r *Sifting[R]) judge(ctx context.Context) error {
 			return
 		}
 		r.verdicts[m.ID()] = nil
+		r.births = append(r.births, m.BornEvent())
 		if s.selection.Filter.Machine(m) {
 			r.verdicts[m.ID()] = &Listed[R]{m.ID(), s.rowOf(v, m)}
 		}
@@ -266,9 +268,11 @@ func (r *Sifting[R]) judge(ctx context.Context) error {
 			r.missesEvents = s.selection.mayConcernForgotten(e)
 		}
 
-		id := e.Machine
-		hasLaterVerdict := p.dir < 0 && s.judged.has(int(id))
-		if m := v.Machine(id); !hasLaterVerdict && m.Known() && s.selection.concerns(m) {
+		m := v.Machine(e.Machine)
+		if !m.Known() {
+			continue
+		}
+		if hasLaterVerdict := p.dir < 0 && s.judged.has(m.BornEvent()); !hasLaterVerdict && s.selection.concerns(m) {
 			judge(m)
 		}
 	}
@@ -294,8 +298,8 @@ func (s *Sieve[R]) Add(r *Sifting[R]) {
 		s.stretch.Cut = false
 	}
 
-	for id := range r.verdicts {
-		s.judged.add(int(id))
+	for _, birth := range r.births {
+		s.judged.add(birth)
 	}
 	s.found = replaced(s.found, r.verdicts)
 	s.found = s.found[:min(len(s.found), ListedMax)]

@@ -1,10 +1,13 @@
 package search
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
 
+	"raftscope/engine"
+	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
@@ -155,5 +158,29 @@ func TestSieveAddsWhatRunsAtTheMoment(t *testing.T) {
 	then := whole.At(began + 1)
 	if got := rowsOf(s.With(then)); !slices.Contains(got, stateOf(then, then.Of(write))) || slices.Contains(rowsOf(s.Found()), got[len(got)-1]) {
 		t.Errorf("with %s, it has %v, and without %v", stateOf(then, then.Of(write)), got, rowsOf(s.Found()))
+	}
+}
+
+func TestSieveOnDamagedIDs(t *testing.T) {
+	s := recordertest.New()
+	s.Born("node", "n1", 1, "", "n1", "")
+	s.Born("exec", "n1", 1, "", "1", "set x 1")
+	s.Events[1].Machine = 1 << 31
+	s.Events = append(s.Events, sm.Event{Seq: 3, Type: sm.Moved, Node: "n1", Machine: 1 << 63})
+
+	run := replay.NewTimeline()
+	if err := errors.Join(run.AddKinds(engine.KindSpecs()), run.Append(s.Events)); err != nil {
+		t.Fatal(err)
+	}
+	everything, err := run.ParseFilter("")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	q := Selection{Filter: everything}
+	sieve := NewSieve(q, stateOf)
+	sift(t, sieve, run.View())
+	if got, want := rowsOf(sieve.Found()), selected(q, run.View()); len(want) != 2 || !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
