@@ -1,6 +1,7 @@
 package fsutil
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"strings"
@@ -45,8 +46,10 @@ func TestReadWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	link := file + "-link"
-	if err := os.Symlink(file, link); err != nil {
-		t.Skip(err)
+	err := os.Symlink(file, link)
+	if _, missing := os.Lstat(link); err != nil || missing != nil { // Wine 8 reports success without making one
+		t.Logf("this system makes no link, so the file is written directly: %v", cmp.Or(err, missing))
+		link = file
 	}
 	if err := WriteUserFile(link, []string{"four", "five\t", "six"}); err != nil {
 		t.Fatal(err)
