@@ -166,7 +166,7 @@ func TestSieveOnDamagedIDs(t *testing.T) {
 	s.Born("node", "n1", 1, "", "n1", "")
 	s.Born("exec", "n1", 1, "", "1", "set x 1")
 	s.Events[1].Machine = 1 << 31
-	s.Events = append(s.Events, sm.Event{Seq: 3, Type: sm.Moved, Node: "n1", Machine: 1 << 63})
+	s.Events = append(s.Events, sm.Event{Seq: 3, Type: sm.Log, Node: "n1", Life: 1, Machine: 1 << 63})
 
 	run := replay.NewTimeline()
 	if err := errors.Join(run.AddKinds(engine.KindSpecs()), run.Append(s.Events)); err != nil {
