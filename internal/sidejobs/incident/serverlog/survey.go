@@ -33,7 +33,7 @@ func (c *scene) surveyServers() {
 		s.blocked = c.blockedSpell(v)
 	})
 
-	wg.Go(func() { c.campaigns = c.campaignsAndSigns() }) // it sets marks, which only the steps above read
 	wg.Go(func() { c.formerLeaders = c.events.names(formerLeader) })
+	c.campaigns = c.campaignsAndSigns() // it sets marks, so no step that reads any may run next to it
 	each(func(v *Server, s *survey) { s.unanswered, s.unansweredTimes = c.unansweredBy(v) })
 }
