@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"testing"
 
+	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/tier"
 )
@@ -36,6 +37,9 @@ func modesBelow(t *testing.T, folder string) map[string]fs.FileMode {
 
 func TestEveryCommandWritesPrivateFiles(t *testing.T) {
 	tier.Slow(t)
+	if race.Enabled {
+		t.Skip("under the race detector, runs are not equal, so torn-vote may not show its bug")
+	}
 	defer syscall.Umask(syscall.Umask(0o022))
 	servers := servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) { c.Write(1, 1) })
 	trace, _ := filepath.Abs("../../testdata/traces/dqlite-cluster.trace")
