@@ -79,7 +79,7 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 				t.disk(op, from, to, t.then(via, MainGoroutine{op.Node()})...)
 			case there != nil:
 				t.main(there.Node(), from, to, OnHandling, via...)
-			default:
+			case !t.blamesBatches(r.Machine, from, to): // a long run can have forgotten the handler, and with it the disk write
 				t.main(r.peer, from, to, OnHandling, via...)
 			}
 		})
