@@ -20,8 +20,9 @@ const (
 // excusedClaims says how many claims of a seed the judge may reject. It removes one rival at a time, so it cannot tell three
 // causes apart that each suffice.
 var excusedClaims = map[int]int{
-	67: 1, // full disks and a frozen follower, on top of a backlog from small batches and a slow network
-	74: 1, // a cut, on top of full disks and a slow network
+	67:  1, // full disks and a frozen follower, on top of a backlog from small batches and a slow network
+	74:  1, // a cut, on top of full disks and a slow network
+	152: 1, // a slow FSM.Snapshot, on top of dropped requests and of snapshot writes that fill a slow disk
 }
 
 // TestCauses removes what each claim blames, and expects half the wait. The claims must also name nine of ten faults and limits

@@ -124,7 +124,7 @@ func checkStallIsWhole(t *testing.T, x runoutcome.Item, stall latency.Span, writ
 // item must say what for.
 func namesCause(x runoutcome.Item, events []periods.Event) bool {
 	followsFault := slices.ContainsFunc(events, func(e periods.Event) bool { return e.IsFault() && e.At <= x.From })
-	limits := []latency.Resource{latency.OnBandwidth, latency.OnDiskRate, latency.OnSnapshot, latency.OnPersist}
+	limits := []latency.Resource{latency.OnBandwidth, latency.OnDiskRate, latency.OnSnapshot, latency.OnPersist, latency.OnCommitTimeout}
 	isLimit := func(s periods.Share) bool { return slices.Contains(limits, s.Resource) }
 
 	awaited, _ := x.Awaited()
