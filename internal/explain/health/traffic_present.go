@@ -14,7 +14,7 @@ func presentOf(t *periods.Table) periods.Period {
 
 	first := len(t.Periods) - 1
 	present := t.Periods[first]
-	for first > 0 && (isTooYoung(&present) || continuesStall(&present, &t.Periods[first-1])) {
+	for first > 0 && isTooYoung(&present) {
 		first--
 		present = periods.Join(t.Periods[first:]...)
 		present.Slow = t.Periods[first].Slow
@@ -22,18 +22,10 @@ func presentOf(t *periods.Table) periods.Period {
 	return present
 }
 
-// settled is how long a period takes to say enough on its own.
-const settled = sm.Time(250e6)
-
-// continuesStall reports whether a young period lacks successes like the one before. On its own, it would make a long stall look brief.
-func continuesStall(p, before *periods.Period) bool {
-	return p.Took() < settled && p.OK+before.OK == 0 && before.Slow
-}
-
 // isTooYoung reports whether the newest period says too little on its own. With the next few writes, it often becomes a part of the
 // one before. Trouble is news at once.
 func isTooYoung(p *periods.Period) bool {
-	const pause = sm.Time(1e9)
+	const settled, pause = sm.Time(250e6), sm.Time(1e9)
 	if p.IsIdle() {
 		return p.Took() < pause
 	}

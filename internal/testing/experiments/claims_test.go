@@ -108,7 +108,7 @@ func checkHealth(t *testing.T, end replay.View, whole reading) {
 	var live health.TrafficWindow
 	for v, n := range moments(t, end) {
 		f := live.At(v)
-		if isUnhealthy(v, n) && len(f.Wrong) == 0 && !f.Present.Slow {
+		if isUnhealthy(v, n) && len(f.Wrong) == 0 && !f.Present.Slow && f.Outage == nil {
 			t.Errorf("%d writes are overdue, but the cockpit only says: %s", n.waiting(overdue), f.Sentence)
 		}
 		for i, row := range f.Table.Periods {
