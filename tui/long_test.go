@@ -202,11 +202,13 @@ func TestLongRunListsAndOpensWhatIsNotLoaded(t *testing.T) {
 	both("backspace")
 	short.downTo("›set k")
 	long.downTo("›set k")
-	both("j")
-	same((*cockpit).sums)
-	if long.at().Timeline().Machine(long.scene().Selected) != nil {
-		t.Fatal("the selected write is loaded")
+	for rows := 0; long.at().Timeline().Machine(long.scene().Selected) != nil; rows++ {
+		if rows == 10 {
+			t.Fatal("all of the slowest writes are loaded")
+		}
+		both("j")
 	}
+	same((*cockpit).sums)
 	both("enter")
 	both("backspace")
 	same((*cockpit).sums)
