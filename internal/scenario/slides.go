@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/base/plaintext"
 	"raftscope/internal/explain/inspect"
 	"raftscope/replay"
+	"raftscope/replay/cond/words"
 	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/notes"
 	"raftscope/replay/window"
@@ -143,7 +144,13 @@ const (
 // comment returns a text as lines of one paragraph. The space after each # keeps the text from becoming a mark like #? or #<. A
 // comment without text would begin no slide.
 func comment(text string) string {
-	all := strings.FieldsFunc(strings.Map(plaintext.Plain, human.Clean(text)), unicode.IsSpace)
+	readable := func(r rune) rune {
+		if words.IsControl(r) { // a scenario also refuses the marks of direction that Clean leaves
+			return -1
+		}
+		return plaintext.Plain(r)
+	}
+	all := strings.FieldsFunc(strings.Map(readable, human.Clean(text)), unicode.IsSpace)
 	if len(all) == 0 {
 		return "# (no text)\n"
 	}

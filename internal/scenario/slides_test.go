@@ -108,7 +108,7 @@ func TestTalkAndTokenWithWrongPlaces(t *testing.T) {
 func FuzzNoteStaysAComment(f *testing.F) {
 	for _, text := range []string{
 		"plain", "", "\u200b", "#", "? a question", "! a task", "< undo", "#? marked", "!/bin/sh", "one\ncrash n1\r\n\n#! two", "\x00\x1b[2J\xff\u0085\u2028x",
-		`write n1 apply "`, strings.Repeat("é", 100_000), strings.Repeat("? ", 500),
+		`write n1 apply "`, strings.Repeat("é", 100_000), strings.Repeat("? ", 500), "שלום\u200f x=1\u200e \u061c",
 	} {
 		f.Add(text)
 	}
