@@ -24,6 +24,7 @@ var allowedDifferences = []struct {
 	{"what comes next is only predicted at the present, and at the end of the loaded part", "words", knowsOtherFuture, without(`(● now.*)(?s:.*)`, "$1")},
 	{"the responses to other writes than the open one may not be loaded", "view2", isInWindows, withoutUnloadedAnswers},
 	{"the live view only sums up the loaded time, and says so", "live view", isInWindows, withoutShorterSums},
+	{"--at warns that the rest of the run may name another follower", "slow", choosesMoment, without(`\nFor the writes in flight, it is not decided[^.]*\.\n`, "")},
 	{"so do its figures of the disks, if less than 2.5 s are loaded", "live nodes", isInWindows, without(`\S+ +\d+ %( +[\d.]+)? *`, "")},
 }
 
@@ -78,6 +79,8 @@ func withoutAllowed(w way, topic, got, want string) (_, _ string) {
 
 func anyWay(way) bool        { return true }
 func isInWindows(w way) bool { return w.inWindows }
+
+func choosesMoment(w way) bool { return w.name == "commands-at" }
 
 func knowsOtherFuture(w way) bool { return w.name == "past" || w.inWindows }
 
