@@ -24,7 +24,7 @@ var allowedDifferences = []struct {
 	{"what comes next is only predicted at the present, and at the end of the loaded part", "words", knowsOtherFuture, without(`(● now.*)(?s:.*)`, "$1")},
 	{"the responses to other writes than the open one may not be loaded", "view2", isInWindows, withoutUnloadedAnswers},
 	{"the live view only sums up the loaded time, and says so", "live view", isInWindows, withoutShorterSums},
-	{"--at warns that the rest of the run may name another follower", "slow", choosesMoment, without(`\nFor the writes in flight, it is not decided[^.]*\.\n`, "")},
+	{"--at warns that the rest of the run may name another follower", "slow", choosesMoment, withoutUndecidedFollower},
 	{"so do its figures of the disks, if less than 2.5 s are loaded", "live nodes", isInWindows, without(`\S+ +\d+ %( +[\d.]+)? *`, "")},
 }
 
@@ -83,6 +83,14 @@ func isInWindows(w way) bool { return w.inWindows }
 func choosesMoment(w way) bool { return w.name == "commands-at" }
 
 func knowsOtherFuture(w way) bool { return w.name == "past" || w.inWindows }
+
+// withoutUndecidedFollower also removes the slowest writes, because the warning can take their room. slow --json still has them.
+func withoutUndecidedFollower(got, want string) (_, _ string) {
+	if !strings.Contains(got, "not decided which follower") {
+		return got, want
+	}
+	return without(`\n(For the writes in flight|the slowest ).*\n(.+\n)*`, "")(got, want)
+}
 
 func without(pattern, rest string) func(got, want string) (_, _ string) {
 	r := regexp.MustCompile(pattern)
