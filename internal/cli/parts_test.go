@@ -334,17 +334,20 @@ func samePrints(t *testing.T, lines string, size int) (whole string) {
 	return whole
 }
 
-var undoneWrites = regexp.MustCompile(`(at least )?(\d+) acknowledged writes`)
+var undoneWrites = regexp.MustCompile(`(at\s+least\s+)?(\d+)\s+acknowledged\s+writes`)
 
 // withExactCounts replaces each lower bound for undone writes by the count of the whole run, if the bound is right.
+// That also restores the break of a line that the longer words have moved.
 func withExactCounts(whole, inParts string) string {
-	exact := undoneWrites.FindStringSubmatch(whole)
-	if exact == nil {
-		return inParts
-	}
-	count, _ := strconv.Atoi(exact[2])
-
+	counts := undoneWrites.FindAllStringSubmatch(whole, -1)
 	return undoneWrites.ReplaceAllStringFunc(inParts, func(said string) string {
+		if len(counts) == 0 {
+			return said
+		}
+		exact := counts[0]
+		counts = counts[1:]
+
+		count, _ := strconv.Atoi(exact[2])
 		words := undoneWrites.FindStringSubmatch(said)
 		bound, _ := strconv.Atoi(words[2])
 		if words[1] == "" || bound > count {
