@@ -84,12 +84,12 @@ func choosesMoment(w way) bool { return w.name == "commands-at" }
 
 func knowsOtherFuture(w way) bool { return w.name == "past" || w.inWindows }
 
-// withoutUndecidedFollower also removes the slowest writes, because the warning can take their room. slow --json still has them.
+// withoutUndecidedFollower only keeps the outcome, because the warning takes its room from the tables. slow --json still has them.
 func withoutUndecidedFollower(got, want string) (_, _ string) {
 	if !strings.Contains(got, "not decided which follower") {
 		return got, want
 	}
-	return without(`\n(For the writes in flight|the slowest ).*\n(.+\n)*`, "")(got, want)
+	return without(`(?s)\n +when \(s\).*`, "")(got, want)
 }
 
 func without(pattern, rest string) func(got, want string) (_, _ string) {
