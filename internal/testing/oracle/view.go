@@ -93,7 +93,8 @@ var ownRequest = regexp.MustCompile(`^(snapshot|add|demote|remove|transfer) `)
 // A user who sends another request has moved on, and wants to see that one. So has one who asks for an election that cannot
 // change the write any more, because no node has it.
 func writeReplaced(s *scene) string {
-	hasMovedOn := slices.ContainsFunc(s.commands, ownRequest.MatchString) || len(s.write.holders) == 0 && s.hasCommand(`^(elect|timeout) `)
+	asksForElection := len(s.write.holders) == 0 && s.hasCommand(`^(elect|timeout) `)
+	hasMovedOn := slices.ContainsFunc(s.commands, ownRequest.MatchString) || asksForElection
 	isNews := s.write.Answer != answerOK || s.write.isTakenBack()
 	return failIf(isNews && !s.isSubject && !hasMovedOn, "the subject is %s", s.trial.Looks[s.look].Subject)
 }
