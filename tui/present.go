@@ -3,6 +3,7 @@ package tui
 import (
 	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/notes"
+	"raftscope/replay/save"
 	"raftscope/tui/internal/walk"
 )
 
@@ -17,14 +18,27 @@ func presentKey(m *Model) {
 		b.lastNote = notes.Note{}
 	}
 
-	switch noted := m.current().Notes(); {
-	case d.presents && m.walk() == nil && len(noted) > 0:
-		m.goToNote(noted[0], nothing)
+	if noted := m.current().Notes(); d.presents && m.walk() == nil && len(noted) > 0 {
+		m.goToNote(noted[0], m.sayLeftOutNotes)
+		return
+	}
+
+	switch {
 	case !m.walk().HasFigure():
 	case d.presents:
 		m.showFigure(d.printsLogs)
 	case d.page() == pageFigure && !d.printsLogs:
 		m.show(m.viewBeforeFigure())
+	}
+	if d.presents {
+		m.sayLeftOutNotes()
+	}
+}
+
+// sayLeftOutNotes names the notes that are no slides, because their moments are only on other branches.
+func (m *Model) sayLeftOutNotes() {
+	if left := m.dbg.Notes().Without(m.current().Notes()...); len(left) > 0 {
+		m.message.say("this branch lacks " + save.Inventory{Notes: left}.Brief() + ". :notes lists all notes")
 	}
 }
 

@@ -360,6 +360,24 @@ func TestNoteWithoutAPlaceKeepsThePage(t *testing.T) {
 	}
 }
 
+func TestPresentingNamesTheNotesThatItLacks(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	const lacks = `lacks the note "undone"`
+	c := plain(t).presses("w enter f").note("undone").keys("u")
+	c.keys("P").says(lacks)
+
+	c.keys("P").note("kept")
+	for _, c := range []*cockpit{c.reopened(), c} {
+		c.keys("P").shows("slide 1 of 1", "kept")
+		c.says(lacks)
+	}
+
+	c.keys("P").command("notes 2 delete")
+	c.keys("P").shows("slide 1 of 1", "kept")
+	c.hides("lacks")
+}
+
 func TestScenarioNamesTheNotesThatItLacks(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
