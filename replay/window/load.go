@@ -16,27 +16,30 @@ import (
 // Unless it is Newest, it ends soon after the second one, and stays as it is. Load fails with ErrStale, ctx's error, or if the
 // disk does.
 func (r *Run) Load(ctx context.Context, from, to int) (*replay.Timeline, error) {
-	return r.load(ctx, from, to, false)
+	return r.prepareLoad(ctx, from, to, false)()
 }
 
 var errForgotten = errors.New("the earlier parts of this run are not kept")
 
-// load is Load. replaces says that an earlier timeline has just become garbage.
-func (r *Run) load(ctx context.Context, from, to int, replaces bool) (*replay.Timeline, error) {
+// A loader reads the events of a timeline.
+type loader func() (*replay.Timeline, error)
+
+// prepareLoad is the first half of Load, which makes room in memory. replaces says that an earlier timeline has just become garbage.
+func (r *Run) prepareLoad(ctx context.Context, from, to int, replaces bool) loader {
 	s := r.now()
 	if s.newest != nil && from >= Own(s.newest) {
-		return s.newest, nil
+		return func() (*replay.Timeline, error) { return s.newest, nil }
 	}
 	if r.forgets {
-		return nil, errForgotten
+		return func() (*replay.Timeline, error) { return nil, errForgotten }
 	}
 	k, own, err := r.keyframeFor(from)
 	if err != nil {
-		return nil, err
+		return func() (*replay.Timeline, error) { return nil, err }
 	}
 
 	r.noteGrowth(to-k.Events+len(k.Carried), replaces)
-	return r.loadFrom(ctx, k, own, to)
+	return func() (*replay.Timeline, error) { return r.loadFrom(ctx, k, own, to) }
 }
 
 // keyframeFor returns the last keyframe that has its run-up at a position, and from where on it has.

@@ -45,13 +45,16 @@ func (r *Run) Scan(ctx context.Context, from, to int, do func(Part) error) error
 
 // nextPart returns a function that gives the timeline of the part at a position. To load a part takes about as long as to sum it
 // up, so another processor can begin now. Memory only has room for these two.
-func (r *Run) nextPart(ctx context.Context, loads *sync.WaitGroup, from, to int) func() (*replay.Timeline, error) {
-	load := sync.OnceValues(func() (*replay.Timeline, error) {
-		return r.load(ctx, from, min(to, r.endOfPart(from)), true)
-	})
-	if r.loadsAhead && !r.frugal && runtime.GOMAXPROCS(0) > 1 {
-		loads.Go(func() { load() })
+func (r *Run) nextPart(ctx context.Context, loads *sync.WaitGroup, from, to int) loader {
+	prepare := func() loader { return r.prepareLoad(ctx, from, min(to, r.endOfPart(from)), true) }
+	if !r.loadsAhead || r.frugal || runtime.GOMAXPROCS(0) == 1 {
+		return func() (*replay.Timeline, error) { return prepare()() }
 	}
+
+	// Room is made before the caller goes on. Go scans the frame of a preempted goroutine conservatively, so a stale pointer
+	// there would keep a third part alive.
+	load := sync.OnceValues(prepare())
+	loads.Go(func() { load() })
 	return load
 }
 
