@@ -12,8 +12,7 @@ func finishKey(m *Model) intent {
 	c, s := m.cursor(), &m.scene
 	switch {
 	case m.finishesTruncation():
-		again := func(m *Model) { finishKey(m).do() }
-		return intent{do: func() { m.afterCommands(again, func() { m.finishTruncation(c) }) }}
+		return intent{do: func() { m.finishTruncation(c) }}
 	case isYetToBegin(s.View, s.Selected):
 		return m.declines("this has not begun yet. Press enter to go there")
 	case m.display.awaitsWinner() && (s.Selected == s.Subject || !isUnfinished(s.View, s.Machine())):
@@ -47,10 +46,17 @@ func (m *Model) finish(t debugger.Seek) {
 }
 
 // finishTruncation runs to the end of the truncation in progress, and selects the removal.
+// If other commands come first, f decides again after them.
 func (m *Model) finishTruncation(c debugger.Cursor) {
+	holdsKeys := m.keysAwaitRemoval()
+	if m.queue.busy && m.current().AtPresent() {
+		m.do(job{holdsKeys: holdsKeys, idle: func() { finishKey(m).do() }})
+		return
+	}
+
 	m.finish(c.FinishTruncation(m.display.truncation.Injection))
 	m.whenLoaded(func() {
-		m.do(job{idle: func() {
+		m.do(job{holdsKeys: holdsKeys, idle: func() {
 			m.look()
 			m.selectRemoval()
 		}})

@@ -173,13 +173,10 @@ func (m *Model) finishesTruncation() bool {
 	return m.display.truncation.InProgress() && !isOperation
 }
 
-// afterCommands calls do at once if the cluster is idle. Otherwise the key decides again after the waiting commands.
-func (m *Model) afterCommands(key handler, do func()) {
-	if m.queue.busy && m.current().AtPresent() {
-		m.do(job{idle: func() { key(m) }})
-		return
-	}
-	do()
+// keysAwaitRemoval reports whether keys wait for the end of the truncation in progress, which moves the cursor to the removal.
+// That takes a moment, except under load, on the wall clock and after a slow command. Then the user may look around meanwhile.
+func (m *Model) keysAwaitRemoval() bool {
+	return !m.display.truncation.Loaded && !m.current().OnWallClock() && !m.queue.slow()
 }
 
 // awaitTruncation runs the cluster to the end of the truncation in progress, and calls then. The lost write becomes the subject.
@@ -192,7 +189,7 @@ func (m *Model) awaitTruncation(then sequel) {
 		return
 	}
 
-	m.do(job{Command: first, More: script, late: debugger.LateTruncation, after: func(r debugger.Result) {
+	m.do(job{Command: first, More: script, late: debugger.LateTruncation, holdsKeys: m.keysAwaitRemoval(), after: func(r debugger.Result) {
 		switch p := m.display.truncation; {
 		case r.Hit != nil || !m.current().Moment().End:
 		case m.display.subjectIsRemoved():
