@@ -73,6 +73,8 @@ const (
 // behind [pty] or [tmux] counts for that back end only. Text in single quotes
 // is as it is; double quotes have Go's escapes; $WORK is replaced in all words.
 // No command waits for a fixed time, but for esc on a keyboard that is plain.
+//
+// A program can draw a text while it is still working. So if the next key is meant for the result, use expect instead of await.
 func Run(t *testing.T, pattern string, o Options) {
 	t.Helper()
 	files, err := filepath.Glob(pattern)
