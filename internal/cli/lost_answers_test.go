@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
+	"raftscope/recorder/wire"
 )
 
 const (
@@ -74,7 +75,13 @@ func TestLostAnswersAreNotStuck(t *testing.T) {
 	}
 }
 
-// Only lost events leave it undecided, and those at the end count too.
+// lateFrame returns the offset of a frame of events in the second half of a recording.
+// A fixed offset could be in any part of a frame, because the events' wall times change the sizes.
+func lateFrame(data []byte) int {
+	return bytes.LastIndex(data[:len(data)*3/4], []byte(wire.FrameMagic))
+}
+
+// Only events that are known to be lost leave it undecided, and those at the end count too. A frame's header says how many it has.
 func TestCheckDecidesStuckUnlessEventsAreLost(t *testing.T) {
 	tier.Slow(t)
 	const stuckFollower = busyCluster + "hold append n3; advance 4s"
@@ -82,7 +89,8 @@ func TestCheckDecidesStuckUnlessEventsAreLost(t *testing.T) {
 		damage    func([]byte) []byte
 		isDecided bool
 	}{
-		"cut inside its events": {func(data []byte) []byte { return data[:len(data)*3/4] }, false},
+		"cut inside its events": {func(data []byte) []byte { return data[:lateFrame(data)+wire.FrameHeaderLen+1] }, false},
+		"cut inside a header":   {func(data []byte) []byte { return data[:lateFrame(data)+wire.FrameHeaderLen-1] }, true},
 		"cut inside its index":  {func(data []byte) []byte { return data[:len(data)-1] }, true},
 	} {
 		t.Run(name, func(t *testing.T) {
