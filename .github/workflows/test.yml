@@ -6,7 +6,7 @@ permissions:
 jobs:
   linux:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120 # it only ends a hang. With cold caches on two shared processors, .ci/run can take 70 minutes
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
