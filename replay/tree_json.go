@@ -22,7 +22,7 @@ type jsonBranch struct {
 	Motion   string         `json:"motion,omitempty"`
 	Took     *sm.Time       `json:"took,omitempty"`
 	Cached   bool           `json:"cached,omitempty"`
-	Lost     *sm.Time       `json:"lost,omitempty"` // in a power cut; since its birth
+	Lost     *sm.Time       `json:"lost,omitempty"` // see CopyLoss; since its birth
 	Reason   string         `json:"reason,omitempty"`
 	Code     int64          `json:"code,omitempty"`
 	Attrs    map[string]any `json:"attributes,omitempty"`
@@ -83,8 +83,8 @@ func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 		j.Motion, j.Took = motionNames[b.motion], &b.took
 	}
 	j.Cached = m.caching().State == InCache
-	if at, isForgotten := m.forgottenAt(); isForgotten {
-		j.Lost = new(at - born)
+	if loss, isLost := m.copyLoss(); isLost {
+		j.Lost = new(loss.At - born)
 	}
 	j.Reason, j.Code, _ = m.Failure()
 	j.Attrs, j.More = map[string]any{}, b.Omitted

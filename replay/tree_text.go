@@ -74,9 +74,9 @@ func (p *treePrinter) branch(b *branch, first, rest string) {
 		state = catalog.AttrHeld
 	}
 	took := b.how()
-	if at, isForgotten := m.forgottenAt(); isForgotten {
+	if loss, isLost := m.copyLoss(); isLost {
 		state = "lost"
-		took = human.Exact(at - m.Born())
+		took = human.Exact(loss.At - m.Born())
 	}
 	p.table.Add(first+what, about, m.Node(), state, human.Plus(m.Born()-p.start), took, p.real(m), id, b.remark(p.blocker))
 	if p.style.Moves {
@@ -269,10 +269,9 @@ func (b *branch) remark(blocker string) string {
 	if fate := cmp.Or(b.AfterRestart(), b.fateRemark()); fate != "" {
 		parts = append(parts, fate)
 	}
-	switch b.caching().State {
-	case Forgotten:
-		parts = append(parts, "in a power cut")
-	case InCache:
+	if loss, isLost := b.copyLoss(); isLost {
+		parts = append(parts, loss.Cause.Phrase())
+	} else if b.caching().State == InCache {
 		parts = append(parts, "(only cached)")
 	}
 	if source, _ := b.source.words(); source != "" {

@@ -103,7 +103,7 @@ func (t *treePicture) begin(i int) {
 func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Time) {
 	t.say(" " + t.strip(m))
 	how := " done"
-	switch ending, _ := latency.EndingOf(t.v, m); {
+	switch ending, why := latency.EndingOf(t.v, m); {
 	case motion == replay.NeverMoved && !ending.IsBad():
 		t.say(".\n")
 		return
@@ -118,7 +118,7 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 	case ending == latency.BarRemoved:
 		how = " removed"
 	case ending == latency.BarForgotten:
-		how = " " + latency.ForgottenWords
+		how = " " + why
 	case ending == latency.BarCached:
 		how = " only cached"
 	}

@@ -27,13 +27,10 @@ type Renewal struct {
 	Arrived, Stored, Confirmed, Committed, Applied Milestone
 }
 
-// ForgottenAt returns when a power cut took a copy. ok is false for any other machine.
+// ForgottenAt returns when a power cut or a user has destroyed a copy. ok is false for any other machine.
 func ForgottenAt(v replay.View, m replay.MachineView) (_ sm.Time, ok bool) {
-	c := v.Caching(m.Machine)
-	if c.State != replay.Forgotten {
-		return 0, false
-	}
-	return v.Timeline().Event(c.Event).At, true
+	loss, ok := v.CopyLoss(m.Machine)
+	return loss.At, ok
 }
 
 // IsLostIn reports whether a power cut has taken a copy from the node.

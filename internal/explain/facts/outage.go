@@ -18,18 +18,14 @@ func OutageOf(v replay.View, cut rules.PowerCut) rules.Outage {
 	return cut.Outage(&note)
 }
 
-// SplittingOutages returns the power cuts that have left the nodes with different histories. Anything can follow from that.
+// SplittingOutages returns the power cuts and wipes that have left the nodes with different histories. Anything can follow from that.
 func SplittingOutages(v replay.View) rules.Outages {
 	return blamedOutages(v, func(r *rules.Reason) bool { return r.SplitsHistory })
 }
 
-// OutagesBehindAnswer returns the power cuts that explain why a node's answer ignores a call. The view ends with the answer,
+// OutagesBehindAnswer returns the power cuts and wipes that explain why a node's answer ignores a call. The view ends with the answer,
 // and that call began at since.
 func OutagesBehindAnswer(v replay.View, node string, since sm.Time) rules.Outages {
-	if len(v.PowerCuts()) == 0 {
-		return nil
-	}
-
 	split := SplittingOutages(v)
 	isEarlier := func(o rules.Outage) bool { return o.At < since }
 	losses := blamedOutages(v, func(r *rules.Reason) bool {
@@ -67,9 +63,9 @@ func lacks(v replay.View, node string, r *rules.Reason) bool {
 	return isInLog && term != r.Entry.Term || r.Entry.Index > max(n.Last, n.Snapshot)
 }
 
-// blamedOutages returns the power cuts that some violations name.
+// blamedOutages returns the power cuts and wipes that some violations name.
 func blamedOutages(v replay.View, counts func(*rules.Reason) bool) (all rules.Outages) {
-	if len(v.PowerCuts()) == 0 {
+	if !v.HasLostStorage() {
 		return nil
 	}
 

@@ -12,7 +12,8 @@ import (
 )
 
 // With the command forge, a user writes a node's log. It may then have writes that no client
-// made, and lack others. The check leaves out the keys that its entries write.
+// made, and lack others. The check leaves out the keys that its entries write. A wipe invents
+// no write, and real disks suffer it too, so it hides nothing.
 
 // forged is what the check knows about forged logs.
 type forged struct {
@@ -42,14 +43,15 @@ func (f *forged) update(v replay.View) {
 		if !ok {
 			continue
 		}
+		covered := n.Number(catalog.AttrForgedSnapshot)
+		if isWiped := entries.Num == 0 && covered == 0; isWiped {
+			continue
+		}
 		if m.BornEvent() >= f.at {
 			f.node, f.at = m.Node(), m.BornEvent()
 		}
-		covered := n.Number(catalog.AttrForgedSnapshot)
 		f.upTo = max(f.upTo, covered)
-		if entries.Num > 0 || covered > 0 {
-			lives[life(m)] = true
-		}
+		lives[life(m)] = true
 	}
 	if len(lives) == 0 {
 		return

@@ -65,9 +65,14 @@ func TestForgedLogs(t *testing.T) {
 			s.Attr(r, "index", 8)
 			s.do("set y 1", "1")
 		}, "not checked: a snapshot of n2 was forged"},
-		{"an acknowledged write lost by a forge", func(s *script) {
+		{"an acknowledged write lost by a wipe", func(s *script) {
 			s.do("set x 1", "1")
 			s.starts()
+			s.do("get x", "(none)")
+		}, "NOT linearizable"},
+		{"an acknowledged write lost by a forge", func(s *script) {
+			s.do("set x 1", "1")
+			s.starts("no-op")
 			s.do("get x", "(none)")
 		}, "key x is not checked: the log of n2 was forged after clients had used it"},
 		{"a response that was wrong before the forge", func(s *script) {

@@ -141,7 +141,7 @@ func (h *setting) tamperingBefore(c *Call) rules.Tampering {
 	return facts.TamperingAt(h.view.Timeline().At(c.to))
 }
 
-// outagesBehind returns the power cuts that explain why a key is not linearizable.
+// outagesBehind returns the power cuts and wipes that explain why a key is not linearizable.
 func (h *setting) outagesBehind(k *KeyVerdict) rules.Outages {
 	switch {
 	case h.view.Timeline() == nil:

@@ -71,7 +71,7 @@ func BarEnd(v replay.View, m replay.MachineView, start sm.Time) (replay.Motion, 
 	return motion, m.Born() + took
 }
 
-// BarMotion is replay.View.Motion, but a copy that a power cut has taken lasts until then. So does one that is truncated in a final
+// BarMotion is replay.View.Motion, but a copy that a power cut or a user has destroyed lasts until then. So does one that is truncated in a final
 // state: after its apply, or in dqlite, where a new entry is already in one.
 func BarMotion(v replay.View, m replay.MachineView) (replay.Motion, sm.Time) {
 	if at, isForgotten := facts.ForgottenAt(v, m); isForgotten {
@@ -95,12 +95,9 @@ const (
 	BarHeld
 	BarRunning
 	BarStored    // an entry that was on the disk when its node went down
-	BarForgotten // an entry that a power cut has taken
+	BarForgotten // see replay.CopyLoss
 	BarCached    // an entry that raft is done with, but that a power cut would take
 )
-
-// ForgottenWords is the reason of BarForgotten.
-const ForgottenWords = "lost in a power cut"
 
 // IsBad reports whether the machine did not or will not get its job done.
 func (e Ending) IsBad() bool {
@@ -116,10 +113,10 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		}
 	}
 
-	switch caching := v.Caching(m.Machine).State; {
-	case caching == replay.Forgotten:
-		return BarForgotten, ForgottenWords
-	case caching == replay.InCache && !m.Open():
+	switch loss, isLost := v.CopyLoss(m.Machine); {
+	case isLost:
+		return BarForgotten, "lost " + loss.Cause.Phrase()
+	case v.Caching(m.Machine).State == replay.InCache && !m.Open():
 		return BarCached, "only cached"
 	case facts.IsTruncatedLater(m):
 		return BarRemoved, m.AfterRestart()

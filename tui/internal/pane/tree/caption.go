@@ -76,6 +76,7 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	c.hasMoved = t.step.changes(r.MachineView)
 
 	caching := t.v.Caching(r.MachineView.Machine).State
+	loss, isLost := t.v.CopyLoss(r.MachineView.Machine)
 	var why string
 	c.ending, why = latency.EndingOf(t.v, r.MachineView)
 	if countsAsDelivered(t.v, r.MachineView) {
@@ -85,8 +86,8 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	switch {
 	case r.Parent < 0 && r.Machine == t.rows[0].Machine && t.walk.Partial() && !isNeverStored(t.v, r.MachineView):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
-	case caching == replay.Forgotten:
-		c.remark = remark{long: "power cut", brief: "power cut", matters: true}
+	case isLost:
+		c.remark = remark{long: string(loss.Cause), brief: string(loss.Cause), matters: true}
 		c.isMishap = true
 	case r.Answer() != "" && (r.Answer() != catalog.NilAnswer || facts.IsOtherAnswer(r.MachineView)):
 		answer := s.Shown(human.Clip(r.Answer(), copyWidth))

@@ -33,7 +33,7 @@ type strip struct {
 	skipped bool // there were earlier visits
 	onward  []sm.State
 
-	isForgotten bool // a power cut has ended it
+	isForgotten bool // see replay.CopyLoss
 
 	zero       sm.Time // of the axis
 	hasMoments bool    // it says when each state began. An entry that the root has not caused has durations
