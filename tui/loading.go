@@ -7,6 +7,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/omission"
+	"raftscope/internal/sidejobs/join"
 	"raftscope/tui/internal/background"
 )
 
@@ -60,6 +62,17 @@ func (m *Model) onLoaded(err error) {
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
 	m.scene.Touch()
+}
+
+// unread returns the flaws of the file behind the current branch. Until it is read to its end, the screen says that it is loading.
+func (m *Model) unread() (read omission.Input) {
+	b := m.current()
+	if !b.IsRecording() || m.dbg.Reading() {
+		return read
+	}
+	read = omission.Loaded(m.loading)
+	read.DamagedServer = join.HasDamage(b.Run().Join())
+	return read
 }
 
 // damaged returns an error with the first damage and the number of others.

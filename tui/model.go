@@ -166,6 +166,7 @@ func (m *Model) look() {
 	s.View, s.Last, s.End, s.Outline = views.At, views.Last, views.End, views.Outline
 	m.markLesson()
 	s.Refused, s.Notes, s.Fork = b.Refusals(), b.Notes(), b.ForkPoint()
+	s.Unread = m.unread().Omissions()
 	switch {
 	case b.IsRecording():
 		s.Mode = pane.Replay

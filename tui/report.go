@@ -61,6 +61,7 @@ func (m *Model) reportSource(page string) markdown.Source {
 	}
 
 	src := markdown.Source{Name: page, Title: recording, Work: m.dbg.Snapshot()}
+	src.Omissions = m.unread().WithBranches(src.Work).Omissions()
 	if recording != "" {
 		src.Files = filepath.Base(recording)
 	}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
 	"raftscope/replay"
@@ -45,6 +47,9 @@ type checkJSON struct {
 
 	StuckUndecided bool `json:"stuck_undecided,omitempty"` // events are lost, so an empty Stuck says nothing
 
+	History   string        `json:"history"` // the verdict of the command history
+	Omissions omission.List `json:"omissions,omitempty"`
+
 	Cluster  int            `json:"cluster,omitempty"` // its number, if the files have several
 	Unjoined unjoined.Nodes `json:"never_joined,omitzero"`
 
@@ -68,9 +73,9 @@ const (
 	checkSkipped   checkVerdict = "not checked" // such a run never has what the invariants need
 )
 
-// conclude sets the verdict. For doubt, see examined.
-func (c *checkJSON) conclude(doubt string) {
-	switch {
+// conclude sets the verdict.
+func (c *checkJSON) conclude() {
+	switch doubt := c.Omissions.Doubt(); {
 	case c.Count > 0:
 		c.Verdict = checkViolated
 	case doubt != "":
@@ -89,10 +94,11 @@ func newCheck(s streams) *cobra.Command {
 		Use:   "check [flags] FILE...",
 		Short: "Check recordings against raft's invariants",
 		Long: "Check recordings for violations of raft's invariants, like two leaders in one\n" +
-			"term, a lost write, or a follower that never catches up. --rules lists them all.\n\n" +
-			"The exit status is 1 if an invariant is broken. Otherwise, a recording that is\n" +
-			"damaged, not closed or empty is \"not decided\", with status 2. The open file of\n" +
-			"a running server is not damaged.\n\n" +
+			"term, a lost write, or a follower that never catches up. --rules lists them all.\n" +
+			"It also checks that the clients' responses are linearizable, as history does.\n\n" +
+			"The exit status is 1 if an invariant is broken. Otherwise it is 2 (\"not\n" +
+			"decided\") if a recording is damaged, not closed or empty, or if the search for\n" +
+			"an order of the calls gives up. The open file of a running server is not damaged.\n\n" +
 			"Recordings of whole runs are checked one by one. The recordings of your servers,\n" +
 			"or their directory, are joined and checked as one run for each cluster. With\n" +
 			"--from and --to, only the violations in that part count.",
@@ -198,7 +204,7 @@ func (c *checkJSON) write(w io.Writer) error {
 	if c.Derived {
 		_, err := fmt.Fprintf(w, "%s: %s: all %d invariants are not decided, because they need every event of a run, and this one is derived from server logs%s\n",
 			name, c.Verdict, len(c.Undecided), c.limits())
-		return err
+		return cmp.Or(err, writeOmissions(w, c.Omissions.Without(omission.Unchecked)))
 	}
 	if c.Join != nil {
 		b.WriteString(narrate.JoinSummary(c.Join, c.last) + "\n")
@@ -232,6 +238,7 @@ func (c *checkJSON) write(w io.Writer) error {
 		say(text)
 	}
 	c.writeUndecided(&b, name)
+	say(c.Omissions.Besides(c.Reason).Texts()...)
 	verdict := "no invariant is broken"
 	switch {
 	case c.Verdict == checkUndecided:

@@ -5,13 +5,16 @@ import (
 	"context"
 	"errors"
 	"io"
+	"math"
 	"slices"
 	"sync"
 
 	"raftscope/engine"
 	"raftscope/internal/base/memory"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
 	"raftscope/internal/source"
@@ -25,7 +28,7 @@ import (
 
 // check checks a run of any length.
 //
-// The safety rules always get every event. Liveness, what is stuck and known bugs also need timelines, which cost twice as much as
+// The safety rules always get every event. Liveness, what is stuck, known bugs and the history also need timelines, which cost twice as much as
 // all the rest. If the run has an index, that has already paid for them. Otherwise the events go through one window after the other.
 func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
 	return window.Retry(verified.Options, func(opt window.Options) (*checkJSON, error) {
@@ -65,11 +68,16 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 		got.Cluster = in.cluster.Number
 		got.dir = in.cluster.Dir
 	}
-	c.finish(ctx, file.end)
-	if !in.cutsLater() { // else the stream has ended early, and useIndex knows more
-		c.seen = examined{in: in, end: c.end, join: got.Join, damaged: len(got.Damage) > 0, complete: got.Complete, empty: got.Events == 0}
+	if err := c.finish(ctx, file.end, in.rescan(ctx)); err != nil {
+		return nil, err
 	}
-	got.conclude(c.seen.doubt())
+	if !in.cutsLater() { // else the stream has ended early, and useIndex knows more
+		read := file.input(got.Events)
+		read.Contradicts = c.end.Timeline() != nil && c.end.Timeline().Damage().Events > 0
+		c.unread = in.omissions(read, got.Join)
+	}
+	got.Omissions = slices.Concat(c.unread, c.history.Omissions())
+	got.conclude()
 	if !in.cutsLater() { // else useIndex has warned
 		for _, d := range got.Damage {
 			say(warn, "%s: %s", in, d.What)
@@ -86,14 +94,17 @@ type checker struct {
 	bugs  knownbugs.Explainer
 	guard memory.Guard
 	got   checkJSON
-	seen  examined
+
+	unread  omission.List
+	calls   history.Long    // gets the parts of the appender
+	history history.Verdict // of the part to check
 
 	watcher  *rules.Watcher
 	appender *window.Appender
 
 	ignoresIndex bool
 	isIndexed    bool           // end comes from an index
-	loading      sync.WaitGroup // sets end, while the rules get the events
+	loading      sync.WaitGroup // sets history and end, while the rules get the events
 
 	end         replay.View // of the part to check; zero without an index
 	first, last uint64      // the events of that part, or 0 for the ends of the run
@@ -108,9 +119,14 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 		if err != nil {
 			return err
 		}
+		c.unread = r.omissions()
+		if c.history, err = checkCalls(ctx, r.run, r.view.Events()); err != nil {
+			return err
+		}
+		c.history = c.history.Since(r.from)
+
 		before, err := r.run.At(ctx, r.from)
 		c.isIndexed = true
-		c.seen = r.examined()
 		c.end, c.first, c.got.part = r.view, before.Seq()+1, in.cut.words()
 		if c.bugs.From = c.first; r.view.Events() < r.run.Last().Events {
 			c.last = max(1, r.view.Seq())
@@ -127,7 +143,12 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 
 	c.isIndexed = l.Indexed()
 	if c.isIndexed {
-		c.loading.Go(func() { c.end, _ = l.Run().End(ctx) }) // without an end, the index counts as stale
+		c.loading.Go(func() { // without an end, the index counts as stale
+			if verdict, err := checkCalls(ctx, l.Run(), math.MaxInt); err == nil {
+				c.history = verdict
+				c.end, _ = l.Run().End(ctx)
+			}
+		})
 	}
 	return nil
 }
@@ -149,7 +170,11 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 	if !traced && !c.isIndexed {
 		r := window.NewAppender(window.AppenderOptions{
 			Forget: true, Garbage: memory.CollectSooner,
-			Retired: func(p window.Part) error { c.bugs.Take(p.View); return nil },
+			Retired: func(p window.Part) error {
+				c.bugs.Take(p.View)
+				c.calls.Take(p)
+				return nil
+			},
 		})
 		err := r.AddKinds(kinds)
 		if err == nil {
@@ -157,6 +182,10 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 			return nil
 		}
 		c.unfollowed = err.Error()
+		c.history = history.Verdict{Result: history.NotChecked, Reason: c.unfollowed}
+	}
+	if traced {
+		c.history = history.Untraced
 	}
 	c.watcher.AddKinds(kinds)
 	return nil
@@ -187,8 +216,9 @@ func (c *checker) Take(events []sm.Event) error {
 	return cmp.Or(c.appender.AppendPart(events), c.guard.Check(0))
 }
 
-// finish completes the result, after the last event. ended is when the recording says that the run ended, or 0.
-func (c *checker) finish(ctx context.Context, ended sm.Time) {
+// finish completes the result, after the last event. ended is when the recording says that the run ended, or 0. It fails
+// like again.
+func (c *checker) finish(ctx context.Context, ended sm.Time, again history.Scan) (err error) {
 	got, w := &c.got, c.watcher
 	var overdue []rules.Violation // that w does not have
 	if c.appender != nil {
@@ -198,13 +228,21 @@ func (c *checker) finish(ctx context.Context, ended sm.Time) {
 			load.SetEnd(t, ended)
 		}
 		c.end, w = t.View(), t.Watcher()
+
+		c.calls.Take(window.Part{View: c.end, From: window.Own(t), Last: true})
+		if c.history, err = c.calls.Check(again); err != nil {
+			return err
+		}
 	} else if w.EndInstant(); c.end.Timeline() != nil {
 		overdue = slices.DeleteFunc(c.end.BrokenRules(), func(v rules.Violation) bool { return !rules.IsLiveness(v.Rule) || v.Seq+1 < c.first })
 	}
+	others := slices.Concat(overdue, knownbugs.HistoryViolations(c.end, c.history))
+	got.History = c.history.Result.String()
 	kept := w.Violations()
-	got.Violations = append(append([]rules.Violation{}, kept[min(c.earlier, len(kept)):]...), overdue...)
+	got.Violations = append(append([]rules.Violation{}, kept[min(c.earlier, len(kept)):]...), others...)
 	slices.SortStableFunc(got.Violations, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
-	got.Count, got.rules = w.Count()-c.earlier+len(overdue), len(w.Rules())
+	got.Violations = got.Violations[:min(len(got.Violations), rules.KeptMax)]
+	got.Count, got.rules = w.Count()-c.earlier+len(others), len(w.Rules())
 	got.Undecided = append([]rules.Undecided{}, w.Undecided()...)
 	if w.Traced() {
 		for _, r := range w.Rules() {
@@ -213,7 +251,7 @@ func (c *checker) finish(ctx context.Context, ended sm.Time) {
 	}
 	noLiveness := c.unfollowed
 	if v := c.end; v.Timeline() != nil {
-		c.bugs.Take(v)
+		c.bugs.TakeLast(v, c.history)
 		state := health.StateAt(v)
 		stuck.DateLags(ctx, v, state.Stuck)
 		got.Unjoined = unjoined.Of(v)
@@ -233,6 +271,7 @@ func (c *checker) finish(ctx context.Context, ended sm.Time) {
 	} else if noLiveness != "" {
 		got.Undecided = append(got.Undecided, rules.Undecided{Rule: rules.Liveness, Reason: noLiveness, Times: 1})
 	}
+	return nil
 }
 
 // lacksEnd reports whether the last events of the checked part may be lost. A view only knows of those before its own last one.

@@ -22,18 +22,19 @@ func newDiff(s streams) *cobra.Command {
 			"the rate, latency and errors of their writes. Then it shows where they\n" +
 			"part, what clients were told, what became of the entries, and who led.\n\n" +
 			"If the runs differ, the exit status is 1. Notes do not count, nor do commands\n" +
-			"that only let time pass, like step and advance.",
+			"that only let time pass, like step and advance. If a recording is damaged or cut\n" +
+			"off, and what can be read does not differ, it is \"not decided\", with status 2.",
 		Example: "  raftscope diff before.rsc after.rsc\n" +
 			"  raftscope diff --json before.rsc after.rsc",
 		Args: arguments(2, 2, "two recordings, A and B"),
 		RunE: func(c *cobra.Command, args []string) error {
 			var runs [2]rundiff.Run
 			for i, path := range args {
-				r, err := s.openRun(c.Context(), []string{path}, readFlags{}, needs{noServers: errRealDiff})
+				r, err := s.openRun(c.Context(), []string{path}, readFlags{}, needs{Verify: true, noServers: errRealDiff})
 				if err != nil {
-					return err
+					return sayingUndecided(err)
 				}
-				runs[i] = rundiff.Run{Name: shortPath(input.NameOf(path), input.NameOf(args[1-i])), View: r.view}
+				runs[i] = rundiff.Run{Name: shortPath(input.NameOf(path), input.NameOf(args[1-i])), View: r.view, Omissions: r.omissions()}
 			}
 			d, err := rundiff.Of(c.Context(), runs[0], runs[1])
 			if err != nil {
@@ -44,10 +45,15 @@ func newDiff(s streams) *cobra.Command {
 			} else {
 				err = emit(s.out, d.Text(columns(s.out), "To list all differences, add --json."))
 			}
-			if err == nil && !d.Same() {
-				err = errFailed
+			switch {
+			case err != nil:
+				return err
+			case d.Verdict() == rundiff.Different:
+				return errFailed
+			case d.Verdict() == rundiff.NotDecided:
+				return errUndecided
 			}
-			return err
+			return nil
 		},
 		ValidArgsFunction: completeUpTo(2, completeRecordings),
 	}

@@ -67,6 +67,7 @@ func newDraw(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			r.sayOmissions(r.omissions())
 			if n := len(r.view.Roster()); f.view == draw.MessagesView && f.options.Nodes == nil && n > lanesMax {
 				say(s.err, "the picture has %d nodes. To choose some, and their order, add for example: --nodes %s",
 					n, human.Clean(strings.Join(r.view.Roster()[:3], ",")))

@@ -49,6 +49,7 @@ func newEvents(s streams) *cobra.Command {
 			if err != nil {
 				return wrongText("--filter", err)
 			}
+			r.sayOmissions(r.omissions())
 			out, notable := bufio.NewWriter(s.out), false
 			undecided := 0
 			err = r.run.Scan(c.Context(), r.from, r.leave(), func(p window.Part) error {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -13,12 +12,12 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/sidejobs/export"
 	"raftscope/recorder"
 	"raftscope/recorder/strip"
 	"raftscope/recorder/strip/clip"
 	"raftscope/replay"
-	"raftscope/replay/load"
 	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -185,14 +184,18 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 		return err
 	}
 	j.early = sink.exporter.Early()
-	if j.events = sink.events; j.in.cutsLater() { // readPart has warned
+	if j.events = sink.events; j.in.cutsLater() {
+		j.part.sayOmissions(j.part.omissions().Without(omission.Branches))
 		return nil
 	}
 	warnOfJoin(j.s.err, sink.facts.Join())
 	for _, text := range sink.warnings {
 		say(j.s.err, "warning: %s", text)
 	}
-	got.warn(j.s.err, j.in)
+	unread := j.in.omissions(got.input(sink.events), sink.facts.Join())
+	for _, text := range unread.Without(omission.Branches).Texts() { // each format says itself which branches it keeps
+		advise(j.s.err, "raftscope: %s: %s For details, type: raftscope info %s\n", j.in, text, j.in.words())
+	}
 	return nil
 }
 
@@ -211,11 +214,13 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 		var r *recording
 		if r, err = j.readPart(ctx); err == nil {
 			sink.run.Header, got.complete, got.end = r.header, r.progress.Complete, r.view.Now()
-			isDamaged = r.examined().damaged
+			read := r.input()
+			isDamaged = read.IsDamaged || read.IsCut
 			err = r.streamPart(ctx, shown)
 		}
 	case j.in.traces != nil:
-		traces := load.Traces{Paths: j.in.traces, Warn: func(text string) { sink.warnings = append(sink.warnings, j.in.copies.Shown(text)) }}
+		traces := j.in.traceSource(nil)
+		traces.Warn = func(text string) { sink.warnings = append(sink.warnings, j.in.copies.Shown(text)) }
 		if sink.run.Header, err = traces.Header(ctx); err == nil {
 			got.complete, err = true, traces.Read(ctx, shown)
 		}
@@ -237,7 +242,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	if sink.exporter == nil {
 		return got, j.noEvents(len(got.damage) > 0)
 	}
-	isDamaged = isDamaged || len(got.damage) > 0 || j.in.isPartial || j.in.isAltered
+	isDamaged = isDamaged || len(got.damage) > 0 || j.in.isPartial || j.in.isAltered || j.in.hasDamagedTrace
 	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost, Damaged: isDamaged, At: got.end}); err != nil {
 		return got, writing(err)
 	}
@@ -249,19 +254,6 @@ func (j *exportJob) noEvents(damaged bool) error {
 		return fmt.Errorf("%s is damaged, and has no intact events to export. For details, type: raftscope info %s", j.in, j.in.words())
 	}
 	return fmt.Errorf("%s has no events to export", j.in)
-}
-
-// warn says what is missing from a recording.
-func (got streamed) warn(w io.Writer, in *runFiles) {
-	if n := len(got.damage); n > 0 {
-		effect := ""
-		if got.lost > 0 || !got.complete { // else only notes, branches or the index are
-			effect = ", so events are missing"
-		}
-		advise(w, "raftscope: %s: the recording is damaged in %s%s. For details, type: raftscope info %s\n", in, human.Plural(n, "place"), effect, in.words())
-	} else if !got.complete {
-		warnNotClosed(w, in)
-	}
 }
 
 // exportSink is the load.Sink that feeds an exporter.

@@ -6,6 +6,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/sidejobs/export/html"
 	"raftscope/internal/sidejobs/export/markdown"
 	"raftscope/recorder"
@@ -46,6 +47,7 @@ func (j *exportJob) withStrippedRun(ctx context.Context, use func(*recording) er
 		if j.in.servers != nil {
 			r.header = recorder.Header{} // the cache has added one to their run, and the page must not depend on that
 		}
+		r.sayOmissions(r.omissions().Without(omission.Branches)) // r.notes names them, with their notes
 		return use(r)
 	}
 
@@ -105,9 +107,7 @@ func (j *exportJob) makePage(ctx context.Context, r *recording) (*html.Page, err
 
 func pageSource(ctx context.Context, r *recording) (html.Source, error) {
 	src := html.Source{Name: r.in.title(), Files: input.Words(r.in.names()...), Header: r.header, Copies: markdown.CopiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
-	if !r.progress.Complete && !r.progress.Damage.Cut {
-		src.Warnings = append(src.Warnings, "it was not closed, so its end may be missing")
-	}
+	src.Omissions = r.omissions()
 	src.From = r.from
 	src.Since = r.since
 	src.Cut = r.isCut()

@@ -1,6 +1,9 @@
 package cli
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/spf13/cobra"
 
 	"raftscope/internal/explain/history"
@@ -27,22 +30,25 @@ func newHistory(s streams) *cobra.Command {
 			if err != nil {
 				return sayingUndecided(err)
 			}
-			doubt := r.examined().doubt()
+			unread := r.omissions()
 			to := r.leave()
 			calls, err := history.List(c.Context(), func(do func(window.Part) error) error { return r.run.Scan(c.Context(), 0, to, do) })
 			if err != nil {
 				return err
 			}
 			calls.From = r.from
-			if doubt != "" {
+			omissions := slices.Concat(unread, calls.Verdict.Omissions())
+			if doubt := unread.Doubt(); doubt != "" {
 				calls.Verdict.Doubt(doubt)
 			}
 			if asJSON {
-				err = writeJSONLists(s.out, calls.Verdict.JSON(), func(_ int, add func(history.CallJSON) error) error {
+				j := calls.Verdict.JSON()
+				j.Omissions = omissions
+				err = writeJSONLists(s.out, j, func(_ int, add func(history.CallJSON) error) error {
 					return calls.Each(func(call *history.Call) error { return add(call.JSON()) })
 				})
 			} else {
-				err = calls.Text(s.out)
+				err = cmp.Or(calls.Text(s.out), writeOmissions(s.out, unread.Besides(calls.Verdict.Undecided())))
 			}
 			switch {
 			case err != nil:

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"path/filepath"
 	"slices"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/history"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
@@ -95,9 +95,12 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 			err = errFailed
 		}
 	}
-	if _, saved := r.in.saved(io.Discard); err != nil && len(saved.Branches) > 1 {
-		say("notice: only branch %d of its %d branches is checked. To check another one, resume the file, go to that branch, and save it.",
-			saved.Recorded, len(saved.Branches))
+	unread := r.omissions()
+	for _, text := range unread.Texts() {
+		say("notice: %s", text)
+	}
+	if doubt := unread.Doubt(); err != nil && doubt != "" { // the solution may be in what is missing
+		return fmt.Errorf("%s: %s: %s", path, history.NotDecided, doubt)
 	}
 	return err
 }

@@ -30,7 +30,7 @@ func TestUnsolvedHomeworkNamesItsOtherBranches(t *testing.T) {
 	}
 
 	status, out, errs := command(t, "learn", "--check", "two-facts", path)
-	if status != statusFailed || !strings.Contains(out, "only branch 1 of its 2 branches is checked") {
+	if status != statusFailed || !strings.Contains(out, "covers branch 1, and leaves out branch 2") {
 		t.Errorf("got status %d, the output %q and the errors %q", status, out, errs)
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/omission"
 	"raftscope/replay"
 	"raftscope/sm"
 )
@@ -42,6 +43,8 @@ type infoJSON struct {
 	Versions   map[string]string `json:"versions"`
 	WallClock  bool              `json:"wall_clock,omitempty"` // the embedded cluster ran with clock=wall
 	Join       *replay.Join      `json:"join,omitempty"`       // if it comes from real servers
+
+	Omissions omission.List `json:"omissions,omitempty"`
 }
 
 // damageJSON is one damaged part of a recording.
@@ -49,6 +52,8 @@ type damageJSON struct {
 	Offset int64  `json:"offset"` // bytes from the beginning
 	Lost   uint64 `json:"lost"`   // events known to be lost
 	What   string `json:"what"`
+
+	isCut bool
 }
 
 func newInfo(s streams) *cobra.Command {
@@ -97,6 +102,7 @@ func readInfo(ctx context.Context, in *runFiles, warn io.Writer) (*infoJSON, err
 	if info.Join = c.facts.Join(); info.Join != nil {
 		info.Start, info.Payload = info.Join.Start, cmp.Or(h.Payload, "labels")
 	}
+	info.Omissions = in.omissions(file.input(info.Events), info.Join)
 	warnOfJoin(warn, info.Join)
 	return info, nil
 }
@@ -190,6 +196,9 @@ func (info *infoJSON) write(w io.Writer) error {
 	}
 	for _, d := range info.Damage {
 		row("damage", "%s", d.What)
+	}
+	for _, text := range info.Omissions.Texts() {
+		row("note", "%s", text)
 	}
 	return emit(w, b.String())
 }

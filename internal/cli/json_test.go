@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/rundiff"
@@ -36,7 +37,7 @@ func TestJSONIsDocumented(t *testing.T) {
 		rundiff.JSON{}, rundiff.RunJSON{}, rundiff.ListJSON{}, rundiff.PairJSON{}, rundiff.Item{},
 		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
 		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, knownbugs.Class{},
-		checkJSON{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
+		checkJSON{}, omission.Item{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
 		for field := range typ.Fields() {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")

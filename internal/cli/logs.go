@@ -52,6 +52,7 @@ func addServerLogs(c *cobra.Command, s streams, read *readFlags) {
 		if err != nil {
 			return err
 		}
+		r.sayOmissions(r.omissions())
 		opt.From = r.from
 		paths, err := scenario.SaveLogs(c.Context(), dir, r.view, opt)
 		for _, path := range paths {
@@ -82,8 +83,12 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 				return r.noRoles()
 			}
 			if !asJSON {
-				return text(r.view, s.out)
+				if err := text(r.view, s.out); err != nil {
+					return err
+				}
+				return writeOmissions(s.out, r.omissions())
 			}
+			r.sayOmissions(r.omissions())
 			end, err := r.run.End(c.Context())
 			if err != nil {
 				return err

@@ -14,6 +14,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/omission"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/load"
@@ -28,6 +29,8 @@ type mergeJSON struct {
 	Last   sm.Time      `json:"last"` // time of the last event, ns
 	Fits   bool         `json:"fits"` // load.Open can keep it in memory
 	Join   *replay.Join `json:"join"`
+
+	Omissions omission.List `json:"omissions,omitempty"`
 }
 
 func newMerge(s streams) *cobra.Command {
@@ -60,6 +63,7 @@ func newMerge(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
+				got.Omissions = in.omissions(omission.Input{}, got.Join)
 				warnOfJoin(s.err, got.Join)
 				return writeResult(s.out, got, asJSON)
 			})
@@ -181,5 +185,5 @@ func (m *merger) close() error {
 func (got *mergeJSON) write(w io.Writer) error {
 	next := human.Advice("To look at it, type: raftscope replay ") + human.ShellWord(got.File)
 	_, err := fmt.Fprintf(w, "%s\nMerged %s. %s\n", narrate.JoinSummary(got.Join, got.Last), human.Plural(got.Events, "event"), next)
-	return err
+	return cmp.Or(err, writeOmissions(w, got.Omissions))
 }

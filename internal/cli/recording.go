@@ -33,6 +33,8 @@ type recording struct {
 	since    sm.Time          // the time of --from, or 0
 	at       string           // the value of --at
 	warn     io.Writer
+
+	isVerified bool // see window.Options.Verify
 }
 
 // notes returns the notes of the recorded branch.
@@ -71,7 +73,7 @@ func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Write
 	if !p.Complete && !p.Damage.Cut { // else the damage already says so
 		warnNotClosed(warn, in)
 	}
-	return &recording{in: in, header: l.Header(), run: l.Run(), progress: p, warn: warn}, nil
+	return &recording{in: in, header: l.Header(), run: l.Run(), progress: p, warn: warn, isVerified: opt.Verify}, nil
 }
 
 // seek goes to the moment of --at, or else to that of --to, or to the end.

@@ -42,6 +42,7 @@ func newReport(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			unread := r.omissions()
 			var root *replay.Machine
 			isPicked := name == "" && survey.Picked != report.Choice{}
 			if isPicked {
@@ -56,6 +57,7 @@ func newReport(s streams) *cobra.Command {
 			ctx, stop := s.signals(c.Context())
 			defer stop()
 			src := r.reportSource()
+			src.Omissions = unread
 			made, err := markdown.New(ctx, r.view, root, &survey, src)
 			if err == nil {
 				err = made.SavePictures(ctx, ".", force)

@@ -10,6 +10,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/scenario"
 	"raftscope/recorder"
 	"raftscope/replay/grammar/notes"
@@ -33,10 +34,13 @@ func newShare(s streams) *cobra.Command {
 		Args: arguments(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return cleanly(c, s, func() error {
-				r, err := withCluster(s.openRun(c.Context(), args, readFlags{at: at}, repeatable))
+				whole := repeatable
+				whole.Verify = true
+				r, err := withCluster(s.openRun(c.Context(), args, readFlags{at: at}, whole))
 				if err != nil {
 					return err
 				}
+				r.sayOmissions(r.omissions().Without(omission.Branches)) // r.notes names them, with their notes
 				line, err := debugger.Origin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.in, debugger.WithEarlier(err, "To share the part before that, type: raftscope share "+r.in.words()+" --at"))

@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
@@ -23,7 +24,8 @@ const slowestInText = 3
 
 // slowJSON is the output of `slow --json`.
 type slowJSON struct {
-	Outcome outcome.JSON `json:"outcome"`
+	Outcome   outcome.JSON  `json:"outcome"`
+	Omissions omission.List `json:"omissions,omitempty"`
 	latency.JSON
 	periodsJSON
 	Phases []phaseJSON  `json:"phases,omitempty"`
@@ -79,6 +81,7 @@ func newSlow(s streams) *cobra.Command {
 			if r.timeline.Derived() {
 				return r.noRoles()
 			}
+			run.Outcome.Omit(r.omissions())
 			if asJSON {
 				return writeJSON(s.out, slowJSONOf(r.view, &run))
 			}
@@ -105,6 +108,7 @@ func newSlow(s streams) *cobra.Command {
 func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 	j := slowJSON{JSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
 	j.Outcome = run.Outcome.JSON()
+	j.Omissions = run.Outcome.Omissions
 	j.StuckUndecided = run.Undecided
 
 	table := run.Table(health.PeriodsMax)

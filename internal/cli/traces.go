@@ -35,7 +35,7 @@ func distinctFiles(paths []string) (distinct []string) {
 
 // traceSource returns the run of the traces. It prints what they lack to warn, which may be nil.
 func (in *runFiles) traceSource(warn io.Writer) load.Traces {
-	t := load.Traces{Paths: in.traces}
+	t := load.Traces{Paths: in.traces, Damaged: func() { in.hasDamagedTrace = true }}
 	if warn != nil {
 		t.Warn = func(text string) { say(warn, "warning: %s", in.copies.Shown(text)) }
 	}

@@ -38,7 +38,7 @@ func newTree(s streams) *cobra.Command {
 		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			_, err := s.openRun(c.Context(), paths, read, needs{load: func(r *recording) error {
+			r, err := s.openRun(c.Context(), paths, read, needs{load: func(r *recording) error {
 				return r.loadTree(c.Context(), name, &tree)
 			}})
 			if err != nil {
@@ -49,7 +49,11 @@ func newTree(s streams) *cobra.Command {
 					return fmt.Errorf("--kind: this recording has no kind %q. To list the kinds, type: raftscope kinds", kind)
 				}
 			}
-			return tree.Print(s.out, options)
+			if options.JSON {
+				r.sayOmissions(r.omissions())
+				return tree.Print(s.out, options)
+			}
+			return cmp.Or(tree.Print(s.out, options), writeOmissions(s.out, r.omissions()))
 		},
 		ValidArgsFunction: completeRecordings,
 	}

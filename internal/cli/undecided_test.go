@@ -230,6 +230,12 @@ func TestOnlyDamageOfServersIsNotDecided(t *testing.T) {
 
 	putBytes(t, "n1.rsc", withChangedByte(data, frameOffsets(data)[2]-1))
 	wantUndecided(t, "a changed byte", files...)
+	for _, line := range []string{"slow --json", "info --json", "merge --json -o other.rsc", "report"} {
+		out := succeeds(t, append(strings.Fields(line), files...)...)
+		if !strings.Contains(out, "The recording of a server is damaged") || strings.Contains(out, "all ok") {
+			t.Errorf("%s says\n%s", line, out)
+		}
+	}
 	succeeds(t, append([]string{"merge", "-o", "merged.rsc"}, files...)...)
 	wantUndecided(t, "merged", "merged.rsc")
 	succeeds(t, "export", "n1.rsc", "--to", "recording", "--payload", "off", "-o", "redacted.rsc")
@@ -278,6 +284,12 @@ func TestSearchThatGivesUpIsNotDecided(t *testing.T) {
 	}
 	if status, out, _ := command(t, "history", "run.rsc"); status != statusInput || !strings.Contains(out, "key x is not decided") {
 		t.Errorf("history: status %d\n%s", status, out)
+	}
+	if status, out, _ := command(t, "check", "run.rsc"); status != statusInput || !strings.Contains(out, "not decided: linearizability for key x") {
+		t.Errorf("check: status %d\n%s", status, out)
+	}
+	if out := succeeds(t, "slow", "--json", "run.rsc"); !strings.Contains(out, "Linearizability is not decided for key x") {
+		t.Errorf("slow:\n%s", out)
 	}
 	if status, _, _ := call(t.Context(), scenario+"expect state n3 leader", "run", "-"); status != statusFailed {
 		t.Errorf("with a failed expectation: status %d", status)

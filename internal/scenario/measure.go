@@ -78,6 +78,7 @@ func measure(ctx context.Context, f *grammar.File, ran *acts) (health.RunFigures
 	if t.err != nil {
 		return health.RunFigures{}, t.err
 	}
+	tally.KnownHistory = &t.History
 	end := t.Kept.View().Later(t.Status.At)
 	if err := tally.Add(ctx, window.Part{View: end, From: window.Own(t.Kept), Last: true}); err != nil {
 		return health.RunFigures{}, err

@@ -119,7 +119,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	v.Diagnoses = knownbugs.Explain(s.Timeline().View(), v.History)
 	if err == nil && !opt.silent {
 		r.w.summary(r.paper.Lines()...)
-		err = r.printOutcome(v.Status.At)
+		err = r.printOutcome(v.Status.At, v.History)
 	}
 	r.conclude(v)
 	if r.twoLeaders != "" {

@@ -8,6 +8,7 @@ import (
 	"raftscope/engine/app"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/outcome"
@@ -34,15 +35,23 @@ func (s *totals) add(ctx context.Context, p window.Part) error {
 }
 
 // printOutcome completes the totals, and prints what happened. It fails like health.Survey.Add.
-func (r *runner) printOutcome(end sm.Time) error {
+func (r *runner) printOutcome(end sm.Time, calls history.Verdict) error {
+	r.totals.run.KnownHistory = &calls
 	t := r.session.Timeline()
 	if err := r.totals.add(r.ctx, window.Part{View: t.View().Later(end), From: window.Own(t), Last: true}); err != nil {
 		return err
 	}
 
 	const pastMax = 3 // items, besides all that is wrong at the end
-	o := r.totals.run.Outcome
-	if o.Counts.All()+len(o.Items) == 0 {
+	// The lines about the history follow. They say which response is wrong, and what is not checked.
+	o := r.totals.run.Outcome.Terse()
+	o.Items = slices.Clone(o.Items)
+	for i, x := range o.Items {
+		if x.Kind == outcome.NotLinearizable {
+			o.Items[i].Remarks = nil
+		}
+	}
+	if o.IsEmpty() {
 		return nil
 	}
 

@@ -41,7 +41,7 @@ func Save(ctx context.Context, path string, r *Reader) error {
 	if err == nil {
 		err = events.EachFrame(1, func(f frames.Frame) error { return cmp.Or(ctx.Err(), rec.Take(f.Events)) })
 	}
-	return errors.Join(err, rec.Close())
+	return errors.Join(err, rec.CloseAs(recorder.Ending{Complete: true, Damaged: r.IsDamaged()}))
 }
 
 func saveEvents(path string, r *Reader) error {

@@ -43,6 +43,11 @@ func (r *Reader) Warnings(names []string) []string {
 	return all
 }
 
+// IsDamaged reports whether a line of dqlite's tracer was cut off or damaged. Other programs can write any bytes between its lines.
+func (r *Reader) IsDamaged() bool {
+	return slices.ContainsFunc(r.traces, func(t *trace) bool { return t.damaged > 0 })
+}
+
 // difference describes the bound that proves the largest difference.
 func (c *clock) difference() string {
 	b := c.bounds[0]

@@ -39,6 +39,8 @@ func (t Trace) Read(ctx context.Context, to Sink) error {
 type Traces struct {
 	Paths []string     // required
 	Warn  func(string) // at the end of Read, gets each sentence about what is missing or was corrected
+
+	Damaged func() // is called at the end of Read if a trace has damaged lines; may be nil
 }
 
 // Header returns the header that the traces get when they are imported.
@@ -61,6 +63,9 @@ func (t Traces) Read(ctx context.Context, to Sink) error {
 		}
 		if err == nil {
 			r, err = files.pass(ctx, to, to.Take)
+		}
+		if err == nil && t.Damaged != nil && r.IsDamaged() {
+			t.Damaged()
 		}
 		if err == nil && t.Warn != nil {
 			for _, text := range r.Warnings(t.Paths) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/explain/facts"
+	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/outcome"
@@ -25,6 +26,9 @@ type Survey struct {
 	OldViolations int // how many of the run's first violations it leaves out, with their bugs
 
 	OmitsOutages bool // the outcome only quotes the commands behind a violation, because its reader is told the cause elsewhere
+
+	// KnownHistory is the verdict on the run's history, if the caller checks that anyway. It must be set before the last part.
+	KnownHistory *history.Verdict
 
 	// These are complete after the last part, and so is Table.
 	Outcome outcome.Outcome
@@ -47,6 +51,10 @@ type Survey struct {
 	sheet    periods.Sheet
 	span     latency.Span // of the table
 	end      sm.Time      // of the last part
+
+	isBegun   bool
+	isExcerpt bool // the user has chosen a span of the run
+	hasReads  bool
 }
 
 // Fork returns a copy that continues on its own. Call it between two parts.
@@ -66,6 +74,7 @@ func (s *Survey) Add(ctx context.Context, p window.Part) error {
 }
 
 func (s *Survey) add(ctx context.Context, p window.Part) error {
+	s.noteCoverage(p)
 	s.tracker.Add(p)
 	s.clients.ReadUpTo(p.View)
 	s.log.Read(p)
@@ -98,12 +107,17 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	stuck.DateLags(ctx, p.View, s.Stuck)
 	s.Overdue = max(s.Overdue, s.Writes.Overdue)
 	s.abandoned = s.Writes.NeverAnswered()
+	unchecked := s.checkHistory(ctx, p.View)
+	if err := ctx.Err(); err != nil {
+		return err
+	}
 	if s.WantsBugs {
-		s.Bugs = knownbugs.ExplainRules(p.View)
+		s.Bugs = knownbugs.ExplainRecording(p.View, s.History)
 	}
 	s.dropOldViolations()
 	s.Findings = s.Wrong(p.View)
 	s.Outcome = s.outcomeAt(p.View, memo)
+	s.Outcome.Omit(unchecked)
 	if err := s.Outcome.LocateWrites(ctx, p.View); err != nil {
 		return err
 	}
@@ -191,7 +205,8 @@ type State struct {
 	Undecided bool // events are lost, so Stuck and Overdue are empty whatever has happened
 
 	// Only a Survey has these.
-	Bugs      []knownbugs.Diagnosis // of the violations
+	History   history.Verdict       // zero if it is not checked
+	Bugs      []knownbugs.Diagnosis // of the violations and the history
 	abandoned string                // see latency.Summary.NeverAnswered
 }
 
@@ -226,5 +241,5 @@ func StateAt(v replay.View) State {
 
 // IsWrong reports whether something is known to be wrong. A view may only claim health if the state is not Undecided either.
 func (s State) IsWrong() bool {
-	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue > 0 || s.abandoned != ""
+	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue > 0 || s.abandoned != "" || !s.History.OK()
 }

@@ -17,7 +17,8 @@ import (
 // The kinds of findings, the worst first.
 const (
 	Violation Kind = "violation"
-	Bug       Kind = "bug" // which known bug explains a violation, if any
+	Response  Kind = "response" // that is not linearizable
+	Bug       Kind = "bug"      // which known bug explains a violation, if any
 	WrongData Kind = "wrong-data"
 	Stuck     Kind = "stuck"
 	Undecided Kind = "undecided" // see State.Undecided
@@ -67,6 +68,9 @@ func (s State) wrong(v replay.View, reword func(rules.Violation) rules.Violation
 			text += " raftscope check has the other violations."
 		}
 		all.add(v, Violation, text).Text = text // it may begin with an app's field, which keeps its case
+	}
+	if first, keys := firstWrongResponse(s.History); keys > 0 {
+		all.add(v, Response, wrongResponseClause(first))
 	}
 	for _, line := range knownbugs.Summary(s.Bugs) {
 		all.add(v, Bug, line)

@@ -48,6 +48,8 @@ func (s *Survey) itemOf(v replay.View, f Finding, memo *latency.Memo) outcome.It
 	switch f.Kind {
 	case Violation:
 		return s.violation(v)
+	case Response:
+		return s.wrongResponse(x)
 	case WrongData:
 		x.Kind = outcome.WrongData
 		if nodes := s.Split.Nodes; len(nodes) > 0 {

@@ -76,6 +76,14 @@ type ending struct {
 // AnswerEvent returns the position of the answer's event, if Answered.
 func (c *Call) AnswerEvent() int { return c.to }
 
+// Kind returns the kind of the call's machine.
+func (c *Call) Kind() *sm.Kind {
+	if c.op == opGet {
+		return catalog.Read
+	}
+	return catalog.Exec
+}
+
 // open is the event number of an answer that has not arrived.
 const open = math.MaxInt
 
@@ -133,6 +141,8 @@ type setting struct {
 	keyless string // why the key of a call is unknown, for the first such call
 	forged  forged
 
+	isUncheckable bool // the problem comes from the source of the run, so no later event changes it
+
 	vague map[string]string // by the label of a long key: the problem of a write that may be on any key with this label
 }
 
@@ -148,8 +158,13 @@ func (s *setting) update(v replay.View, calls []Call) {
 	// A gap in the event numbers is a lost event. It could have explained an answer.
 	switch t := v.Timeline(); {
 	case t.Partial():
+		s.isUncheckable = true
 		s.problem = "real servers record neither their reads nor what their commands mean"
+	case t.Traced(), t.Derived():
+		s.isUncheckable = true
+		s.problem = Untraced.Reason
 	case t.App() != "":
+		s.isUncheckable = true
 		s.problem = "raftscope does not know what an app's commands mean"
 	case v.Seq() > uint64(v.Events()):
 		s.damaged = true

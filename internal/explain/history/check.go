@@ -36,6 +36,9 @@ type Verdict struct {
 	Lacks string
 }
 
+// Untraced is the verdict on any trace of dqlite, and on server logs.
+var Untraced = Verdict{Result: NotChecked, Reason: "traces and server logs do not show what clients asked and were told"}
+
 // Doubt says that the calls may not be all of the run, and why. Only a violation is then still certain.
 func (v *Verdict) Doubt(why string) {
 	v.Lacks = why
@@ -81,7 +84,7 @@ type KeyVerdict struct {
 	Concurrent []*Call
 	// Diverged means that an answer came from a state machine that had diverged, see rules.Divergence.
 	Diverged bool
-	// ByPowerCut means that the Reason names one as the cause.
+	// ByPowerCut means that the Reason names a power cut or a wipe as the cause.
 	ByPowerCut bool
 }
 

@@ -14,7 +14,7 @@ func Expect(ctx context.Context, v replay.View, c cond.Cond) (holds bool, saw st
 	if c != cond.NotLinearizable() {
 		return v.Holds(c), v.Saw(c), nil
 	}
-	verdict, err := checkRun(ctx, v)
+	verdict, err := Check(ScanOf(ctx, v))
 	switch {
 	case err != nil:
 		return false, "", err

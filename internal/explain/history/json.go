@@ -4,17 +4,21 @@ import (
 	"cmp"
 	"slices"
 
+	"raftscope/internal/explain/omission"
 	"raftscope/sm"
 )
 
 // JSON is a history and its verdict as JSON. Times are virtual, in ns since the start of the
 // run. Fields never change their name or meaning, but there may be new ones.
 type JSON struct {
-	Verdict string     `json:"verdict"`          // linearizable, not linearizable, not decided, not checked
-	Reason  string     `json:"reason,omitempty"` // why nothing was checked, or why it is not decided
-	Stale   int        `json:"stale"`            // how many stale reads the check left out
-	Keys    []KeyJSON  `json:"keys"`
-	Calls   []CallJSON `json:"calls"`
+	Verdict string `json:"verdict"`          // linearizable, not linearizable, not decided, not checked
+	Reason  string `json:"reason,omitempty"` // why nothing was checked, or why it is not decided
+	Stale   int    `json:"stale"`            // how many stale reads the check left out
+
+	Omissions omission.List `json:"omissions,omitempty"`
+
+	Keys  []KeyJSON  `json:"keys"`
+	Calls []CallJSON `json:"calls"`
 }
 
 // KeyJSON is the verdict on one key.
@@ -49,6 +53,7 @@ type CallJSON struct {
 // JSON returns the verdict, with an empty list of calls.
 func (v Verdict) JSON() JSON {
 	j := JSON{Verdict: v.Result.String(), Reason: cmp.Or(v.Undecided(), v.Reason), Stale: v.Stale, Keys: []KeyJSON{}, Calls: []CallJSON{}}
+	j.Omissions = v.Omissions()
 	for _, k := range v.Keys {
 		kj := KeyJSON{Key: k.Key, Calls: k.Calls, Verdict: k.Result.String(), Reason: k.Reason, Against: names(k.Against), Beside: names(k.Concurrent), AgainstUnknown: k.AgainstUnknown}
 		if k.Offending != nil {

@@ -20,19 +20,26 @@ var (
 // CheckRun checks the history of a run of any length, up to the moment of a view. It reads a long run again. If that fails, or ctx
 // ends, the verdict says so.
 func CheckRun(ctx context.Context, v replay.View) Verdict {
-	verdict, err := checkRun(ctx, v)
+	verdict, err := Check(ScanOf(ctx, v))
 	if err != nil {
 		return Verdict{Result: NotDecided, Reason: err.Error(), Calls: int(v.Calls())}
 	}
 	return verdict
 }
 
-func checkRun(ctx context.Context, v replay.View) (Verdict, error) {
+// Check checks the history of the run that a scan gives. It fails like that scan.
+func Check(scan Scan) (Verdict, error) {
 	var l Long
-	if err := ScanOf(ctx, v)(l.take); err != nil {
+	err := scan(func(p window.Part) error {
+		if l.Take(p); l.isUncheckable {
+			return window.ErrEnough
+		}
+		return nil
+	})
+	if err := window.IgnoreEnough(err); err != nil {
 		return Verdict{}, err
 	}
-	return l.Check(ScanOf(ctx, v))
+	return l.Check(scan)
 }
 
 // Scan calls do with the parts of a run, from its start. It gives the same calls each time.

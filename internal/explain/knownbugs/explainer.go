@@ -29,9 +29,12 @@ type Explainer struct {
 }
 
 // Take diagnoses the new violations of the rules, up to the moment of a view.
-func (e *Explainer) Take(v replay.View) {
-	if v.CountBroken("") > 0 {
-		e.take(v, history.Verdict{})
+func (e *Explainer) Take(v replay.View) { e.TakeLast(v, history.Verdict{}) }
+
+// TakeLast is Take for the end of a run, with the verdict on its history.
+func (e *Explainer) TakeLast(v replay.View, verdict history.Verdict) {
+	if v.CountBroken("") > 0 || !verdict.OK() {
+		e.take(v, verdict)
 	}
 	e.partial = len(v.Commands()) == 0 || v.Missing() > 0
 }

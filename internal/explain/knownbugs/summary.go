@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftscope/internal/explain/history"
 	"raftscope/replay"
 )
 
@@ -40,9 +41,9 @@ func Names(all []Diagnosis) (names []string) {
 	return names
 }
 
-// ExplainRules is Explain for a recording, without its history: see Explainer.Diagnoses.
-func ExplainRules(v replay.View) []Diagnosis {
+// ExplainRecording is Explain for a run that may lack events: see Explainer.Diagnoses.
+func ExplainRecording(v replay.View, verdict history.Verdict) []Diagnosis {
 	var e Explainer
-	e.Take(v)
+	e.TakeLast(v, verdict)
 	return e.Diagnoses()
 }

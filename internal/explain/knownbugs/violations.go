@@ -27,11 +27,7 @@ func violations(v replay.View, verdict history.Verdict) []rules.Violation {
 	if v.Timeline().App() == "" && v.Patience() > 0 && window.Has(v, 0) {
 		all = slices.Concat(all, unserved(v), unstored(v))
 	}
-	for _, key := range verdict.Keys {
-		if key.Result == history.NotLinearizable {
-			all = append(all, ofHistory(v, key))
-		}
-	}
+	all = append(all, HistoryViolations(v, verdict)...)
 	slices.SortStableFunc(all, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
 	return all
 }
@@ -78,6 +74,14 @@ func violationBy(m replay.MachineView, rule, sentence string, then replay.View) 
 		Rule: rule, Sentence: sentence, At: then.Now(), Seq: then.Seq(),
 		Events: []uint64{then.Seq()}, Nodes: []string{m.Node()}, Machines: []sm.ID{m.ID()},
 	}
+}
+
+// HistoryViolations returns a violation for each key that is not linearizable. The view is the end of the run.
+func HistoryViolations(v replay.View, verdict history.Verdict) (all []rules.Violation) {
+	for _, key := range verdict.KeysWith(history.NotLinearizable) {
+		all = append(all, ofHistory(v, key))
+	}
+	return all
 }
 
 // ofHistory returns the violation for a key that is not linearizable. The offending call comes first.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftscope/engine"
+	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/testing/scenariotest"
 	"raftscope/internal/testing/tier"
@@ -53,7 +54,9 @@ func withSentence(t *testing.T, run *replay.Timeline, sentence string) replay.Vi
 // verdictOf returns the diagnoses of a run and their advice. It checks that other sentences give the same.
 func verdictOf(t *testing.T, run *replay.Timeline) string {
 	t.Helper()
-	verdict := func(v replay.View) string { return strings.Join(knownbugs.Summary(knownbugs.ExplainRules(v)), "\n") }
+	verdict := func(v replay.View) string {
+		return strings.Join(knownbugs.Summary(knownbugs.ExplainRecording(v, history.Verdict{})), "\n")
+	}
 
 	want := verdict(run.View())
 	for _, sentence := range []string{"", misleading} {

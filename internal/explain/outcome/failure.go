@@ -18,7 +18,7 @@ type Failure struct {
 }
 
 // lasting are the kinds that can show long before or after the failure that they cause.
-var lasting = []Kind{Lost, Violation, WrongData, Panic, Answers}
+var lasting = []Kind{Lost, Violation, WrongData, NotLinearizable, Panic, Answers}
 
 // SetFailure adds a failure to the outcome of a whole run. then is the outcome from its Since to its moment.
 func (o *Outcome) SetFailure(failure testfail.Failure, then Outcome) {

@@ -6,6 +6,7 @@ import (
 	"raftscope/internal/explain/blame"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay/cond"
 	"raftscope/sm"
@@ -19,6 +20,9 @@ const (
 	Lost      Kind = "lost-writes" // that were acknowledged
 	Violation Kind = "violation"   // all of them; the item has one
 	WrongData Kind = "wrong-data"
+
+	NotLinearizable Kind = "not-linearizable" // the keys; the item has the first wrong response
+
 	Stuck     Kind = "stuck"        // at the end; see stuck.Item
 	Undecided Kind = "undecided"    // events are missing, so something may be stuck
 	Unjoined  Kind = "never-joined" // real servers
@@ -42,7 +46,7 @@ const (
 
 // worstFirst orders the kinds where the size of their items does not: see rank.go.
 var worstFirst = []Kind{
-	Lost, Violation, WrongData, Panic, Stuck, Unjoined, Undecided, Answers, ApplyError, StoreError,
+	Lost, Violation, WrongData, NotLinearizable, Panic, Stuck, Unjoined, Undecided, Answers, ApplyError, StoreError,
 	Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag,
 }
 
@@ -56,6 +60,9 @@ type Outcome struct {
 	Test   *TestEnd // nil unless the run is that of a test
 
 	Failure *Failure // nil unless the run has that of a test
+
+	Omissions omission.List // see Omit
+	isTerse   bool          // see Terse
 
 	inStalls []Item // the failed writes within stalls. Only JSON has them, because the totals count them
 

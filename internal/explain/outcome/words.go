@@ -18,7 +18,7 @@ func (o *Outcome) Lines(items int) []string {
 
 	all := o.Failure.Lines(items)
 	if o.exceedsFailure() {
-		all = append(all, "In the whole run: "+narrate.JoinSentences(o.wholeLines(items)...))
+		all = append(all, "In the whole run: "+narrate.JoinSentences(o.Terse().wholeLines(items)...))
 	}
 	return all
 }
@@ -68,25 +68,31 @@ func (o *Outcome) Headline() string {
 	return o.Totals()
 }
 
-// Totals counts the writes in a sentence, and says what became of the failed ones. It also says if the items are incomplete.
+// Totals counts the writes in a sentence, and says what became of the failed ones. It also says what the outcome does not cover.
 func (o *Outcome) Totals() string {
+	all := []string{o.counted()}
 	if o.isIncomplete {
-		return o.counted() + " The run has too many incidents, so this summary can lack some, or their causes. Use slow with --from and --to."
+		all = append(all, "The run has too many incidents, so this summary can lack some, or their causes. Use slow with --from and --to.")
 	}
-	return o.counted()
+	if !o.isTerse {
+		all = append(all, o.Omissions.Texts()...)
+	}
+	return strings.Join(all, " ")
 }
 
 func (o *Outcome) counted() string {
 	c := o.Counts
-	isAllRead := !o.lacksRefusals && !o.mayLackWrites && !o.mayHideAnswers()
+	isAllRead := !o.lacksRefusals && !o.mayLackWrites && !o.mayHideAnswers() && !o.Omissions.MayLackEvents()
 	switch {
 	case c.All() == 0 && o.isReal && o.Test == nil:
 		return "These recordings have no write. Only the leader records writes."
 	case c.All() == 0 && o.isTrace: // it can still have proposals
 		return "The trace has no SQL statement."
+	case c.All() == 0 && o.Omissions.MayLackEvents():
+		return "No write can be read."
 	case c.All() == 0:
 		return "There were no writes."
-	case c.OK == c.All() && isAllRead && !o.Has(Lost, Violation, WrongData, Panic, Stuck, Undecided, Answers, ApplyError, Twice):
+	case c.OK == c.All() && isAllRead && !o.Has(Lost, Violation, WrongData, NotLinearizable, Panic, Stuck, Undecided, Answers, ApplyError, Twice):
 		return human.Count(c.OK, "write") + human.Pick(c.OK, ": ok.", ": all ok.")
 	}
 
@@ -155,7 +161,7 @@ var topics = map[Kind]string{
 	Lost: "lost writes", Violation: "broken invariants", WrongData: "wrong data", Stuck: "stuck operations", Undecided: "missing events",
 	Stall: "stalls", Failed: "failed writes", Slow: "slow writes", Twice: "writes applied twice", FailedReads: "failed reads",
 	StaleReads: "stale reads", Lag: "lagging followers", Other: "crashes, step-downs or errors",
-	Unjoined: "nodes that never joined", Answers: "different answers",
+	Unjoined: "nodes that never joined", Answers: "different answers", NotLinearizable: "responses that are not linearizable",
 	Panic: "panics", ApplyError: "errors of the FSM", StoreError: "errors of stores or snapshots",
 }
 

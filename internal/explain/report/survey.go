@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay"
@@ -36,6 +37,9 @@ func (s *Survey) Add(ctx context.Context, p window.Part) (err error) {
 	return err
 }
 
+// Omit adds what the reader of the run has not read, after the last part.
+func (s *Survey) Omit(unread omission.List) { s.run.Outcome.Omit(unread) }
+
 // tableLines is how long the table of a page can be.
 const tableLines = 16
 
@@ -61,7 +65,7 @@ func (s *Survey) meanwhile(b *strings.Builder, v replay.View, m *replay.Machine,
 
 // writeOutcome writes what happened in the whole run.
 func writeOutcome(b *strings.Builder, said *told, o *outcome.Outcome) {
-	if o.Counts.All()+len(o.Items) == 0 && o.Failure == nil {
+	if o.IsEmpty() {
 		return
 	}
 

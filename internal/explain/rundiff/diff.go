@@ -7,6 +7,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/omission"
 	"raftscope/replay"
 	"raftscope/replay/window"
 	"raftscope/sm"
@@ -17,6 +18,8 @@ import (
 type Run struct {
 	Name string // like "branch 2" or "a.rsc"
 	View replay.View
+
+	Omissions omission.List // of its files
 }
 
 // nameMax is how many characters of a run's name are shown.
@@ -44,6 +47,7 @@ type Diff struct {
 	items     [2]*items
 	figures   [2]health.RunFigures
 	summaries [2]summary
+	omissions [2]omission.List
 	calls     pairing
 	entries   pairing
 	leaders   pairing
@@ -129,6 +133,8 @@ func (d *Diff) sumUp(ctx context.Context, s int) error {
 		return err
 	}
 
+	survey.Outcome.Omit(d.runs[s].Omissions)
+	d.omissions[s] = survey.Outcome.Omissions
 	d.span.clip(survey.Outcome.Items)
 	d.figures[s] = health.FiguresOf(end, survey)
 	d.figures[s].Seed = facts.OptionsOf(end).Seed

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/outcome"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -12,6 +13,7 @@ import (
 
 // JSON is a diff for programs. Later versions may add fields, but never change one.
 type JSON struct {
+	Verdict   Verdict   `json:"verdict"`
 	Same      bool      `json:"same"`
 	Sentence  string    `json:"sentence"`
 	Caveats   []string  `json:"caveats,omitempty"`
@@ -35,6 +37,8 @@ type RunJSON struct {
 	Options []string          `json:"options,omitempty"` // of its cluster, if the other run has other values
 	Command *replay.EventJSON `json:"command,omitempty"` // the first that acts after the runs part
 	Event   *replay.EventJSON `json:"event,omitempty"`   // the first that differs and is no command
+
+	Omissions omission.List `json:"omissions,omitempty"`
 }
 
 // ListJSON compares the calls, the entries or the leaders.
@@ -52,8 +56,9 @@ type PairJSON struct {
 
 // JSON returns the diff with all of its differences, except for what the caveats say.
 func (d *Diff) JSON() JSON {
-	j := JSON{Same: d.Same(), Sentence: d.parting.sentence(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
-	if !j.Same && d.parting.shared {
+	j := JSON{Verdict: d.Verdict(), Sentence: d.sentence(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
+	j.Same = j.Verdict == Same
+	if !d.Same() && d.parting.shared {
 		j.SameUntil = new(d.parting.at())
 	}
 	if d.haveRoles() {
@@ -72,7 +77,7 @@ func (d *Diff) runJSON(s int) RunJSON {
 	r := d.runs[s]
 	return RunJSON{
 		Name: r.Name, Events: r.View.Events(), Last: r.View.Now(), Options: optionsOf(d.runs)[s], Command: d.sides[s].command, Event: d.sides[s].event,
-		Outcome: d.summaries[s].outcome,
+		Outcome: d.summaries[s].outcome, Omissions: d.omissions[s],
 	}
 }
 

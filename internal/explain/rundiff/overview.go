@@ -31,11 +31,11 @@ const itemsMax = 2
 
 func summaryOf(s *health.Survey) summary {
 	x := summary{outcome: s.Outcome.JSON(), waits: s.Writes.Waits}
-	if s.Outcome.Counts.All()+len(s.Outcome.Items) > 0 {
-		x.lines = s.Outcome.Lines(itemsMax)
-	}
-	if len(s.Outcome.Items) == 0 && x.lines != nil { // the grid has the figures
-		x.lines = []string{s.Outcome.Totals()}
+	switch o := s.Outcome.Terse(); { // the caveats have the omissions
+	case len(o.Items) > 0:
+		x.lines = o.Lines(itemsMax)
+	case o.Counts.All() > 0: // the grid has the figures
+		x.lines = []string{o.Totals()}
 	}
 
 	if s.Outcome.Has(outcome.Lost, outcome.Stall, outcome.Failed, outcome.Slow) {

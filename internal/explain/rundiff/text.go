@@ -27,8 +27,11 @@ func (d *Diff) Text(width int, seeAll string) string {
 	}
 
 	outcomes, details := d.outcomes(width), d.details(width, seeAll)
-	if d.Same() {
+	switch {
+	case d.Same():
 		return heading + details + outcomes
+	case d.Verdict() == NotDecided: // the figures would compare what was lost, and not the runs
+		return details + "\n" + heading + outcomes
 	}
 	paragraphs := slices.Concat([]string{heading + outcomes}, d.overview(width), []string{details})
 	return strings.TrimPrefix(strings.Join(paragraphs, "\n"), "\n")
@@ -37,7 +40,7 @@ func (d *Diff) Text(width int, seeAll string) string {
 // details says where the runs part, and lists what differs from there on.
 func (d *Diff) details(width int, seeAll string) string {
 	var t table
-	t.say(d.parting.sentence())
+	t.say(d.sentence())
 	if !d.Same() && d.effect.same() {
 		t.say("Only the commands differ. The cluster does the same in both.")
 	}
@@ -93,7 +96,8 @@ func (d *Diff) listUnlessLoad(t *table, compared pairing) {
 }
 
 // caveats says what the diff could not compare.
-func (d *Diff) caveats() (all []string) {
+func (d *Diff) caveats() []string {
+	all := d.omissionTexts()
 	for s, r := range d.runs {
 		if n := r.View.Missing(); n > 0 {
 			all = append(all, fmt.Sprintf("Only the intact part of %s is compared. It lacks %s.", r.Name, human.Plural(n, "event")))

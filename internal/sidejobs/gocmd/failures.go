@@ -8,6 +8,7 @@ import (
 	"raftscope/engine/record/ledger"
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/testfail"
 	"raftscope/internal/sidejobs/join"
@@ -99,10 +100,13 @@ func readCluster(ctx context.Context, c testCluster) suspect {
 
 	s := suspect{testCluster: c}
 	var run health.Survey
+	var read omission.Input
 	s.err = reader.Scan(ctx, func(p window.Part) error {
 		s.noteUse(p.View)
+		read.DamagedServer = read.DamagedServer || join.HasDamage(p.Timeline().Join())
 		return run.Add(ctx, p)
 	})
 	s.outcome = run.Outcome
+	s.outcome.Omit(read.Omissions())
 	return s
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftscope/internal/base/human"
+	"raftscope/replay"
 )
 
 const (
@@ -43,13 +44,16 @@ func (r *Run) warn() {
 // damageWarning matches the warning about a damaged file. Its wording is in the events of each joined run.
 var damageWarning = regexp.MustCompile(` is damaged in \S+ places?, first at byte \d+\.$`)
 
-// IsDamage reports whether a warning says that a file is damaged. A file that its server still writes, or has left in a crash, is not.
-func IsDamage(warning string) bool { return damageWarning.MatchString(warning) }
+// isDamage reports whether a warning says that a file is damaged. A file that its server still writes, or has left in a crash, is not.
+func isDamage(warning string) bool { return damageWarning.MatchString(warning) }
+
+// HasDamage reports whether the recording of a server is damaged. j is nil for a run that is not from servers.
+func HasDamage(j *replay.Join) bool { return j != nil && slices.ContainsFunc(j.Warnings, isDamage) }
 
 func damageFirst(warnings []string) []string {
 	var damage, others []string
 	for _, w := range warnings {
-		if IsDamage(w) {
+		if isDamage(w) {
 			damage = append(damage, w)
 		} else {
 			others = append(others, w)

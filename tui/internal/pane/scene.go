@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/source"
 	"raftscope/replay"
 	"raftscope/replay/grammar/breaks"
@@ -43,6 +44,8 @@ type Scene struct {
 	Fork    replay.View       // where this branch began; zero if it is the first one
 
 	Notes notes.List // of this branch; they do not change Version
+
+	Unread omission.List // the flaws of the file, if this branch is a recording that is read to its end
 
 	EarlierRows int // of the words, above the present
 

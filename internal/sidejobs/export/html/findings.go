@@ -26,7 +26,7 @@ const examplesMax = 4
 func (b *builder) findings(n *run) []finding {
 	all := b.logged()
 	if !b.t.Derived() {
-		all = append(b.outcome(n), b.anomalies(n)...)
+		all = b.outcome(n)
 	}
 	if unrecorded := health.Unrecorded(b.v, n.Writes.OK); unrecorded.Line != "" {
 		all = append(all, finding{Mark: markOpen, Title: clean(narrate.Sentence(b.v, unrecorded.Line)), Texts: []string{unrecorded.More}})
@@ -37,10 +37,10 @@ func (b *builder) findings(n *run) []finding {
 	all = append(all, finding{Mark: markNone, Title: "At the end:", Texts: []string{clean(health.EndText(b.v))}})
 	if len(n.broken) == 0 {
 		safe := finding{Mark: markGood, Title: "raftscope found no violation of raft's safety invariants."}
-		if len(n.Outcome.Items) > 0 || !n.history.OK() {
+		if len(n.Outcome.Items) > 0 || n.Outcome.Omissions.Doubt() != "" {
 			safe.Mark = markNone // a check mark would say that all is well
 		}
-		if b.v.Missing() > 0 || b.t.Joined() {
+		if b.v.Missing() > 0 || b.t.Joined() || n.Outcome.Omissions.MayLackEvents() {
 			safe.Texts = []string{"It can only check what is recorded."}
 		}
 		if b.t.Traced() {
@@ -85,7 +85,7 @@ func (b *builder) outcome(n *run) (all []finding) {
 
 func markOf(kind outcome.Kind) mark {
 	switch kind {
-	case outcome.Lost, outcome.WrongData, outcome.Stall, outcome.Failed, outcome.Twice, outcome.FailedReads,
+	case outcome.Lost, outcome.WrongData, outcome.NotLinearizable, outcome.Stall, outcome.Failed, outcome.Twice, outcome.FailedReads,
 		outcome.Panic, outcome.ApplyError, outcome.StoreError:
 		return markBad
 	case outcome.Undecided:

@@ -6,14 +6,13 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/narrate"
-	"raftscope/internal/explain/outcome"
 	"raftscope/sm"
 )
 
 // headline returns the worst item of the outcome, what led to it, and the totals. It has at least one text.
 func (b *builder) headline(n *run) []string {
 	if text := b.soleHeadline(n); text != "" {
-		return []string{clean(text)}
+		return append([]string{clean(text)}, n.Outcome.Omissions.Texts()...)
 	}
 
 	o := &n.Outcome
@@ -23,9 +22,6 @@ func (b *builder) headline(n *run) []string {
 	}
 	if o.Failure != nil {
 		all = o.Lines(1)
-	}
-	if !n.history.OK() && !o.Has(outcome.Lost, outcome.Violation, outcome.WrongData) { // a survey does not check that
-		all = slices.Insert(all, 0, "The responses that the clients got are not linearizable.")
 	}
 	return cleanAll(slices.DeleteFunc(all, func(text string) bool { return text == "" }))
 }

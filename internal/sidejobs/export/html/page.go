@@ -7,6 +7,7 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/report"
 	"raftscope/recorder"
 	"raftscope/replay"
@@ -23,8 +24,10 @@ type Source struct {
 	Files    string // the arguments that give raftscope the same run, without folders
 	Header   recorder.Header
 	Copies   []string // the raft.db files that the nodes started with: "n1 with alpha.db"
-	Warnings []string // what is missing from the recording
+	Warnings []string // where the recording is damaged
 	Notes    notes.List
+
+	Omissions omission.List // of its files
 
 	// The part to show, as in window.Part.
 	From  int

@@ -130,8 +130,8 @@ func TestSaysWhatMatters(t *testing.T) {
 			[]string{"Two nodes were elected leader of the same term.", "The invariant “election-safety”"}, safe,
 		},
 		{
-			recorded("testdata/recordings/history/stale-answer.rsc"), "The responses that the clients got are not linearizable.",
-			[]string{"key x are not linearizable. read#5 (n3: get x) was told 1"}, "key y",
+			recorded("testdata/recordings/history/stale-answer.rsc"), "The response to get x on n3 is not linearizable.",
+			[]string{"is not linearizable. read#5 (n3: get x) was told 1"}, "key y",
 		},
 		{
 			scenario("restore-backup"), "set x 2 was acknowledged and then lost.",

@@ -20,9 +20,8 @@ import (
 // run has what one pass over a run has found.
 type run struct {
 	health.Survey
-	table   periods.Table // with all periods
-	history history.Verdict
-	broken  []brokenRule
+	table  periods.Table // with all periods
+	broken []brokenRule
 
 	census   census
 	statuses *statuses // nil if the page has no overview
@@ -77,6 +76,11 @@ func (b *builder) scan(ctx context.Context, n *run, src Source) error {
 		n.machines += len(p.Born(p.Machines()))
 		if p.Last {
 			b.lookAt(p.View)
+			verdict, err := calls.Check(history.ScanOf(ctx, p.View))
+			if err != nil {
+				return err
+			}
+			n.KnownHistory = &verdict
 		} else if p.Events() <= b.from {
 			return nil
 		}
@@ -86,11 +90,7 @@ func (b *builder) scan(ctx context.Context, n *run, src Source) error {
 		n.census.read(p)
 		return n.Add(ctx, p)
 	})
-	if err != nil {
-		return err
-	}
-
-	n.history, err = calls.Check(history.ScanOf(ctx, b.v))
+	n.Outcome.Omit(src.Omissions)
 	return err
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
-	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
@@ -111,16 +110,6 @@ func (b *builder) violations(n *run) (all []finding) {
 			f.Note = "The invariant “catalogue”: raftscope knows in which order the states of each step can come. The glossary explains them."
 		}
 		all = append(all, f)
-	}
-	return all
-}
-
-// anomalies returns a finding for each of the first keys whose answers are not linearizable.
-func (b *builder) anomalies(n *run) (all []finding) {
-	for _, k := range n.history.Keys {
-		if k.Result == history.NotLinearizable && len(all) < examplesMax {
-			all = append(all, finding{Mark: markBad, Title: "The responses for the key " + short(k.Key) + " are not linearizable.", Texts: []string{clean(k.Reason) + "."}})
-		}
 	}
 	return all
 }

@@ -22,6 +22,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/report"
 	"raftscope/internal/scenario"
 	"raftscope/recorder"
@@ -37,6 +38,8 @@ type Source struct {
 	Files  string // the arguments that open the run; empty if it is in no file
 	Header recorder.Header
 	Work   save.Investigation // has the notes. The report is about its recorded branch
+
+	Omissions omission.List // of the run's files
 }
 
 // Report is a page with its pictures.
@@ -56,6 +59,7 @@ type picture struct {
 
 // New draws the report about a machine. The survey must be complete at the view. New fails like window.Run.Load.
 func New(ctx context.Context, v replay.View, root *replay.Machine, survey *report.Survey, src Source) (*Report, error) {
+	survey.Omit(src.Omissions)
 	first, err := pictureOf(ctx, v, root, draw.Options{File: src.Title})
 	if err != nil {
 		return nil, err

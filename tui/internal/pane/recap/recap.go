@@ -61,7 +61,7 @@ func (p *Pane) Return(b Bookmark) {
 func (p *Pane) Show(s *pane.Scene, run *Run, pending narrate.Headline) {
 	headline := pending
 	if run != nil {
-		headline = run.headline
+		headline = run.Headline(s)
 	}
 	if headline != p.headline {
 		p.headline = headline

@@ -43,12 +43,7 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, 
 	r := &Run{outcome: s.Outcome, events: periods.Folded(s.Outcome.Events), unlisted: t.Unlisted, writes: map[cond.Ref]positions{}}
 	r.end = end.Events()
 	r.losses = losses
-	r.headline.Text = s.Outcome.ForScreen().Lead()
-	if f := s.Outcome.Failure; f != nil {
-		r.headline.More = narrate.JoinSentences(f.Lines(1)[1:]...)
-	} else if len(s.Outcome.Items) > 0 { // the list has the other items
-		r.headline.More = narrate.JoinSentences(s.Outcome.Totals(), s.Outcome.Truncations())
-	}
+	r.headline = headlineOf(&s.Outcome)
 	r.quoting = r.headline
 	r.quoting.Text = s.Outcome.Lead()
 
@@ -102,5 +97,22 @@ func (r *Run) findRequests(ctx context.Context, end replay.View) error {
 	})
 }
 
-// Headline has the worst item and the totals.
-func (r *Run) Headline() narrate.Headline { return r.headline }
+// Headline has the worst item and the totals, with what the scene's recording lacks.
+func (r *Run) Headline(s *pane.Scene) narrate.Headline {
+	if len(s.Unread) == 0 {
+		return r.headline
+	}
+	partial := r.outcome
+	partial.Omit(s.Unread)
+	return headlineOf(&partial)
+}
+
+func headlineOf(o *outcome.Outcome) narrate.Headline {
+	h := narrate.Headline{Text: o.ForScreen().Lead()}
+	if f := o.Failure; f != nil {
+		h.More = narrate.JoinSentences(f.Lines(1)[1:]...)
+	} else if len(o.Items) > 0 { // the list has the other items
+		h.More = narrate.JoinSentences(o.Totals(), o.Truncations())
+	}
+	return h
+}
