@@ -26,6 +26,9 @@ func TestTruncateBesideFaults(t *testing.T) {
 		{"an index, and a frozen voter lags", "nodes=5", "freeze n5 ; write n1 set a 1 wait", "n1 from=4", "n5 is frozen"},
 		{"a later index, and a frozen voter", "nodes=5", "freeze n5", "n2 from=6", "n5 is frozen"},
 		{"an index, and a voter gets nothing", "nodes=5", "drop append-rpc all>n5 ; write n1 set a 1 wait", "n1 from=5", "rule 1 (drop"},
+		{"an index that a heal would commit", "nodes=5", "cut n1 > n3" + write, "from=3", ""},
+		{"the same, and a frozen voter", "nodes=5", "freeze n5 ; cut n1 > n3" + write, "from=3", "n5 is frozen"},
+		{"an index, and a full disk", "nodes=5", "disk n5 full", "n2 from=6", "n5 has a bad disk"},
 		{"a frozen leader", "nodes=5", "freeze n1", "", "n1 is frozen"},
 		{"a full disk", "nodes=5", "disk n5 full" + write, "exec@1", "n5 has a bad disk"},
 		{"behind its own removal", "nodes=5", "delay message n1>all by=50ms ; remove n1 ; advance 5ms" + write, "exec@1", "rule 1 (delay"},
@@ -98,6 +101,7 @@ func TestAdviceOfRefusalsWorks(t *testing.T) {
 	for _, c := range []struct{ cluster, before, refused, advice, then string }{
 		{"", "crash n2", "n2", "First type: restart n2", "restart n2 ; truncate n2"},
 		{"", "crash n2", "n1", "First type: restart n2", "restart n2 ; truncate n1"},
+		{"", "disk n3 full", "n1", "First type: disk n3 heal", "disk n3 heal ; truncate n1"},
 		{"", "freeze n2", "n2", "First type: thaw n2", "thaw n2 ; truncate n2"},
 		{"", "freeze n2" + write, "exec@1", "First type: thaw n2", "thaw n2 ; truncate exec@1"},
 		{"", "crash n2" + write, "exec@1", "First type: restart n2", "restart n2 ; truncate exec@1"},

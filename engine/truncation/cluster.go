@@ -21,8 +21,6 @@ type Cluster struct {
 	PreVote  bool
 	Rules    int // fault rules made so far: the next one gets the next number
 
-	OnlyReadLogs bool // the view's timeline hides a node's log until that has started
-
 	pending bool // another truncation is in progress
 }
 

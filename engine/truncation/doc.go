@@ -6,7 +6,7 @@
 //	truncate exec@1            cut n2 | n1 n3 ; run until leader n1 or leader n3 ; ... ; heal ; run until ...
 //	truncate exec@1 wait=off   cut n2 | n1 n3 for=1m until=commit-term > 2
 //
-// The first form waits for each stage. Its text is part of the digests of released scenarios, so it must not change.
+// The first form waits for each stage. A run records the commands of its plans, so stored runs repeat even if the plans change.
 //
 // The second form only injects faults, and the cluster heals by itself once the entry's fate is decided. Nothing is pending
 // outside the cluster, so steps, breakpoints, branches and recordings need no state for it. The plan's note names its [Goal].

@@ -110,16 +110,15 @@ func choosePlan(c Cluster, cmd grammar.Truncate) (Plan, error) {
 	pl, err := planForNode(c, cmd)
 	entry, exists := entryFrom(c, cmd)
 
-	// Scenarios depend on the plans of planForNode. But one that waits for equal logs fails if that commits the entry at from=.
+	// An incomplete plan heals and waits for equal logs. That would commit the entry at from= if the leader has it.
 	leader := c.View.Leader()
 	_, leaderHas := facts.TermAt(c.View, leader, cmd.From)
-	wouldCommit := pl.Incomplete && leaderHas && c.healthy(c.Nodes)
+	wouldCommit := pl.Incomplete && leaderHas
 
-	// Up to release 1.0.0, planForNode failed beside a frozen member. Scenarios depend on the plan that they got instead.
 	switch {
-	case exists && (err != nil || wouldCommit || c.hasFrozenMember()):
+	case exists && (err != nil || wouldCommit):
 		return planLoss(c, cmd, entry)
-	case wouldCommit && cmd.Node != "" && !cmd.Plan:
+	case wouldCommit && c.healthy(c.Nodes) && cmd.Node != "" && !cmd.Plan:
 		return Plan{}, human.Advise(fmt.Errorf("%s does not have entry %d yet", cmd.Node, cmd.From),
 			"To lose it, type: truncate %s from=%d", leader, cmd.From)
 	case err != nil:

@@ -19,8 +19,6 @@ import (
 //	clear 1                         the new leader needs the disks too
 //
 // A held message stays held. The cut stops it, and after the heal its term is too old.
-//
-// Up to release 1.0.0, a fault for which blocks holds was a reason to refuse. So a plan may depend on those without changing a digest.
 
 // blocks reports whether a fault stops operations, and does not only slow them down.
 func blocks(f injected.Fault) bool {

@@ -98,8 +98,6 @@ func (p *planner) loseSuffix(node string, from uint64) (Plan, error) {
 func (p *planner) checkCall(call replay.MachineView) error {
 	node := call.Node()
 	switch {
-	case !p.injects && !p.blocked: // scenarios depend on the steps before that refusal. But no hold may end in vain
-		return nil
 	case p.injects && p.View.Timeline().WallClock():
 		return errWallRace
 	case p.View.Node(node).Role != catalog.Leader:

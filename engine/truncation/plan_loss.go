@@ -15,12 +15,6 @@ import (
 
 // planLoss plans for the write or the entry that a command names.
 func planLoss(c Cluster, cmd grammar.Truncate, named cond.Ref) (Plan, error) {
-	if c.OnlyReadLogs { // a node that is just starting has its entries, although it has not read them yet
-		logs := c.View.Timeline()
-		logs.OnlyReadLogs(false)
-		defer logs.OnlyReadLogs(true)
-	}
-
 	p := newPlanner(c, cmd)
 	m := p.View.Find(named)
 	if !m.Known() {

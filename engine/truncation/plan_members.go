@@ -48,24 +48,14 @@ func (p *planner) missingVoters(node string) (missing []facts.Unable) {
 	return missing
 }
 
-// isAble reports whether a node can vote and store entries. A plan that waits has always counted on a full disk,
-// unless it loses an acknowledged write.
+// isAble reports whether a node can vote and store entries.
 func (p *planner) isAble(node string) bool {
-	mindsFull := p.injects || p.way != ""
-	return p.runs(node) && !p.IsFrozen(node) && !(mindsFull && p.IsFull(node))
+	return p.runs(node) && !p.IsFrozen(node) && !p.IsFull(node)
 }
 
 // whyUnable is for a node that is not able.
 func (p *planner) whyUnable(node string) facts.Unable {
 	return facts.Unable{Node: node, Down: !p.runs(node), Frozen: p.IsFrozen(node), Full: p.IsFull(node)}
-}
-
-// hasFrozenMember reports whether a member that runs is frozen.
-func (c Cluster) hasFrozenMember() bool {
-	members := c.View.Configuration()
-	return slices.ContainsFunc(c.Nodes, func(node string) bool {
-		return members.Of(node) != replay.Outside && c.runs(node) && c.IsFrozen(node)
-	})
 }
 
 // beforeChange returns a planner with the members from before a change that only the leader has. ok is false without one.

@@ -1,6 +1,8 @@
 package truncation
 
 import (
+	"slices"
+
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
 )
@@ -28,7 +30,9 @@ func (p *planner) prepare(node string) (pl Plan) {
 func (p *planner) leadersLast() uint64 { return p.View.Node(p.View.Leader()).Last }
 
 // mayStayBehind reports whether a fault can keep a member from ever catching up. Then only the plan's own node has to.
-func (p *planner) mayStayBehind() bool { return p.blocked || p.hasFrozenMember() }
+func (p *planner) mayStayBehind() bool {
+	return p.blocked || slices.ContainsFunc(p.members(), func(node string) bool { return p.runs(node) && !p.isAble(node) })
+}
 
 // catchUp waits until a node's log equals the leader's, which ends at an index.
 func (p *planner) catchUp(node string, last uint64) grammar.RunUntil {

@@ -29,12 +29,11 @@ type planner struct {
 }
 
 func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
-	mindsLoad := cmd.NoWait || cmd.Entries > 0 || cmd.Acknowledged != "" // other scenarios keep their plans and digests
 	p := &planner{
 		Cluster:  c,
 		config:   c.View.Configuration(),
 		entries:  uint64(max(1, cmd.Entries)),
-		busy:     mindsLoad && c.View.RunningClients() > 0,
+		busy:     c.View.RunningClients() > 0,
 		distinct: cmd.Distinct,
 		injects:  cmd.NoWait,
 		atOnce:   cmd.AtOnce,
@@ -43,8 +42,7 @@ func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
 	}
 
 	// With from=, only equal logs tell which entry gets that index.
-	mayLag := p.blocked || slices.ContainsFunc(p.members(), func(node string) bool { return p.runs(node) && !p.isAble(node) })
-	p.unequal = p.busy || mayLag && cmd.From == 0
+	p.unequal = p.busy || p.mayStayBehind() && cmd.From == 0
 	return p
 }
 
@@ -150,12 +148,11 @@ func (p *planner) newerLeader(node string) (leader string) {
 	return leader
 }
 
-// mayConflict spares the menu a comparison of whole logs: raft truncates nothing if the leader has a node's last entry. Forged
-// logs can still differ before it, and the plans that wait must not change for those.
+// mayConflict reports whether the leader lacks a node's last entry. Otherwise raft truncates nothing, even if forged logs differ before it.
 func (p *planner) mayConflict(node, leader string) bool {
 	n := p.View.Node(node)
 	term, has := facts.TermAt(p.View, leader, n.Last)
-	return !p.injects || !has || term != n.LastTerm
+	return !has || term != n.LastTerm
 }
 
 // ownSuffix returns the first index of the node's log that no other running voter has, or

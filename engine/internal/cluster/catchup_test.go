@@ -116,8 +116,8 @@ func TestTruncateWithoutEqualLogs(t *testing.T) {
 	inWorld(t, "cluster leader=n1 disk=150ms", func(w *testWorld) {
 		w.do("run until leader ; client concurrency=20 rate=10 set=1 ; advance 2s ; truncate")
 		w.expect("count truncate DONE > 0")
-		if w.Now() < 60e9 {
-			t.Error("the logs were equal")
+		if w.Now() > 60e9 {
+			t.Error("the plan has waited for equal logs")
 		}
 	})
 }

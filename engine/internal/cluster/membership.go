@@ -90,7 +90,7 @@ func (w *World) change(cmd grammar.Change) error {
 	return a.send(cmd.Wait, func(r *raft.Raft) { a.change(r, cmd, address) })
 }
 
-// plainChange removes the word anyway unless the change needs it. So a change that earlier releases accepted keeps its digest.
+// plainChange removes the word anyway unless the change needs it. So a change has the same event however it was typed.
 func (w *World) plainChange(c grammar.Change) grammar.Change {
 	c.Anyway = false
 	leader := w.nodes[w.leader()]

@@ -23,24 +23,6 @@ func (w *World) truncate(cmd grammar.Truncate) error {
 		return refuse("the cluster cannot run %q", cmd) // its session sends the plan instead
 	}
 
-	// A plain truncate first waits for equal logs, and the digests of scenarios depend on that. A heavy load rarely allows them,
-	// but only the wait can tell. With entries=, a plan does without.
-	err := w.runStages(cmd)
-	isPlain := cmd.Entries == 0 && cmd.From == 0 && cmd.Machine.Form == 0 && cmd.Acknowledged == ""
-	if errors.As(err, new(unprepared)) && isPlain && w.Timeline().View().RunningClients() > 0 {
-		cmd.Entries = 1
-		return w.runStages(cmd)
-	}
-	return err
-}
-
-// unprepared is the timeout of a truncation that has not come to a complete plan.
-type unprepared struct{ error }
-
-func (u unprepared) Unwrap() error { return u.error }
-
-// runStages runs plans until one is complete.
-func (w *World) runStages(cmd grammar.Truncate) error {
 	done := w.Timeline().View().Count(catalog.Truncate, catalog.Done)
 	if m := w.Timeline().View().Find(cmd.Machine); m.Known() {
 		cmd.Machine = m.Ref() // under load, exec@last is another write in the next stage
@@ -59,9 +41,6 @@ func (w *World) runStages(cmd grammar.Truncate) error {
 		}
 
 		stopped, err := w.runPlan(p)
-		if errors.Is(err, ErrTimeout) && p.Incomplete {
-			err = unprepared{err}
-		}
 		if errors.Is(err, ErrTimeout) {
 			return w.salvage(p, err)
 		}
@@ -72,7 +51,7 @@ func (w *World) runStages(cmd grammar.Truncate) error {
 	if w.Timeline().View().Count(catalog.Truncate, catalog.Done) > done {
 		return nil
 	}
-	return unprepared{fmt.Errorf("%w: the leader changed too often, so no plan worked", ErrTimeout)}
+	return fmt.Errorf("%w: the leader changed too often, so no plan worked", ErrTimeout)
 }
 
 // runLinked runs a stage whose note is recorded, and then those that it leads to.
@@ -172,15 +151,13 @@ func (w *World) nameOf(op *fault.Op) string {
 func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
 	t := w.Timeline()
 
-	// In a long run, a plan sees the log of a node that is still starting. Digests depend on that.
-	isShort := t.FirstEvent() == 0
-	t.OnlyReadLogs(isShort)
+	// A node that is just starting has its entries, although it has not read them yet.
+	t.OnlyReadLogs(false)
 	defer t.OnlyReadLogs(true)
 
 	p, err := truncation.PlanFor(truncation.Cluster{
 		View: t.View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
-		OnlyReadLogs: isShort,
-		PreVote:      !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
+		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)
 	random := w.stream(fmt.Sprint("plan ", int64(w.Now())))
 	for i, line := range p.Commands {

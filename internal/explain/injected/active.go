@@ -11,7 +11,7 @@ import (
 func Active(v replay.View) List { return lasting(v, facts.MatchesOf) }
 
 // ActiveForPlans is Active, but only matches with an event spend a rule. A plan becomes events, so it must be the same in every
-// process and in every release.
+// process.
 func ActiveForPlans(v replay.View) List {
 	return lasting(v, func(v replay.View, f *faultlist.Fault) facts.Matches {
 		return facts.Matches{IsSpent: v.Injected().IsSpent(f)}
