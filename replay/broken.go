@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftscope/replay/rules"
-	"raftscope/sm"
 )
 
 // brokenAt is a violation and the event at which it was found. A liveness rule breaks between two events, and has the later one.
@@ -54,21 +53,6 @@ func (v View) broken() []brokenAt {
 		n++
 	}
 	return all[:n]
-}
-
-// EndNote is the text of the note in View.Ending.
-const EndNote = "the run ends here"
-
-// Ending returns the events that a recording needs after those of v, or nil. Earlier releases stop at the last event, so they would
-// lose a violation in the silence after that. The events are those of the command note, so the run can still be repeated.
-func (v View) Ending() []sm.Event {
-	if len(v.broken()) == len(v.t.brokenBefore(v.n)) {
-		return nil
-	}
-	return []sm.Event{
-		{Seq: v.Seq() + 1, At: v.Now(), Type: sm.Command, Text: "note " + EndNote},
-		{Seq: v.Seq() + 2, At: v.Now(), Type: sm.Note, Text: EndNote},
-	}
 }
 
 // brokenBefore returns the violations found before the event at position n.

@@ -210,5 +210,5 @@ func (f *failure) record(path string) error {
 	cluster := &events[v.Commands()[0]]
 	cluster.Text = f.portable(cluster.Text)
 	rec.SetEnd(v.Now())
-	return errors.Join(save.NewWriter(rec).Take(append(events, v.Ending()...)), rec.Close())
+	return errors.Join(save.NewWriter(rec).Take(events), rec.Close())
 }

@@ -76,6 +76,31 @@ func TestCheckFindsLiveness(t *testing.T) {
 	}
 }
 
+// A recording has no event for such a violation, and the table of periods lists it all the same.
+func TestViolationAfterTheLastEvent(t *testing.T) {
+	tier.Slow(t)
+	needsEqualRuns(t)
+	const scenario = `cluster leader=n1
+		run until leader ; advance 200ms ; hold append n1 ; write n1 set x 1 ; run until violation write-commits ; expect violation`
+
+	// The note is the changelog's step that keeps the digest of 2.0.0.
+	wantDigest(t, scenario+"\nnote the run ends here", "3b7860f9b8121e9a")
+
+	path := filepath.Join(t.TempDir(), "run.rsc")
+	if status, out, errs := call(t.Context(), scenario, "run", "--record", path, "-"); status != statusOK {
+		t.Fatalf("status %d\n%s%s", status, out, errs)
+	}
+	if out := succeeds(t, "events", path); strings.Contains(out, "note") {
+		t.Errorf("the recording has a note:\n%s", out)
+	}
+	if status, out, _ := command(t, "check", path); status != statusFailed || !strings.Contains(out, "write-commits") {
+		t.Errorf("status %d\n%s", status, out)
+	}
+	if out := succeeds(t, "slow", "--json", path); strings.Count(out, `"kind": "violation"`) != 1 {
+		t.Errorf("want one violation among the events:\n%s", out)
+	}
+}
+
 func TestCheckListsRules(t *testing.T) {
 	status, out, _ := command(t, "check", "--rules")
 	asJSON, list, _ := command(t, "check", "--rules", "--json")
@@ -199,10 +224,16 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 		}
 	}
 	run := session.Timeline().View()
-	if err := errors.Join(all.Save(t.Context(), save.InvestigationOf(run), saved, false), all.Close()); err != nil || run.Ending() == nil {
-		t.Fatalf("%v, and the ending is %v", err, run.Ending())
+	if err := errors.Join(all.Save(t.Context(), save.InvestigationOf(run), saved, false), all.Close()); err != nil {
+		t.Fatal(err)
+	}
+	if last := run.Timeline().At(run.Events()); last.CountBroken("") > 0 {
+		t.Fatal("the violation is not after the last event")
 	}
 	for _, path := range []string{recorded, saved} {
+		if events := strings.Count(succeeds(t, "events", "--json", path), "\n"); events != run.Events() {
+			t.Errorf("%s has %d events, but the run had %d", path, events, run.Events())
+		}
 		if status, out, errs := command(t, "check", path); status != statusFailed || !strings.Contains(out, ": 1 violation; ") {
 			t.Errorf("status %d\n%s%s", status, out, errs)
 		}

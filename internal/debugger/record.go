@@ -255,14 +255,13 @@ func (r *recording) isIntact() bool { return r.file.Err() == nil && r.file.isInt
 
 // runEnd is what a recording gets last.
 type runEnd struct {
-	view   replay.View // for the index; may be zero
-	ending []sm.Event
-	at     sm.Time
+	view replay.View // for the index; may be zero
+	at   sm.Time
 }
 
-func endOf(run replay.View) runEnd { return runEnd{view: run, ending: run.Ending(), at: run.Now()} }
+func endOf(run replay.View) runEnd { return runEnd{view: run, at: run.Now()} }
 
-// close adds the ending of a run whose session is closed, and closes the recording. It returns the error that stopped it, if any.
+// close adds the end of a run whose session is closed, and closes the recording. It returns the error that stopped it, if any.
 // Later calls do nothing.
 func (r *recording) close(end runEnd, work save.Investigation) (err error) {
 	if r == nil {
@@ -276,7 +275,6 @@ func (r *recording) close(end runEnd, work save.Investigation) (err error) {
 		if end.view.Timeline() != nil {
 			r.file.Index(end.view)
 		}
-		r.file.Take(end.ending) // the file keeps its error
 		r.file.SetEnd(end.at)
 		if len(work.Branches) > 0 {
 			err = r.file.writer.Attach(context.Background(), work)

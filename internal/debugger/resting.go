@@ -15,7 +15,7 @@ import (
 func (p *Pool) rest(b *Branch) *unstarted {
 	d := &unstarted{
 		pool: p, number: b.number, stored: b.report, record: recordingOf(b.process), hasRun: !b.OnlyRead(),
-		diskRun: b.diskRun, end: runEnd{ending: b.run.View().Ending(), at: b.run.View().Now()},
+		diskRun: b.diskRun, end: runEnd{at: b.run.View().Now()},
 	}
 	if old, ok := b.process.(*unstarted); ok && !d.hasRun {
 		d.origin = old.origin

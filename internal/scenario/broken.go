@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
-	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 )
 
@@ -21,14 +20,6 @@ func (r *runner) tellBroken(v replay.View) {
 		r.w.printf("! %s  %s\n", human.Seconds(b.At), human.Clean(narrate.BrokenLine(r.violations.Next(b))))
 		r.toldBroken++
 	}
-}
-
-// recordTime adds the run's ending, if it needs one. See replay.View.Ending.
-func (r *runner) recordTime() error {
-	if r.session.Timeline().View().Ending() != nil {
-		return r.session.Do(grammar.Note{Text: replay.EndNote})
-	}
-	return nil
 }
 
 // broken counts the violations, and those that the scenario does not expect, and words the first of these. A scenario can

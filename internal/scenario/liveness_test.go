@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
+	"raftscope/replay/load"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )
@@ -98,7 +99,7 @@ func TestLiveness(t *testing.T) {
 			if c.want == "" && len(got) > 0 || c.want != "" && (len(got) != 1 || !strings.HasPrefix(got[0].String(), c.want)) {
 				t.Errorf("violations: %v\nwant: %q", got, c.want)
 			}
-			if again := replayed(t, v.Kept); !reflect.DeepEqual(again, got) {
+			if again := replayed(t, v.Kept, v.Status.At); !reflect.DeepEqual(again, got) {
 				t.Errorf("the events alone give %v, but the run gave %v", again, got)
 			}
 		})
@@ -106,7 +107,7 @@ func TestLiveness(t *testing.T) {
 }
 
 // replayed returns the violations that a reader of the run's recording finds.
-func replayed(t *testing.T, run *replay.Timeline) []rules.Violation {
+func replayed(t *testing.T, run *replay.Timeline, end sm.Time) []rules.Violation {
 	t.Helper()
 	again := replay.NewTimeline()
 	err := again.AddKinds(engine.KindSpecs())
@@ -117,6 +118,7 @@ func replayed(t *testing.T, run *replay.Timeline) []rules.Violation {
 		t.Fatal(err)
 	}
 	again.EndInstant()
+	load.SetEnd(again, end)
 	return again.BrokenRules()
 }
 
@@ -129,27 +131,6 @@ func TestLivenessAfterEachDisturbance(t *testing.T) {
 	_, v, err := runText(t, hung+"advance 40s; crash n2; restart n2; advance 40s", Options{})
 	if err != nil || v.Broken != 2 {
 		t.Errorf("%d violations (%v), want 2", v.Broken, err)
-	}
-}
-
-// TestEnding: the events that end a recording are those of a real command. Otherwise its end could not continue live.
-func TestEnding(t *testing.T) {
-	tier.Slow(t)
-	if race.Enabled {
-		t.Skip("the race detector makes runs differ")
-	}
-	_, v, err := runText(t, hung+"advance 30s", Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	n := v.Kept.Events()
-	want := []sm.Event{v.Kept.Event(n - 2), v.Kept.Event(n - 1)}
-	want[0].Wall, want[1].Wall = 0, 0
-	if got := v.Kept.At(n - 2).Later(want[0].At).Ending(); !reflect.DeepEqual(got, want) {
-		t.Errorf("got %+v, want %+v", got, want)
-	}
-	if got := v.Kept.View().Ending(); got != nil {
-		t.Errorf("after the ending, there is another one: %+v", got)
 	}
 }
 

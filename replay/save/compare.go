@@ -9,7 +9,6 @@ import (
 
 	"raftscope/recorder/strip"
 	"raftscope/recorder/strip/clip"
-	"raftscope/replay"
 	"raftscope/replay/grammar/notes"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -120,6 +119,9 @@ func (f *File) DemotesRunOf(ctx context.Context, old *File) (bool, error) {
 	return err == nil && has[0] < wanted[0].End.Seq, err
 }
 
+// endNote is the command that releases up to 2.0.0 added to a recording with a violation after its last event.
+const endNote = "note the run ends here"
+
 // branches returns the branches of the file with their events, the recorded one first. It is the only one without an investigation.
 func (f *File) branches(ctx context.Context) ([]Branch, error) {
 	if err := f.ReadBranches(); err != nil {
@@ -130,10 +132,10 @@ func (f *File) branches(ctx context.Context) ([]Branch, error) {
 	main := Branch{Number: max(1, v.Recorded), End: notes.Moment{Seq: f.last}, stored: &stored{file: f}}
 	others := slices.DeleteFunc(slices.Clone(v.Branches), func(b Branch) bool { return b.Number == v.Recorded })
 
-	// A run that continues has neither the events of View.Ending, which the writer adds, nor a kill.
+	// A run that continues has neither the two events of endNote, nor a kill.
 	const ending = 2
 	err := f.events(ctx, span{max(f.last, ending) - ending, f.last}, func(last []sm.Event) error {
-		if e := last[0]; e.Type == sm.Command && e.Text == "note "+replay.EndNote && e.Seq+1 == f.last {
+		if e := last[0]; e.Type == sm.Command && e.Text == endNote && e.Seq+1 == f.last {
 			main.written = f.last
 			main.End.Seq -= ending
 		}

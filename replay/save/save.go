@@ -72,9 +72,6 @@ func fill(ctx context.Context, rec *recorder.File, v replay.View, work Investiga
 		return err
 	}
 	Index(rec, v, payload)
-	if !work.Main().Recording { // its digest must not change
-		w.Take(v.Ending()) // the file keeps its error
-	}
 	if len(work.Branches) == 0 {
 		return nil
 	}

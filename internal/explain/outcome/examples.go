@@ -131,7 +131,11 @@ func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
 	case periods.Deadlock:
 		return blame.Follower(then, e.Text)
 	case periods.Violation:
-		for _, broken := range v.Timeline().BrokenAt(e.Position) {
+		violations := v.Timeline().BrokenAt(e.Position)
+		if e.Position == v.Events()-1 {
+			violations = append(violations, periods.Overdue(v)...)
+		}
+		for _, broken := range violations {
 			all = blame.Join(all, blame.Violation(then.Later(broken.At), broken))
 		}
 	}

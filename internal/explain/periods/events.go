@@ -115,6 +115,8 @@ type Log struct {
 	firstLed sm.Time
 	members  string
 	plan     catalog.Plan // of a truncation, with the commands that are still to come
+
+	overdueAt sm.Time // of the newest violation that was listed before the next event had come
 }
 
 // Fork returns a copy that continues on its own.
@@ -147,6 +149,9 @@ func (l *Log) Read(p window.Part) {
 	found = appendFailures(found, p.View, from)
 	found = appendPowerCuts(found, p.View, from)
 	l.markPlanned(t, commands[first:], found)
+	if p.Last {
+		found = l.appendOverdue(found, p.View)
+	}
 
 	slices.SortStableFunc(found, inOrder)
 	for _, e := range found {
@@ -236,13 +241,39 @@ func isListed(c grammar.RecordedCommand) bool {
 	return slices.Contains([]grammar.Class{grammar.FaultClass, grammar.RepairClass, grammar.AdminClass, grammar.EditClass}, c.Class)
 }
 
+func violationEvent(b rules.Violation, at sm.Time, position int) Event {
+	stall, _ := facts.HeldStallOf(b)
+	return Event{At: at, Position: position, Kind: Violation, Text: b.Rule, IsRepairable: facts.LacksMajority(&b.Reason), HeldStall: stall}
+}
+
+// Overdue returns the violations in the silence at the end of a run, if v is that end. Their events have the last position.
+func Overdue(v replay.View) []rules.Violation {
+	t := v.Timeline()
+	if v.Events() < t.Events() {
+		return nil
+	}
+	return v.BrokenRules()[t.At(v.Events()).CountBroken(""):]
+}
+
+// appendOverdue appends the violations after the last event of a run that are not listed yet.
+func (l *Log) appendOverdue(all []Event, end replay.View) []Event {
+	listed := l.overdueAt
+	for _, b := range Overdue(end) {
+		if b.At > listed && b.At >= l.Since {
+			all = append(all, violationEvent(b, b.At, end.Events()-1))
+			l.overdueAt = b.At
+		}
+	}
+	return all
+}
+
 // appendNotable appends the events that a notable event of the run shows.
 func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 	raw, then := t.Event(i), t.At(t.EndOfInstant(i))
 	for _, b := range t.BrokenAt(i) {
-		stall, _ := facts.HeldStallOf(b)
-		isRepairable := facts.LacksMajority(&b.Reason)
-		all = append(all, Event{At: raw.At, Position: i, Kind: Violation, Text: b.Rule, IsRepairable: isRepairable, HeldStall: stall})
+		if isListed := rules.IsLiveness(b.Rule) && b.At <= l.overdueAt; !isListed {
+			all = append(all, violationEvent(b, raw.At, i))
+		}
 	}
 
 	if m := t.At(i + 1).Machine(raw.Machine); m.Known() && facts.IsMove(raw.Type) {
