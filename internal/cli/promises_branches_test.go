@@ -152,3 +152,22 @@ func TestPromiseWritesLostLater(t *testing.T) {
 		t.Errorf("got %+v, want a period that has lost 4 writes later", got.Periods)
 	}
 }
+
+func TestPromiseNotesKeepTheirPages(t *testing.T) {
+	pages := []string{"medlar", "sapote ✓ 柿", "feijoa", "jujube", "tamarind"}
+	for name, lastNotes := range map[string][]string{"recordings/talk.rsc": nil, "kept/20270110-064246-647298113.rsc": {"longan"}} {
+		work, branches := releasedInvestigation(t, twelfthRelease, name)
+		want := savedBranch{1601, "4d78309ced20b543", slices.Concat(pages, lastNotes)}
+		if got := branches[2]; !reflect.DeepEqual(got, want) || len(branches) != 2 || !slices.Contains(branches[1].Notes, "quince") {
+			t.Errorf("%s has the branches\n%v, want as the second\n%v", name, branches, want)
+		}
+
+		places := map[string]bool{}
+		for _, note := range work.Main().Notes[:len(pages)] {
+			places[note.Place.String()] = true
+		}
+		if len(places) != len(pages) {
+			t.Errorf("%s: got the places %v, want another one for each note", name, places)
+		}
+	}
+}

@@ -38,6 +38,7 @@ func TestPromiseKeyframes(t *testing.T) {
 	for _, old := range []string{
 		released(fourthRelease, "recordings/windows.rsc"), released(sixthRelease, "recordings/windows.rsc"),
 		released(seventhRelease, "recordings/windows.rsc"), released(eleventhRelease, "recordings/load.rsc"),
+		released(twelfthRelease, "recordings/load.rsc"),
 	} {
 		dir := t.TempDir()
 		events, fresh := filepath.Join(dir, "events.ndjson"), filepath.Join(dir, "fresh.rsc")
@@ -64,6 +65,7 @@ func TestPromiseImportKeepsTheDigest(t *testing.T) {
 	for want, exported := range map[string]string{
 		"d672d5191279fd5a": string(compressed),
 		"e7a95d344624fb36": releasedText(t, eleventhRelease, "exports/held.ndjson"),
+		"4d78309ced20b543": releasedText(t, twelfthRelease, "exports/talk.ndjson"),
 	} {
 		imported := filepath.Join(t.TempDir(), "imported.rsc")
 		if status, _, errs := call(t.Context(), exported, "import", "ndjson", "-", "-o", imported); status != statusOK {
@@ -83,6 +85,11 @@ func TestPromiseRecordingsKeepTheirDigests(t *testing.T) {
 		released(eleventhRelease, "recordings/interrupted.rsc"): "bf0ee55c9df0171b",
 		released(eleventhRelease, "recordings/load.rsc"):        "3c76b6a09d7b7ce7",
 		released(eleventhRelease, "homework/three-crashes.rsc"): "f57b13b1dab80709",
+		released(twelfthRelease, "recordings/talk.rsc"):         "4d78309ced20b543",
+		released(twelfthRelease, "recordings/wipe.rsc"):         "8ffaf4bf9f62aee7",
+		released(twelfthRelease, "recordings/load.rsc"):         "b1636c8b1c052c4e",
+		released(twelfthRelease, "recordings/with.rsc"):         "36f9ad4652b9c5a8",
+		released(twelfthRelease, "recordings/waiting-cut.rsc"):  "ca57ab3bebcf7c7c",
 	} {
 		if got := recordedDigest(t, path); got != want {
 			t.Errorf("%s: got the digest %s, want %s", path, got, want)

@@ -56,7 +56,7 @@ func TestPromiseRunsRepeat(t *testing.T) {
 		}
 	}
 	// The others have no commands, lack their values, or need an app.
-	if want := 55; repeated != want {
+	if want := 61; repeated != want {
 		t.Errorf("%d runs repeat, want %d", repeated, want)
 	}
 }

@@ -30,12 +30,13 @@ const (
 	ninthRelease    = "3ec249a5" // 0.9.0
 	tenthRelease    = "cbb8d1f6" // 1.0.0
 	eleventhRelease = "541ecb44" // 1.1.0, the first that was built with Go 1.27
+	twelfthRelease  = "cbfe7f7f" // 2.0.0
 )
 
 // recordingCounts says how many recordings each release has left, so that no test can miss one.
 var recordingCounts = map[string]int{
 	firstRelease: 17, secondRelease: 13, thirdRelease: 7, fourthRelease: 5, fifthRelease: 4, sixthRelease: 9,
-	seventhRelease: 15, eighthRelease: 23, ninthRelease: 10, tenthRelease: 13, eleventhRelease: 6,
+	seventhRelease: 15, eighthRelease: 23, ninthRelease: 10, tenthRelease: 13, eleventhRelease: 6, twelfthRelease: 6,
 }
 
 // released returns the path of a file that a release made.

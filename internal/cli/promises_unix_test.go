@@ -22,7 +22,7 @@ func TestPromiseInvestigation(t *testing.T) {
 	tier.Slow(t)
 	needsEqualRuns(t)
 	t.Parallel()
-	for _, story := range []string{"investigation", "short-cut", "branches", "plan", "injection", "power", "unloaded", "held"} {
+	for _, story := range []string{"investigation", "short-cut", "branches", "plan", "injection", "power", "unloaded", "held", "talk", "waiting-cut"} {
 		if err := tuitest.Play("testdata/promises-"+story+".txtar", stories(t)); err != nil {
 			t.Error(err)
 		}
