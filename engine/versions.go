@@ -17,7 +17,7 @@ import (
 )
 
 // release is the newest number in CHANGELOG.md, written as its tag. It is in the source, because Go gives many builds no version.
-const release = "v2.0.0"
+const release = "v2.1.0"
 
 // shownModules are the modules whose versions are in recordings and in `raftscope version`.
 var shownModules = []string{
