@@ -109,10 +109,10 @@ func TestLoadOfCallers(t *testing.T) {
 	c.shows("load 5/s + 8 callers")
 }
 
-func TestMessageSaysThatASizeWasTakenAsTheValue(t *testing.T) {
+func TestSizeWithoutAValueIsRefused(t *testing.T) {
 	c := seven(t, 120, 30)
 	c.command("write leader set dump size=15MB")
-	c.shows("size=15MB was taken as the value")
+	c.shows("the value is missing")
 }
 
 func TestLoadMenuPromisesRealTimeOnlyForADigit(t *testing.T) {

@@ -51,7 +51,7 @@ func (d *draft) write(lines []engine.Result, marks []placed) string {
 	d.expectViolations()
 
 	took := grammar.FormatDuration(time.Duration(d.journal.Past().Now()).Round(time.Millisecond))
-	return fmt.Sprintf("# A session of raftscope. It takes %s of virtual time.\n%s\n%s", took, d.journal.Cluster.WithoutSwitches(), grammar.TypedLines(d.commands))
+	return fmt.Sprintf("# A session of raftscope. It takes %s of virtual time.\n%s\n%s", took, ClusterLine(d.journal.Cluster), grammar.TypedLines(d.commands))
 }
 
 // line adds a line of the journal, and the marks during and after it.

@@ -203,7 +203,7 @@ func (r *runner) run() error {
 			}
 		}
 	}
-	return r.recordTime()
+	return nil
 }
 
 // otherMeaning names the line for what else a command may be meant to do.
@@ -231,21 +231,9 @@ func (r *runner) typed(cmd grammar.Command, reworded bool) error {
 	return err
 }
 
-const retransmitHint = "Because line %d gives a partition a length, TCP retransmits messages after all partitions. To lose them, use retransmit=off."
-
 func (r *runner) command(cmd grammar.Command) error {
 	switch c := cmd.(type) {
 	case grammar.Cluster:
-		if r.file.LossyCuts {
-			r.w.say("No partition has a fixed length, so partitions lose messages. To let TCP retransmit them, add retransmit=on.")
-		}
-		if r.file.ConditionalCuts {
-			r.w.say("A partition with until= can end at any time, so even for= gives it no fixed length.")
-		}
-		if line := r.file.TimedCutLine; line > 0 {
-			r.w.hint = fmt.Sprintf(retransmitHint, line)
-			r.w.say("%s", r.w.hint)
-		}
 		r.narrate()
 		return nil
 	case grammar.Expect:
@@ -258,9 +246,6 @@ func (r *runner) command(cmd grammar.Command) error {
 	step, _ := cmd.(grammar.Step)
 	if r.stepping = step.N > 0 && !r.opt.Explain; r.stepping {
 		r.told = r.session.Timeline().Events()
-	}
-	if remark := grammar.Remark(cmd); remark != "" {
-		r.w.say("%s", remark)
 	}
 	r.warnOfFaults(cmd)
 	err := r.session.Do(cmd)
@@ -421,7 +406,6 @@ func (r *runner) visible(e sm.Event) bool {
 // transcript writes the output of a run. It keeps the writer's first error.
 type transcript struct {
 	failure string // of the first expectation that failed
-	hint    string // about a default that may explain a failure
 	w       io.Writer
 	err     error
 }
@@ -457,15 +441,7 @@ func (t *transcript) stopped(err error) {
 		t.printf("= interrupted\n")
 		return
 	}
-	t.repeatHint()
 	t.summary("stopped: " + err.Error())
-}
-
-// repeatHint puts the hint next to a failure at the end of the transcript.
-func (t *transcript) repeatHint() {
-	if t.hint != "" {
-		t.summary(t.hint)
-	}
 }
 
 // summary writes lines above the verdict.
@@ -489,7 +465,6 @@ func (t *transcript) end(v Verdict) {
 		verdict += ", linearizability not decided"
 	}
 	if t.failure != "" { // it may be hundreds of lines above
-		t.repeatHint()
 		t.summary(t.failure)
 	}
 	t.printf("= %s; %d events, digest %s\n", verdict, v.Events, v.Digest)

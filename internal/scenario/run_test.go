@@ -291,10 +291,3 @@ func TestReal(t *testing.T) {
 		}
 	}
 }
-
-func TestTranscriptSaysThatASizeWasTakenAsTheValue(t *testing.T) {
-	out, _, err := runText(t, "run until leader\nwrite leader set dump size=15MB wait\nwrite leader set dump x size=15MB wait", Options{})
-	if err != nil || strings.Count(out, "was taken as the value") != 1 || !strings.Contains(out, "set dump x size=15MB wait\n     ") {
-		t.Errorf("%v:\n%s", err, out)
-	}
-}

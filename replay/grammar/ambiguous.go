@@ -9,6 +9,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/base/plaintext"
+	"raftscope/internal/base/quantity"
 	"raftscope/replay/cond/words"
 )
 
@@ -70,7 +71,15 @@ func isWriteOption(text string) bool {
 	if ok {
 		_, ok = parseDuration(timeout, DurationMin, DurationMax)
 	}
-	return ok || text == waitWord || text == retryWord
+	return ok || isSizeOption(text) || text == waitWord || text == retryWord
+}
+
+func isSizeOption(text string) bool {
+	size, ok := strings.CutPrefix(text, sizePrefix)
+	if ok {
+		_, ok = quantity.ParseSize(size)
+	}
+	return ok
 }
 
 var timesOption = regexp.MustCompile(`^` + timesMark + `\d+$`)
@@ -91,7 +100,8 @@ func checkOperands(c Command, args []words.Word) error {
 		return nil
 	}
 	last, options := args[operandsFrom+len(texts)-1], args[operandsFrom+len(texts):]
-	if last.Quoted || slices.ContainsFunc(options, func(w words.Word) bool { return w.Is(last.Text) }) { // no option occurs twice
+	repeats := func(w words.Word) bool { return w.Is(last.Text) || isSizeOption(w.Text) && isSizeOption(last.Text) }
+	if last.Quoted || slices.ContainsFunc(options, repeats) { // no option occurs twice
 		return nil
 	}
 	what := "value"
@@ -100,6 +110,22 @@ func checkOperands(c Command, args []words.Word) error {
 	} else if len(texts) == 1 {
 		what = "key"
 	}
-	return &Error{Line: c.Position().Line, Column: last.Column, Unfinished: true,
-		Problem: fmt.Sprintf("the %s is missing. If %s is the %[1]s, write %[2]q", what, human.Clip(last.Text, shownMax))}
+	problem := fmt.Sprintf("the %s is missing. If %s is the %[1]s, write %[2]q", what, human.Clip(last.Text, shownMax))
+	return &Error{Line: c.Position().Line, Column: last.Column, Unfinished: true, Problem: problem + sizeAdvice(c)}
+}
+
+// sizeAdvice returns a sentence with the command for a write whose value is meant as its size. For other commands, it returns "".
+func sizeAdvice(c Command) string {
+	w, ok := c.(Write)
+	if !ok || len(w.Args) == 0 {
+		return ""
+	}
+
+	last := len(w.Args) - 1
+	text, isOption := strings.CutPrefix(w.Args[last], sizePrefix)
+	if w.Size, ok = entrySizes.parse(text); !isOption || !ok {
+		return ""
+	}
+	w.Args = append(w.Args[:last:last], "x")
+	return ". To give a size, " + human.TypeMark + Typed(w)
 }

@@ -27,13 +27,6 @@ type File struct {
 	Cluster Cluster // the default, without a position, if there is no cluster command
 	Lines   []Line
 
-	// LossyCuts means that the file's cuts lose messages that TCP would retransmit, without its having asked for that.
-	LossyCuts bool
-	// ConditionalCuts means that some of these have until=.
-	ConditionalCuts bool
-	// TimedCutLine is the line that turns retransmission on for the whole file, by giving a cut a length. It is 0 if none does.
-	TimedCutLine int
-
 	text string // as it was read if it is UTF-8, or else decoded
 }
 
@@ -68,7 +61,7 @@ func (e *fileError) Unwrap() error { return e.Err }
 // *fileError. Otherwise, it wraps the reader's error.
 func ParseFile(name string, r io.Reader) (*File, error) { return ParseFileFor("", name, r) }
 
-// ParseFileFor is ParseFile in a program with an app. A scenario that sends an apply gets that app, unless it names one.
+// ParseFileFor is ParseFile in a program with an app. The scenario gets that app, unless it names another one, or none.
 func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 	data, err := io.ReadAll(io.LimitReader(r, FileBytesMax+1))
 	if err != nil {
@@ -82,9 +75,7 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 	if utf8.Valid(data) {
 		f.text = string(data)
 	}
-	if app != "" && sendsApply(text) {
-		f.Cluster.App = app
-	}
+	f.Cluster.App = app
 	if err := f.parse(text, len(data) > FileBytesMax); err != nil {
 		if at, ok := errors.AsType[*Error](err); ok {
 			return nil, &fileError{File: name, Err: at}
@@ -92,30 +83,6 @@ func ParseFileFor(app, name string, r io.Reader) (*File, error) {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
 	return f, nil
-}
-
-// sendsApply reports whether a text has the words "write NODE apply". They also count in a line with a mistake, so that
-// the error is about that.
-func sendsApply(text string) bool {
-	for line := range strings.Lines(text) {
-		if line = plaintext.TidyString(line); !strings.Contains(line, string(ApplyOp)) {
-			continue // any file may be tried as a scenario, and to scan a long log would take longer than to read it
-		}
-		s, err := words.NewScanner(1, line)
-		for more := err == nil; more; more = s.Separator() {
-			var all []words.Word
-			for w, ok, _ := s.Next(); ok; w, ok, _ = s.Next() {
-				all = append(all, w)
-			}
-			if len(all) > 0 && all[0].Is(noteVerb) {
-				break
-			}
-			if len(all) > 2 && all[0].Is("write") && all[2].Is(string(ApplyOp)) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // Commands returns the commands of all lines, in order.
@@ -136,7 +103,7 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		return Pos{flaw.Line, flaw.Column}.problem(flaw.Error())
 	}
 	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new(f.Cluster.App)}
-	s.decomposed = decomposedInQuotes(text)
+	accents := accentedWords{}
 	commands := 0
 	for number := 1; text != ""; number++ {
 		if number > LinesMax {
@@ -149,6 +116,9 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		}
 		l := Line{Number: number, Saved: line}
 		if l.Commands, l.Text, err = s.parse(number, line); err != nil {
+			return err
+		}
+		if err := accents.check(l); err != nil {
 			return err
 		}
 		l.Reworded, l.Keyed = s.reworded, s.keyed
@@ -170,9 +140,6 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 		}
 	}
 
-	if !s.namesRetransmit {
-		f.chooseRetransmission()
-	}
 	return cmp.Or(checkBack(f.Lines), checkMarks(f.Lines))
 }
 

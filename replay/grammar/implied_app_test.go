@@ -5,13 +5,13 @@ import (
 	"testing"
 )
 
-func TestApplyImpliesTheApp(t *testing.T) {
+func TestScenarioGetsTheProgramsApp(t *testing.T) {
 	for text, want := range map[string]string{
-		"client\nstep; write n1 apply x":        "cluster app=shop\nclient\nstep; write n1 apply x",
-		"cluster seed=2; write n1 apply x":      "cluster seed=2 app=shop; write n1 apply x",
-		"cluster app=bank; write n1 apply x":    "cluster app=bank; write n1 apply x",
-		"write n1 set apply 1 # write n1 apply": "write n1 set apply 1 # write n1 apply",
-		"note a; write n1 apply x":              "note a; write n1 apply x",
+		"client\nstep; write n1 apply x":     "cluster app=shop\nclient\nstep; write n1 apply x",
+		"cluster seed=2; write n1 apply x":   "cluster seed=2 app=shop; write n1 apply x",
+		"cluster app=bank; write n1 apply x": "cluster app=bank; write n1 apply x",
+		"client":                             "cluster app=shop\nclient",
+		"cluster app=none; write n1 set x 1": "cluster app=none; write n1 set x 1",
 	} {
 		if f, err := ParseFileFor("shop", "test", strings.NewReader(text)); err != nil {
 			t.Errorf("%q: %v", text, err)

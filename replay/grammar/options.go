@@ -156,7 +156,7 @@ func worldOptions() []Option {
 		declare("rpc-timeout", FormatDuration(defaultRPCTimeout), duration(time.Millisecond), func(c *Cluster) *time.Duration { return &c.RPCTimeout },
 			"How long a node waits for the response to a request."),
 		declare(retransmitOption, "on", onOrOff, func(c *Cluster) *bool { return &c.Retransmit },
-			"With an rpc-timeout above its default, a message waits out a partition, as in TCP. With off, the partition loses it. In a scenario, the default is off unless a partition has a fixed length."),
+			"With an rpc-timeout above its default, a message waits out a partition, as in TCP. With off, the partition loses it."),
 		declare("inflight", "2", number(1, bounds.InFlightMax), func(c *Cluster) *int { return &c.Inflight },
 			"How many AppendEntries requests a leader has in flight to one follower. 1 turns pipelining off."),
 		declare("quiet", "on", onOrOff, func(c *Cluster) *bool { return &c.Quiet },

@@ -130,8 +130,6 @@ type script struct {
 	base    *Cluster // what a cluster command changes; nil: the default
 	options *Cluster // see Parser.Options
 
-	namesRetransmit bool // the cluster command has retransmitOption
-
 	roles      bool    // see Parser.Roles
 	app        *string // see Parser.App
 	shown      string  // see Parser.Shown
@@ -143,8 +141,7 @@ type script struct {
 	keyed    []Command // see Line.Keyed
 	inHint   bool      // the line is from a hint, so nobody reads its error
 
-	recorded   bool            // see Parser.Recorded
-	decomposed map[string]bool // see decomposedInQuotes
+	recorded bool // see Parser.Recorded
 }
 
 func (s *script) line(scanner *words.Scanner) ([]Command, error) {

@@ -24,8 +24,7 @@ func (r *Reader) cluster() Command {
 		c.App = *r.script.app
 	}
 	given := r.options(r.optionsOf(&c))
-	_, r.script.namesRetransmit = given[retransmitOption+"="]
-	if !r.script.namesRetransmit && r.script.recorded {
+	if _, isNamed := given[retransmitOption+"="]; !isNamed && r.script.recorded {
 		c = c.withoutRetransmission()
 	}
 	if conflict := c.conflict(); conflict.expected != "" {

@@ -53,46 +53,18 @@ func TestRecordsAcceptsTheClusterOfAnEarlierRelease(t *testing.T) {
 	}
 }
 
-func TestScenarioRetransmitsIfACutHasALength(t *testing.T) {
-	const long = "cluster rpc-timeout=5s"
-	for _, c := range []struct {
-		cluster, commands  string
-		retransmits, lossy bool
-	}{
-		{long, "cut n1 | n2 ; advance 150ms ; heal", true, false},
-		{long, "cut n1 | n2 for=150ms", true, false},
-		{long, "isolate leader for=2s", true, false},
-		{long, "isolate leader ; write n1 set x 1 ; advance 2s ; heal", true, false},
-		{long, "cut n1 | n2 ; run until leader ; heal ; advance 1s ; heal", false, true},
-		{long, "advance 1s ; cut n1 | n2 ; heal", false, true},
-		{long, "cut n1 | n2 ; advance 1s", false, true},
-		{long, "advance 1s", false, false},
-		{long + " retransmit=on", "cut n1 | n2 ; run until leader ; heal", true, false},
-		{long + " retransmit=off", "cut n1 | n2 for=150ms", false, false},
-		{"cluster", "cut n1 | n2 ; run until leader ; heal", false, false},
-	} {
-		f, err := ParseFile("scenario", strings.NewReader(c.cluster+"\n"+c.commands))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if f.Cluster.Retransmits() != c.retransmits || f.LossyCuts != c.lossy {
-			t.Errorf("%s ; %s: got %s, and LossyCuts is %t", c.cluster, c.commands, f.Cluster, f.LossyCuts)
-		}
-	}
-}
-
-func TestOtherOptionsKeepTheTimedCut(t *testing.T) {
-	f, err := ParseFile("scenario", strings.NewReader("cluster rpc-timeout=5s\ncut n1 for=1s"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for options, want := range map[string]int{"seed=7": 2, "retransmit=off": 0, "rpc-timeout=500ms": 0} {
-		cluster, err := f.Cluster.With(options)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if changed, err := f.WithCluster(cluster); err != nil || changed.TimedCutLine != want {
-			t.Errorf("%s: got %+v, %v, want line %d", options, changed, err, want)
+func TestLaterLinesDoNotChangeTheCluster(t *testing.T) {
+	for options, want := range map[string]bool{"rpc-timeout=5s": true, "rpc-timeout=5s retransmit=off": false, "rpc-timeout=500ms": false} {
+		for _, commands := range []string{
+			"", "cut n1 | n2 ; run until leader ; heal", "cut n1 | n2 ; advance 150ms ; heal", "cut n1 for=150ms", "cut n1 for=1s until=leader n2",
+		} {
+			f, err := ParseFile("scenario", strings.NewReader("cluster "+options+"\n"+commands))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if f.Cluster.Retransmits() != want || f.Cluster != f.Commands()[0] {
+				t.Errorf("%s ; %s: got %s", options, commands, f.Cluster)
+			}
 		}
 	}
 }

@@ -1,9 +1,6 @@
 package grammar
 
 import (
-	"fmt"
-	"strings"
-
 	"raftscope/internal/base/quantity"
 	"raftscope/replay/cond/words"
 )
@@ -56,21 +53,6 @@ func (r *Reader) entrySize(size *quantity.Size) bool {
 		r.Fail(v, "a size from "+entrySizes.Range)
 	}
 	return ok
-}
-
-// Remark returns what a user should know about a command that is valid, but probably means something else. Mostly that is "".
-func Remark(c Command) string {
-	w, ok := Plain(c).(Write)
-	if !ok || len(w.Args) == 0 || w.Size != 0 {
-		return ""
-	}
-	value := w.Args[len(w.Args)-1]
-	text, isOption := strings.CutPrefix(value, sizePrefix)
-	if w.Size, ok = entrySizes.parse(text); !isOption || !ok {
-		return "" // earlier releases took it as a value, so it cannot be refused
-	}
-	w.Args = append(w.Args[:len(w.Args)-1:len(w.Args)-1], "x")
-	return fmt.Sprintf("%s was taken as the value. To give a size, type: %s", value, w)
 }
 
 // Bandwidth limits the links from Left to Right. Unless OneWay is set, it also limits the other direction.

@@ -36,9 +36,9 @@ func (s *script) parse(number int, line string) (all []Command, read string, err
 		all, err = s.attempt(number, line)
 		return all, line, s.explain(line, err)
 	}
-	read = s.compose(eachBare(line, func(word string) string { return strings.Map(plaintext.Plain, word) }))
+	read = compose(eachBare(line, func(word string) string { return strings.Map(plaintext.Plain, word) }))
 	// If an unusual space cannot separate words, it is part of one, like the wide space in a Japanese name.
-	joined := s.compose(eachBare(line, plainEnds))
+	joined := compose(eachBare(line, plainEnds))
 	defer func(strict bool) { s.strict = strict }(s.strict)
 	for _, s.strict = range []bool{true, s.strict} { // a standard form wins, with either kind of space
 		if all, err = s.attempt(number, read); err == nil {
@@ -79,35 +79,47 @@ func (s *script) attempt(number int, line string) ([]Command, error) {
 }
 
 // compose joins letters with their accents, except in quotes and paths.
-func (s *script) compose(line string) string {
+func compose(line string) string {
 	return eachBare(line, func(word string) string {
-		if _, text, _ := splitWord(word); s.decomposed[word] || s.decomposed[text] || strings.HasPrefix(word, fromPrefix) {
+		if strings.HasPrefix(word, fromPrefix) {
 			return word
 		}
 		return plaintext.Compose(word)
 	})
 }
 
-// decomposedInQuotes returns the words of a file that have separate accents, and keep them because they are in quotes.
-// They must keep them everywhere, or "café" and café would be different keys.
-func decomposedInQuotes(file string) map[string]bool {
-	all := map[string]bool{}
-	for line := range strings.Lines(file) {
-		if plaintext.Compose(line) == line {
+// accentedWords has the words of a file whose accents are separate characters. The value says if the word is in quotes.
+type accentedWords map[string]bool
+
+// check refuses such a word if the file has it both with and without quotes. Only the quotes keep the accents separate, so
+// "café" and café would be different keys.
+func (seen accentedWords) check(l Line) error {
+	if plaintext.Compose(l.Saved) == l.Saved {
+		return nil
+	}
+
+	for _, span := range token.FindAllStringIndex(l.Saved, -1) {
+		word := l.Saved[span[0]:span[1]]
+		if word[0] == '#' || word == noteVerb && strings.HasPrefix(l.Saved, noteVerb) {
+			break
+		}
+
+		_, text, _ := splitWord(word)
+		isQuoted := word[0] == '"'
+		if isQuoted {
+			text = word[1 : len(word)-1]
+		}
+		if plaintext.Compose(text) == text || strings.HasPrefix(word, fromPrefix) {
 			continue
 		}
-		for _, text := range token.FindAllString(line, -1) {
-			if text[0] == '#' || text == noteVerb && strings.HasPrefix(line, noteVerb) {
-				break
-			}
-			if text[0] == '"' {
-				for word := range strings.FieldsSeq(text[1 : len(text)-1]) {
-					all[word] = true
-				}
-			}
+
+		if wasQuoted, ok := seen[text]; ok && wasQuoted != isQuoted {
+			at := Pos{l.Number, 1 + utf8.RuneCountInString(l.Saved[:span[0]])}
+			return at.problem("the accents of this word give it other bytes in quotes than without them. Put it in quotes everywhere")
 		}
+		seen[text] = isQuoted
 	}
-	return all
+	return nil
 }
 
 // plainSpaces is the part of tidying that moves no column, for completion.

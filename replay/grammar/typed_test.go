@@ -62,7 +62,11 @@ func TestOperandsAsTyped(t *testing.T) {
 		`set k "wait"`: "k|wait", "set k wait wait": "k|wait", "cas k wait go": "k|wait|go", "set k x2": "k|x2", "incr retry wait": "retry",
 		"set a=b c": "a=b|c", "set l’été 5”": "l’été|5”", "set k 'tis": "k|'tis", "set k 1ms-3ms": "k|1ms-3ms",
 		"set k \"“e\u0301”\u00a0\u200b \"":              "k|“e\u0301”\u00a0\u200b ",
-		"set e\u0301 1\nread n1 get \"e\u0301\"":        "e\u0301|1",
+		"set e\u0301 1\nwrite n1 set k \"e\u0301 a\"":   "é|1",
+		"set \"e\u0301\" 1\nread n1 get \"e\u0301\"":    "e\u0301|1",
+		`set k "size=15MB"`:                             "k|size=15MB",
+		"set k size=large":                              "k|size=large",
+		"set k size=1KB size=15MB":                      "k|size=1KB",
 		"set e\u0301 1\n# \"e\u0301\" is not a command": "é|1",
 	} {
 		f, err := ParseFile("a", strings.NewReader("write n1 "+text))
@@ -74,8 +78,36 @@ func TestOperandsAsTyped(t *testing.T) {
 	}
 }
 
+func TestAccentsWithAndWithoutQuotes(t *testing.T) {
+	for _, text := range []string{
+		"write n1 set e\u0301 1\nread n1 get \"e\u0301\"",
+		"write n1 set k \"e\u0301\"\nread n1 get e\u0301",
+	} {
+		_, err := ParseFile("a", strings.NewReader(text))
+		if err == nil || !strings.HasPrefix(err.Error(), "a:2:13: the accents") {
+			t.Errorf("%+q: got %v", text, err)
+		}
+	}
+}
+
+func TestSizeIsNoValue(t *testing.T) {
+	const missing = `the value is missing. If size=15MB is the value, write "size=15MB". To give a size, type: `
+	for line, want := range map[string]string{
+		"write n1 set k size=15MB":         missing + "write n1 set k x size=15MB",
+		"write n1 append k size=15MB wait": missing + "write n1 append k x size=15MB wait",
+		"write n1 cas k a size=15MB x2":    missing + "write n1 cas k a x x2 size=15MB",
+		"set k size=15MB":                  missing + "write leader set k x size=15MB",
+		"write n1 set k size=9GB":          `write "size=9GB"`,
+	} {
+		if _, err := ParseLine(1, line); err == nil || !strings.HasSuffix(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", line, err, want)
+		}
+	}
+}
+
 func TestRecordedCommandsAreLiteral(t *testing.T) {
 	for recorded, typed := range map[string]string{
+		"write n1 set x size=15MB wait":        `write n1 set x "size=15MB" wait`,
 		"write n1 set x=1 wait":                `write n1 set x=1 "wait"`,
 		`write n1 cas "a b" “c” retry wait`:    `write n1 cas "a b" "“c”" "retry" wait`,
 		"read n1 get e\u0301":                  "read n1 get \"e\u0301\"",

@@ -60,12 +60,3 @@ func TestShortCutHasTheErrorOfItsEnding(t *testing.T) {
 		}
 	}
 }
-
-func TestConditionalCutHasNoFixedLength(t *testing.T) {
-	for ending, want := range map[string]bool{"for=1s": false, "for=1s until=leader n2": true} {
-		f, err := ParseFile("cut", strings.NewReader("cluster rpc-timeout=10s\ncut n1 "+ending))
-		if err != nil || f.ConditionalCuts != want || f.Cluster.Retransmits() == want {
-			t.Errorf("%s: got %+v, %v", ending, f, err)
-		}
-	}
-}

@@ -60,9 +60,5 @@ func (f *File) WithCluster(c Cluster) (*File, error) {
 		lines[at] = fmt.Sprintf("%s ; %s", c, f.Lines[at].Text)
 	}
 
-	changed, err := ParseFile(f.Name, strings.NewReader(strings.Join(lines, "\n")+"\n"))
-	if err == nil && c.Retransmits() { // the new text names the option, but the user's file still does not
-		changed.TimedCutLine = f.TimedCutLine
-	}
-	return changed, err
+	return ParseFile(f.Name, strings.NewReader(strings.Join(lines, "\n")+"\n"))
 }

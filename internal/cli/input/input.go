@@ -150,8 +150,11 @@ func isScenario(text []byte) bool {
 	if len(text) > grammar.FileBytesMax {
 		return false
 	}
-	file, err := grammar.ParseFileFor("any", "", bytes.NewReader(text))
-	return err == nil && len(file.Commands()) > 0
+	parses := func(app string) bool {
+		file, err := grammar.ParseFileFor(app, "", bytes.NewReader(text))
+		return err == nil && len(file.Commands()) > 0
+	}
+	return parses("") || parses("any")
 }
 
 // ErrorTextMax is the size of the largest FailedDownload, in bytes.

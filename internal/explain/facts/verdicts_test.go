@@ -91,7 +91,7 @@ func TestTwinsHaveTheirOwnFates(t *testing.T) {
 
 // n1 wins with the votes of n2 and n3. n5 has that of n4, and its request to n3 is held. The long timeouts let its campaign
 // last into a later window.
-const splitVote = `cluster nodes=5 leader=n1 PreVoteDisabled=true HeartbeatTimeout=10s ElectionTimeout=10s rpc-timeout=10s
+const splitVote = `cluster nodes=5 leader=n1 PreVoteDisabled=true HeartbeatTimeout=10s ElectionTimeout=10s rpc-timeout=10s retransmit=off
 run until leader ; run until logs equal and idle
 BEFORE
 crash all ; restart all ; advance 10ms

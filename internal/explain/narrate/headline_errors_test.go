@@ -46,7 +46,7 @@ func TestCausesOfAnswers(t *testing.T) {
 		"target is cut off":    {"", "cut n1 | n2; transfer n1 wait", transfer, 1, "failed|n1 was cut off|n2 is the leader now"},
 		"target lags":          {"rpc-timeout=9s", "delay append n1 by=3s; write n2 set a 1 wait; write n2 set a 2 wait; transfer n1 wait", transfer, 1, "rule 1"},
 		"target backs off":     {"", "crash n1; write n2 set a 1 wait; advance 24s; restart n1; advance 50ms; transfer n1 wait", transfer, 1, "n1 did not get all entries|backoff"},
-		"no handover":          {"rpc-timeout=9s", "cut n2 | n1 n3; transfer n1 wait", transfer, 1, "stepped down during the transfer, because its lease"},
+		"no handover":          {"rpc-timeout=9s retransmit=off", "cut n2 | n1 n3; transfer n1 wait", transfer, 1, "stepped down during the transfer, because its lease"},
 		"timeout":              {"", "delay append n2 by=1s; write n2 set a 1; advance 5ms; write n2 set b 1 timeout=100ms wait", write, 2, "Its timeout of 100 ms ended"},
 		"buffer":               {"BatchApplyCh=true", "delay append n2 by=1s count=1; write n2 set a 1; advance 5ms; write n2 set b 1 timeout=100ms wait", write, 2, "was in the buffer of BatchApplyCh=true"},
 		"full buffer":          {"BatchApplyCh=true MaxAppendEntries=2", "delay append n2 by=1s; write n2 set a 1 x3; advance 5ms; write n2 set b 1 timeout=100ms wait", write, 4, "was full: it holds MaxAppendEntries=2"},

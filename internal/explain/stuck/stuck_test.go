@@ -348,7 +348,7 @@ func TestWhyNoWinner(t *testing.T) {
 	const heldVoter = "hold disk n3; write n1 set a 1 wait; cut n1 | n2 n3"
 	for name, c := range map[string]struct{ text, want string }{
 		"held voter":   {sized("") + heldVoter, "n3 does not answer n2: its disk has been busy with the write of entry # for # s (held by rule 1)"},
-		"long timeout": {sized("rpc-timeout=1m") + heldVoter, "n3 does not answer n2: its disk …"},
+		"long timeout": {sized("rpc-timeout=1m retransmit=off") + heldVoter, "n3 does not answer n2: its disk …"},
 		"cut snapshot": {sized(largeSnapshots) + n3Late + "advance 8s; cut n1 | n2 n3",
 			"n3 does not answer n2: it has been waiting for the bytes of n1's snapshot for # s, and that link is cut"},
 		"old addresses": {sized("") + "crash n2; crash n3; write n1 set a 1; advance 1s; address n2 10.0.0.2; address n3 10.0.0.3; restart n2; restart n3",

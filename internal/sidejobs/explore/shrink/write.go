@@ -73,6 +73,9 @@ func head(class knownbugs.Class, what ...string) string {
 
 // typed returns a command as you would type it: without the error of a fault, if that is the default.
 func typed(cmd grammar.Command) string {
+	if c, ok := cmd.(grammar.Cluster); ok {
+		return scenario.ClusterLine(c)
+	}
 	if f, ok := cmd.(grammar.Fault); ok && f.With != "" {
 		short := strings.Replace(f.String(), " with="+f.With, "", 1)
 		if same := grammar.Recorded(short); same != nil && same.String() == f.String() {
