@@ -11,31 +11,52 @@ import (
 const logWithMicroseconds = "2025-03-09T10:00:00.000Z [WARN]  raft: failed to contact: server-id=s2 time=900µs\n" +
 	"2025-03-09T10:00:01.000Z [WARN]  raft: failed to contact quorum of nodes, stepping down\n"
 
-func TestOtherEncodingsAreNamed(t *testing.T) {
+var textsByCommand = map[string]string{
+	"run":         "# a µ\nrun until leader\n",
+	"open --text": logWithMicroseconds,
+	"events":      `{"type":"header","versions":{"a":"µ"}}` + "\n" + `{"type":"end"}` + "\n",
+}
+
+func TestOtherLineEndsAreNamed(t *testing.T) {
 	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	saveAs(t, "logs/good.log", logWithMicroseconds)
-	for cause, save := range map[string]func(string) string{
-		"UTF-16 without a BOM: save it as UTF-8": func(text string) string { return inUTF16(text)[2:] },
-		"Windows-1252: save it as UTF-8":         strings.NewReplacer("µ", "\xb5").Replace,
-		"LF or CR LF: save it as UTF-8":          strings.NewReplacer("\n", "\r").Replace,
-	} {
-		for command, text := range map[string]string{
-			"run":         "# a µ\nrun until leader\n",
-			"open --text": logWithMicroseconds,
-			"events":      `{"type":"header","versions":{"a":"µ"}}` + "\n" + `{"type":"end"}` + "\n",
-		} {
-			saveAs(t, "one/a.txt", save(text))
-			for _, arg := range []string{"one/a.txt", "one", "-"} {
-				if all := answers(t, save(text), command+" "+arg, "raftscope:"); !strings.Contains(all, cause) {
-					t.Errorf("%s %s: got %s, expected %s", command, arg, all, cause)
-				}
+	const cause = "Save the file with LF or CR LF line ends"
+	save := strings.NewReplacer("\n", "\r").Replace
+	for command, text := range textsByCommand {
+		saveAs(t, "one/a.txt", save(text))
+		for _, arg := range []string{"one/a.txt", "one", "-"} {
+			if all := answers(t, save(text), command+" "+arg, "raftscope:"); !strings.Contains(all, cause) {
+				t.Errorf("%s %s: got %s, expected %s", command, arg, all, cause)
 			}
 		}
-		saveAs(t, "logs/other", save(logWithMicroseconds))
-		if all := answers(t, "", "open --text logs", "logs/other was not read"); !strings.Contains(all, cause) {
-			t.Errorf("got %s, expected %s", all, cause)
-		}
+	}
+	saveAs(t, "logs/other", save(logWithMicroseconds))
+	if all := answers(t, "", "open --text logs", "logs/other was not read"); !strings.Contains(all, cause) {
+		t.Errorf("got %s, expected %s", all, cause)
+	}
+}
+
+func TestTextThatIsNotUTF8IsNamed(t *testing.T) {
+	tier.Slow(t)
+	t.Chdir(t.TempDir())
+	badByte := strings.NewReplacer("µ", "\xb5").Replace
+	withoutBOM := func(text string) string { return inUTF16(text)[2:] }
+	for _, c := range []struct {
+		command string
+		save    func(string) string
+		want    string
+	}{
+		{"run", badByte, "raftscope: NAME:1:5: byte 0xb5 is not UTF-8 text. Save the file as UTF-8"},
+		{"run", withoutBOM, "raftscope: NAME:1:2: byte 0x00 is not UTF-8 text. Save the file as UTF-8"},
+		{"events", badByte, "raftscope: NAME:1: byte 0xb5 is not UTF-8 text. Save the file as UTF-8"},
+		{"open --text", badByte, "NAME has 1 line with a NUL, a stray CR or bytes that are not UTF-8, at line 1"},
+		{"open --text", withoutBOM, "raftscope: NAME is a binary file of an unknown format, or text that is not UTF-8"},
+	} {
+		text := c.save(textsByCommand[c.command])
+		saveAs(t, "a.txt", text)
+		answers(t, "", c.command+" a.txt", strings.Replace(c.want, "NAME", "a.txt", 1))
+		answers(t, text, c.command+" -", strings.Replace(c.want, "NAME", "stdin", 1))
 	}
 }
 

@@ -91,7 +91,7 @@ func TestTypedFiles(t *testing.T) {
 	const begin = "cluster nodes=3 seed=7\nrun until leader\n"
 	const notes = "Node  ID  Address  State  Voter\ns1    s1  192.0.2.1:8300  leader  true\n"
 	const trace = "LIBDQLITE[000100] 2026-03-01T10:00:00.000000000 000101 DEBUG   sm_obs  src/lib/sm.c:25  exec pid: 100 sm_id: 1 START | \n"
-	const legacy = "raftscope: a.txt:1:5: byte 0xf6 is not UTF-8. The file may be in Windows-1252: save it as UTF-8"
+	const legacy = "raftscope: a.txt:1:5: byte 0xf6 is not UTF-8 text. Save the file as UTF-8"
 	for _, c := range []struct{ command, text, want string }{
 		{"run", begin + "write leader set x wait\n", "raftscope: a.txt:3:20: the value is missing"},
 		{"run", begin + "write leader set 名前\u3000太郎 wait\nread leader get 名前 wait\n", "get 名前: told ok, 太郎"},

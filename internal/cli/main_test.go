@@ -86,7 +86,7 @@ func TestWrongUsageAndInput(t *testing.T) {
 		{name: "name with escapes", args: []string{"run", dir + "/\x1b[2J"}, want: "raftscope: open " + dir + "/"},
 		{name: "parse error", args: []string{"run", wrong}, want: "raftscope: " + wrong + `:2:1: unknown word "wirte". Did you mean "write"?`},
 		{name: "line of 10 MB", args: []string{"run", long}, want: "raftscope: " + long + ":1:65537: the line is longer than 65536 bytes"},
-		{name: "binary", args: []string{"run", binary}, want: "raftscope: " + binary + ":1:8: found a NUL byte"},
+		{name: "binary", args: []string{"run", binary}, want: "raftscope: " + binary + ":1:8: byte 0x00 is not UTF-8 text"},
 		{name: "standard input", args: []string{"run", "-"}, in: "cluster nodes=99\n", want: `raftscope: stdin:1:15: got "99", expected a value for nodes: 1 to 9`},
 		{name: "never reached", args: []string{"run", "-"}, in: "cluster nodes=1\nrun until commit n1 > 99 timeout=2s", want: `raftscope: stdin:2:1: timed out after 2s of virtual time: expected "commit n1 > 99", but n1 has committed 2`},
 		{name: "no schedules", args: []string{"run", "--schedules", "0", "-"}, want: `raftscope: --schedules: got "0", expected a number from 1 to 1000000`, hint: "For help, type: raftscope run --help"},

@@ -101,7 +101,7 @@ func TestRecoverHidesNothing(t *testing.T) {
 		{"all space", `raftscope: In space/peers.json, the address of alpha is "alpha\u00a0", with a space`},
 		{"all bom", "! In bom/peers.json, there is a byte order mark (BOM). Raft refuses that"},
 		{"all utf16", "! In utf16/peers.json, there is a byte order mark (BOM)."},
-		{"all wide", "raftscope: wide/peers.json is unreadable: line 1: found a NUL byte."},
+		{"all wide", "raftscope: wide/peers.json is unreadable: line 1: byte 0x00 is not UTF-8 text."},
 		{"all empty", "raftscope: empty/peers.json is unreadable: it is empty."},
 		{"all cut", "raftscope: cut/new-peers.json is unreadable: it ends before its closing bracket."},
 		{"all list", "raftscope: In list/peers.json, the servers are only addresses. Raft needs protocol 2"},

@@ -14,13 +14,10 @@ type Flaw struct {
 
 // Error returns the cause and the remedy, without the position.
 func (f *Flaw) Error() string {
-	switch f.Byte {
-	case 0:
-		return "found a NUL byte. The file may be in UTF-32, or in UTF-16 without a BOM: save it as UTF-8"
-	case '\r':
-		return "found a CR that is not part of a CR LF. Lines must end in LF or CR LF: save it as UTF-8 with such line ends"
+	if f.Byte == '\r' {
+		return "found a CR that is not part of a CR LF. Save the file with LF or CR LF line ends"
 	}
-	return fmt.Sprintf("byte 0x%02x is not UTF-8. The file may be in Windows-1252: save it as UTF-8", f.Byte)
+	return fmt.Sprintf("byte 0x%02x is not UTF-8 text. Save the file as UTF-8", f.Byte)
 }
 
 // What describes the file, as the end of "PATH is ...".
@@ -59,34 +56,14 @@ func flawAt(text []byte, at int) *Flaw {
 // HeadSize is how many bytes of a file CheckHead looks at.
 const HeadSize = 256 << 10
 
-// CheckHead is Check for the undecoded beginning of a file that may be damaged, like a log after a power cut. It only returns a flaw
-// that comes from how the whole file was saved. It returns nil for binary data.
+// CheckHead is Check for the undecoded beginning of a file that may be damaged, like a log after a power cut. It only refuses a text
+// whose line ends are wrong throughout, because that has no lines to read. It returns nil for binary data.
 func CheckHead(begin []byte) *Flaw {
 	text := Decode(begin[:min(len(begin), HeadSize)])
-	switch {
-	case hasNULsBetweenLetters(text):
-		return flawAt(text, bytes.IndexByte(text, 0))
-	case !IsText(text):
-		return nil
-	case hasOtherLineEnds(text):
+	if IsText(text) && hasOtherLineEnds(text) {
 		return flawAt(text, bytes.IndexByte(text, '\r'))
 	}
-	return checkMicroseconds(text)
-}
-
-// sampleSize is how many bytes tell text from binary data.
-const sampleSize = 4096
-
-// hasNULsBetweenLetters reports whether NULs follow single characters all over a text. Damage leaves them in a few long runs.
-func hasNULsBetweenLetters(text []byte) bool {
-	text = text[:min(len(text), sampleSize)]
-	padded := 0
-	for i := 1; i < len(text); i++ {
-		if text[i] == 0 && text[i-1] >= ' ' && text[i-1] <= '~' {
-			padded++
-		}
-	}
-	return padded > 1 && padded > len(text)/6 // in UTF-32, it is a quarter at most
+	return nil
 }
 
 // hasOtherLineEnds reports whether the lines end in CR or CR CR LF. A progress bar in a log also has CRs, but other lines surround it.
@@ -96,15 +73,8 @@ func hasOtherLineEnds(text []byte) bool {
 	return unix <= appended && bytes.Count(text, []byte("\r")) > unix
 }
 
-// checkMicroseconds finds a duration like 12µs in Windows-1252 or Latin-1. A torn character never leaves that, because it keeps its first byte.
-func checkMicroseconds(text []byte) *Flaw {
-	for at := 1; at < len(text)-1; at++ {
-		if text[at] == 0xb5 && text[at+1] == 's' && text[at-1] >= '0' && text[at-1] <= '9' {
-			return flawAt(text, at)
-		}
-	}
-	return nil
-}
+// sampleSize is how many bytes tell text from binary data.
+const sampleSize = 4096
 
 // IsText tells decoded text from binary data. It allows a few odd bytes, since logs can quote anything.
 func IsText(text []byte) bool {

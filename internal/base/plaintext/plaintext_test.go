@@ -49,10 +49,15 @@ func TestOtherFormsAreRefused(t *testing.T) {
 		strings.ReplaceAll(text, "\n", "\r"):                                 {1, 3, '\r'},
 		strings.ReplaceAll(text, "\n", "\r\r\n"):                             {1, 3, '\r'},
 	} {
-		for _, got := range []*Flaw{Check(Decode([]byte(saved))), CheckHead([]byte(saved))} {
-			if got == nil || *got != want || !strings.Contains(got.Error(), "save it as UTF-8") {
-				t.Errorf("%q: got %#v, want %#v", saved, got, want)
+		remedy := "is not UTF-8 text. Save the file as UTF-8"
+		if want.Byte == '\r' {
+			remedy = "Save the file with LF or CR LF line ends"
+			if got := CheckHead([]byte(saved)); got == nil || *got != want {
+				t.Errorf("%q: its head has %#v, want %#v", saved, got, want)
 			}
+		}
+		if got := Check(Decode([]byte(saved))); got == nil || *got != want || !strings.HasSuffix(got.Error(), remedy) {
+			t.Errorf("%q: got %#v, want %#v", saved, got, want)
 		}
 	}
 }

@@ -116,7 +116,7 @@ func sniff(ctx context.Context, path string) (kind, string) {
 	case isRandom(begin):
 		return kindOther, "random bytes, perhaps encrypted"
 	}
-	return kindOther, "a binary file of an unknown format"
+	return kindOther, "a binary file of an unknown format, or text that is not UTF-8"
 }
 
 func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", fsutil.Reason(err)) }

@@ -25,7 +25,7 @@ type Escaped struct {
 }
 
 // EscapeFileNames escapes the file names of a typed line that keep their backslashes. A name does if its escapes are invalid, or give
-// a control character.
+// a control character or invalid UTF-8.
 func EscapeFileNames(line string) Escaped {
 	e := Escaped{Text: line, typed: line}
 	if !strings.Contains(line, `\`) {
@@ -135,15 +135,13 @@ func (s *splitter) endsWord(at int) bool {
 	return isBlank(next) || next == ';' || isInvisible
 }
 
-// isMangled reports whether escapes have put a control character into a name.
-func isMangled(name, typed string) bool { return countControls(name) > countControls(typed) }
+// isMangled reports whether escapes have put something other than text into a name, like the \t in "C:\temp" or the \202 in "C:\2024".
+func isMangled(name, typed string) bool {
+	return !utf8.ValidString(name) || countControls(name) > countControls(typed)
+}
 
-// countControls reads a byte that is no UTF-8 as Latin-1. So the \202 in "C:\2024 runs" is a control character, and \xe9 is none.
 func countControls(text string) (n int) {
-	for at, r := range text {
-		if _, size := utf8.DecodeRuneInString(text[at:]); size == 1 {
-			r = rune(text[at])
-		}
+	for _, r := range text {
 		if unicode.IsControl(r) || words.IsControl(r) {
 			n++
 		}

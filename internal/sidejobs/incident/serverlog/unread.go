@@ -89,7 +89,7 @@ func (s *Story) unreadFinding(all []Unread) Finding {
 	for i, u := range all {
 		if u.Why == UnreadBytes {
 			damaged += u.Lines
-			aboutBytes = "A power cut can leave such bytes. If a file is in another encoding, such as Windows-1252, save it as UTF-8."
+			aboutBytes = "A power cut can leave such bytes. If a file is in another encoding, save it as UTF-8."
 		} else {
 			lines += u.Lines
 		}
