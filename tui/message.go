@@ -24,6 +24,8 @@ type message struct {
 
 	unhealed bool // it names the faults that heal has left
 
+	held string // see hold
+
 	warning, warned string // the warnings of this key and of the one before
 }
 
@@ -54,6 +56,27 @@ func (g *message) fail(err error) bool {
 		g.bad, g.busy = true, false
 	}
 	return err != nil
+}
+
+// hold shows an error before any other text, until the user presses a key or clicks. It ignores nil. What the cockpit says as it
+// opens would replace an ordinary message before anybody has read it.
+func (g *message) hold(err error) {
+	if err != nil {
+		g.held = oneLine(err.Error())
+	}
+}
+
+// release ends what hold shows.
+func (g *message) release() { g.held = "" }
+
+// withHeld returns the message as it is shown.
+func (g *message) withHeld() message {
+	shown := *g
+	if g.held != "" {
+		shown.text = strings.TrimSuffix(g.held+"; "+g.text, "; ")
+		shown.bad = true
+	}
+	return shown
 }
 
 func (g *message) clear() {

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"context"
+	"errors"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -94,12 +95,13 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		m.dbg.StartReading()
 	}
 	m.display = newDisplay(&m.scene, m.subjects(), &m.watch.pane, opt)
-	m.entered = prompt.Open(opt.History)
+	entered, err := prompt.Open(opt.History)
+	m.entered = entered
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
 	}
 	m.pace.speeds = firstSpeeds()
-	m.message.fail(m.settings.read(opt.Settings, &m.display, &m.pace))
+	m.message.hold(errors.Join(m.settings.read(opt.Settings, &m.display, &m.pace), err))
 	if src.Lesson != nil {
 		m.branch().walk = walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events())
 	}

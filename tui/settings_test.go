@@ -49,6 +49,30 @@ func TestSettings(t *testing.T) {
 	open(theme.None).shows("your settings cannot be read")
 }
 
+func TestUnreadableFilesAreNamedDespiteANotice(t *testing.T) {
+	src := sevenSource(t)
+	src.Notice = "welcome back"
+	t.Chdir(t.TempDir())
+	const text = "theme light\rlabels names\r"
+	if err := os.WriteFile("mine", []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for what, with := range map[string]option{"settings": withSettings("mine"), "history": withHistory("mine")} {
+		problem := "your " + what + " cannot be read: mine, line 1: found a CR"
+		c := newCockpit(t, src, 120, 36, with)
+		c.shows(problem)
+		c.shows("welcome")
+		c.command("theme dark")
+		c.hides(problem)
+
+		c.saveSettings()
+		if after, _ := os.ReadFile("mine"); string(after) != text {
+			t.Errorf("the %s became %q", what, after)
+		}
+	}
+}
+
 // theme auto follows the terminal, even if another theme was chosen first.
 func TestThemeAuto(t *testing.T) {
 	c := newCockpit(t, sevenSource(t), 80, 24, withTheme(theme.Dark))

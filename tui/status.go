@@ -58,7 +58,7 @@ func (m *Model) status() *status {
 		ask: m.ask, last: b.Report(),
 		busy: m.queue.busy, doing: m.queue.doing(),
 		pace: m.pace, load: m.branch().clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(b.Report()),
-		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message,
+		branch: branchName(m.dbg, m.display.size.W), stage: m.stage(), bug: m.bugView(), message: m.message.withHeld(),
 		toLive: m.returnsToLive(), truncates: m.display.truncation.InProgress(), awaitsStop: m.dbg.AwaitsStop(), outdated: m.tail.outdated,
 	}
 	if st.waits = m.paging.waiting(); st.waits {

@@ -55,6 +55,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.stats.key()
 		m.pace.lastKey = m.clock.Now()
 		m.message.key()
+		m.message.release()
 		m.clicked.interrupt()
 		if !m.stopsWait(msg) {
 			m.onKey(msg.String(), msg.Text)
@@ -62,6 +63,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.PasteMsg:
 		m.onPaste(msg.Content)
 	case tea.MouseClickMsg:
+		m.message.release()
 		m.onClick(msg.Mouse())
 	case tea.MouseMotionMsg:
 		m.onDrag(msg.Mouse())

@@ -1,10 +1,7 @@
 package fsutil
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -50,60 +47,25 @@ func inHome(folder string) string {
 	return filepath.Join(home, folder)
 }
 
-// errNoFile means that a path is empty, or that something other than a file is there.
-var errNoFile = errors.New("not a regular file")
-
 // ReadUserFile returns all lines of a file, without blanks around them. A file of more than bytesMax is an error, because a
-// caller that wrote back a part of it would lose the rest. So is a plaintext.Flaw.
-func ReadUserFile(path string, bytesMax int64) ([]string, error) {
-	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Size() > bytesMax {
-		return nil, fmt.Errorf("%s has %d bytes, expected at most %d", path, info.Size(), bytesMax)
+// caller that wrote back a part of it would lose the rest. So is a plaintext.Flaw. Any other error is an *fs.PathError.
+func ReadUserFile(path string, bytesMax int64) (lines []string, err error) {
+	data, err := ReadHead(path, bytesMax+1)
+	if err != nil {
+		return nil, &fs.PathError{Op: "read", Path: path, Err: err}
 	}
-	text, err := tail(path, bytesMax)
+	if int64(len(data)) > bytesMax {
+		return nil, fmt.Errorf("%s has more than %d bytes", path, bytesMax)
+	}
+
+	text := plaintext.Decode(data)
 	if flaw := plaintext.Check(text); flaw != nil {
 		return nil, fmt.Errorf("%s, line %d: %w", path, flaw.Line, flaw)
 	}
-	return linesOf(text), err
-}
-
-// TailUserFile returns the lines in the last bytes of a file, without blanks around them.
-func TailUserFile(path string, bytesMax int64) ([]string, error) {
-	text, err := tail(path, bytesMax)
-	return linesOf(text), err
-}
-
-// tail returns the decoded text of the whole lines in the last bytes of a file.
-func tail(path string, bytesMax int64) ([]byte, error) {
-	if path == "" {
-		return nil, errNoFile
-	}
-	info, err := os.Stat(path)
-	if err != nil {
-		return nil, err
-	}
-	if !info.Mode().IsRegular() {
-		return nil, &os.PathError{Op: "open", Path: path, Err: errNoFile} // opening a FIFO would block
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	data, err := io.ReadAll(io.NewSectionReader(f, max(0, info.Size()-bytesMax), bytesMax))
-	if err != nil {
-		return nil, err
-	}
-	if info.Size() > bytesMax { // the first line is incomplete
-		_, data, _ = bytes.Cut(data, []byte("\n"))
-	}
-	return plaintext.Decode(data), nil
-}
-
-func linesOf(text []byte) (lines []string) {
 	for line := range strings.Lines(string(text)) {
-		lines = append(lines, strings.Trim(line, " \t\r\n"))
+		lines = append(lines, strings.Trim(line, " \t\n"))
 	}
-	return lines
+	return lines, nil
 }
 
 // WriteUserFile replaces a file, and creates its folder if necessary. Readers see either the old file

@@ -39,7 +39,7 @@ func TestRelativeFoldersAreIgnored(t *testing.T) {
 	}
 }
 
-// A file is read from its end, by whole lines, and replaced through a link.
+// A file is read whole or not at all, and replaced through a link.
 func TestReadWrite(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "new", "file")
 	if err := WriteUserFile(file, []string{"one", "two", "three"}); err != nil {
@@ -54,10 +54,8 @@ func TestReadWrite(t *testing.T) {
 	if err := WriteUserFile(link, []string{"four", "five\t", "six"}); err != nil {
 		t.Fatal(err)
 	}
-	for bytes, want := range map[int64]string{100: "four five six", 8: "six"} {
-		if got, err := TailUserFile(file, bytes); err != nil || strings.Join(got, " ") != want {
-			t.Errorf("the last %d bytes are %q, %v, expected %q", bytes, got, err, want)
-		}
+	if got, err := ReadUserFile(file, 100); err != nil || strings.Join(got, " ") != "four five six" {
+		t.Errorf("got %q and %v", got, err)
 	}
 	if got, err := ReadUserFile(file, 8); err == nil {
 		t.Errorf("a part of the file was read as all of it: %q", got)

@@ -3,7 +3,7 @@ package prompt
 import (
 	"errors"
 	"fmt"
-	"os"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -94,18 +94,20 @@ func (h *History) seek(dir int) (string, bool) {
 	return "", false
 }
 
-// fileBytesMax is how much of the history file is read, from its end.
+// fileBytesMax is the largest history file that Save can write.
 const fileBytesMax = historyMax * (rememberedBytesMax + 1)
 
-// Open reads the history from a file. If the file cannot be used, the history is empty, and
-// Save does nothing.
-func Open(file string) *History {
-	h := &History{}
+// Open reads the history from a file. If the file cannot be used, the history is empty, and Save does nothing. The error is only
+// about the file's contents, because a link to /dev/null is a common way to keep no history.
+func Open(file string) (*History, error) {
 	lines, err := readLines(file)
-	if err == nil || errors.Is(err, os.ErrNotExist) {
-		h.file, h.lines = file, lines
+	switch {
+	case err == nil, errors.Is(err, fs.ErrNotExist):
+		return &History{file: file, lines: lines}, nil
+	case errors.As(err, new(*fs.PathError)):
+		return &History{}, nil
 	}
-	return h
+	return &History{}, fmt.Errorf("your history cannot be read: %w", err)
 }
 
 // Save adds the new lines to the file, after those that other processes have added.
@@ -114,7 +116,7 @@ func (h *History) Save() error {
 		return nil
 	}
 	lines, err := readLines(h.file)
-	if err == nil || errors.Is(err, os.ErrNotExist) {
+	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		err = fsutil.WriteUserFile(h.file, fold(append(lines, h.added...)))
 	}
 	if err != nil {
@@ -126,6 +128,6 @@ func (h *History) Save() error {
 
 // readLines reads the lines of a file that are safe to show.
 func readLines(file string) (lines []string, err error) {
-	lines, err = fsutil.TailUserFile(file, fileBytesMax)
+	lines, err = fsutil.ReadUserFile(file, fileBytesMax)
 	return fold(slices.DeleteFunc(lines, func(line string) bool { return !keeps(line) })), err
 }

@@ -81,7 +81,7 @@ func TestBounds(t *testing.T) {
 
 func TestFile(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "state", "raftscope", "history")
-	h, other := Open(file), Open(file)
+	h, other := open(t, file), open(t, file)
 	h.Add("step 1")
 	h.Add("step 2")
 	other.Add("write leader set x 1")
@@ -91,7 +91,7 @@ func TestFile(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := Open(file).lines; !slices.Equal(got, []string{"step 2", "write leader set x 1", "step 1"}) {
+	if got := open(t, file).lines; !slices.Equal(got, []string{"step 2", "write leader set x 1", "step 1"}) {
 		t.Errorf("%q", got)
 	}
 	info, err := os.Stat(file)
@@ -106,14 +106,14 @@ func TestFile(t *testing.T) {
 func TestHostileFile(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "history")
 	var b strings.Builder
-	for i := range 3000 {
+	for i := range 1000 {
 		fmt.Fprintf(&b, "step %d %s\n", i, strings.Repeat("x", 1000))
 	}
-	b.WriteString("good\r\n\x1b]52;c;evil\x07\nbad \xff\n\u202eback\n" + strings.Repeat("long", 2000) + "\nlast one")
+	b.WriteString("good\r\n\x1b]52;c;evil\x07\n\u202eback\n" + strings.Repeat("long", 2000) + "\nlast one")
 	if err := os.WriteFile(file, []byte(b.String()), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	h := Open(file)
+	h := open(t, file)
 	l := h.lines
 	if len(l) != historyMax || !slices.Equal(l[len(l)-2:], []string{"good", "last one"}) {
 		t.Errorf("%d lines, %.80q", len(l), l[max(0, len(l)-3):])
@@ -127,6 +127,38 @@ func TestHostileFile(t *testing.T) {
 	}
 }
 
+func open(t *testing.T, file string) *History {
+	h, err := Open(file)
+	if err != nil {
+		t.Errorf("%s: %v", file, err)
+	}
+	return h
+}
+
+func TestUnreadableFileIsNamedAndKept(t *testing.T) {
+	for text, want := range map[string]string{
+		"step\rheal\r":                           "line 1: found a CR",
+		"step\nnote caf\xe9\n":                   "line 2: byte 0xe9 is not UTF-8",
+		"s\x00t\x00e\x00p\x00":                   "line 1: byte 0x00 is not UTF-8",
+		strings.Repeat("step\n", fileBytesMax/4): "has more than",
+	} {
+		file := filepath.Join(t.TempDir(), "history")
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		h, err := Open(file)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%.20q: got %v, want %s", text, err, want)
+		}
+
+		h.Add("new")
+		err = h.Save()
+		if after, _ := os.ReadFile(file); err != nil || string(after) != text {
+			t.Errorf("%.20q became %.20q: %v", text, after, err)
+		}
+	}
+}
+
 func TestLinkedFile(t *testing.T) {
 	dir := t.TempDir()
 	real, link := filepath.Join(dir, "real"), filepath.Join(dir, "link")
@@ -136,12 +168,12 @@ func TestLinkedFile(t *testing.T) {
 	if err := os.Symlink(real, link); err != nil {
 		t.Skip(err)
 	}
-	h := Open(link)
+	h := open(t, link)
 	h.Add("new")
 	if err := h.Save(); err != nil {
 		t.Fatal(err)
 	}
-	if got := Open(real).lines; !slices.Equal(got, []string{"old", "new"}) {
+	if got := open(t, real).lines; !slices.Equal(got, []string{"old", "new"}) {
 		t.Errorf("%q", got)
 	}
 	if info, err := os.Lstat(link); err != nil || info.Mode()&os.ModeSymlink == 0 {

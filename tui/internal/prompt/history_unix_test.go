@@ -23,7 +23,7 @@ func TestUnusableFile(t *testing.T) {
 	}
 	for _, file := range []string{"", dir, fifo, os.DevNull, filepath.Join(dir, "plain", "history")} {
 		done := make(chan *History, 1)
-		go func() { done <- Open(file) }()
+		go func() { done <- open(t, file) }()
 		select {
 		case h := <-done:
 			h.Add("step")
