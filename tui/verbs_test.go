@@ -200,6 +200,7 @@ func TestErrorsOfCommands(t *testing.T) {
 		{"goto hom", 6, `unknown word "hom". Did you mean "home"?`},
 		{"goto #412", 5, "got nothing, expected a time like 1.318s, a distance like -5ms, the number of an"}, {"goto event 0", 12, "the number of an event from 1"}, {`goto "5ms"`, 6, "a time"},
 		{"goto 1h junk", 9, `got "junk", expected nothing more`},
+		{"save --force", 6, "put ./ before it"}, {"save -f a.rsc", 6, "put ./ before it"}, {"draw -o.svg", 6, "put ./ before it"}, {"report -o.md", 8, "put ./ before it"},
 		{"save", 5, "got nothing, expected a file name"}, {"save force", 6, `got "force", expected a file name, like run.rsc`}, {`save ""`, 6, `got "", expected a file name, like run.rsc`}, {"save a forced", 8, `got "forced", expected all, force or nothing more`},
 		{"report a.rsc", 8, "expected a file that ends in .md"}, {"draw dark", 6, `got "dark", expected tree, messages, logs or a file that ends in .svg or .png`}, {"draw log", 6, `Did you mean "logs"?`}, {"draw a.svg events", 12, `got "events", expected tree, logs, messages, force or nothing more`}, {"draw logs a.svg", 11, `got "a.svg", expected force or nothing more`},
 		{`save "a`, 6, "closing double quote"},

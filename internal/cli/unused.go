@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"io"
-
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -21,15 +19,9 @@ func warnUnused(c *cobra.Command, when string, names ...string) {
 
 // warnRepeated names the flags of a command line that take one value, but are given several.
 func warnRepeated(root *cobra.Command, args []string) {
-	c, args, err := root.Find(args)
-	if err != nil {
-		return
-	}
-	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	flags.SetOutput(io.Discard)
-	flags.AddFlagSet(c.Flags())
 	last := map[string]string{}
-	flags.ParseAll(args, func(f *pflag.Flag, value string) error { // the command reports errors
+	for _, given := range givenFlags(root, args) {
+		f, value := given.flag, given.value
 		_, isList := f.Value.(pflag.SliceValue)
 		name := f.Name
 		if _, both := f.Value.(*formatOrEnd); both && isTime(value) {
@@ -39,6 +31,5 @@ func warnRepeated(root *cobra.Command, args []string) {
 			say(root.ErrOrStderr(), "warning: --%s is given again, and only its last value counts", f.Name)
 		}
 		last[name] = value
-		return nil
-	})
+	}
 }

@@ -22,9 +22,8 @@ func ReadSave(r *grammar.Reader) debugger.SaveRequest {
 		r.Fail(file, "a file name, like run.rsc")
 	}
 	r.OfferFree(file, words.AnyText)
-	r.Take()
 	s := debugger.SaveRequest{
-		File:  expandHome(file.Text),
+		File:  takeFile(r),
 		All:   r.Word(allWord, "each branch, with its number in the name"),
 		Force: r.Word(forceWord, "replace an existing file"),
 	}
@@ -32,6 +31,16 @@ func ReadSave(r *grammar.Reader) debugger.SaveRequest {
 		r.Fail(w, "all, force or nothing more. "+inQuotes(file, w))
 	}
 	return s
+}
+
+// takeFile reads the name of a file to write. It refuses one that looks like a flag, which people type out of habit.
+func takeFile(r *grammar.Reader) string {
+	file := r.Peek()
+	if strings.HasPrefix(file.Text, "-") {
+		r.Fail(file, "a file name. If that is its name, put ./ before it")
+	}
+	r.Take()
+	return expandHome(file.Text)
 }
 
 // inQuotes says how to type a file name that has a space between two words.
@@ -66,7 +75,7 @@ func ReadDrawing(r *grammar.Reader) (d Drawing) {
 	case !isPicture(file.Text):
 		r.Err = r.Unknown(file, strings.Join(draw.Views(), ", ")+" or a file that ends in .svg or .png", draw.Views())
 	default:
-		d.File = expandHome(r.Take().Text)
+		d.File = takeFile(r)
 		rest()
 	}
 	return d

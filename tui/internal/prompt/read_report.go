@@ -25,7 +25,7 @@ func ReadReport(r *grammar.Reader) (c Report) {
 	switch {
 	case force() || r.Done():
 	case markdown.IsPage(file.Text):
-		c.File = expandHome(r.Take().Text)
+		c.File = takeFile(r)
 		force()
 	case markdown.IsPage(r.PeekSecond().Text):
 		r.Fail(file, expected+". "+inQuotes(file, r.PeekSecond()))
