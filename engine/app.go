@@ -7,6 +7,7 @@ import (
 
 	"raftscope/engine/app"
 	"raftscope/engine/internal/protocol"
+	"raftscope/internal/base/fsutil"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 )
@@ -14,8 +15,14 @@ import (
 // outputEnv names a file that gets what apps print. Otherwise, that only shows if their process dies.
 const outputEnv = "RAFTSCOPE_OUTPUT"
 
-// startDir is where this program began. An app's debuggee runs the user's code again from there.
-var startDir, _ = os.Getwd()
+// appDir returns where a new process runs the user's code again: where this program began. If that has been deleted, it returns ""
+// for the working directory.
+func appDir() string {
+	if _, err := os.Stat(fsutil.StartDir); err != nil {
+		return ""
+	}
+	return fsutil.StartDir
+}
 
 // appOf returns the app of a cluster, or nil for the built-in store. It fails if this program cannot run it.
 func appOf(c grammar.Cluster) (*app.Registered, error) {
@@ -39,7 +46,7 @@ func lacksApp(v replay.View) (err error) {
 
 // directToApp makes a debuggee's command lead to the call that registers the session's app.
 func (s *Session) directToApp(cmd *exec.Cmd) {
-	cmd.Args, cmd.Dir = append(cmd.Args, s.app.ChildArgs...), startDir
+	cmd.Args, cmd.Dir = append(cmd.Args, s.app.ChildArgs...), appDir()
 	cmd.WaitDelay = endAfter // a program that the app has started can keep standard output open
 	cmd.Env = append(cmd.Env, protocol.AppEnv+"="+s.app.Name, "GORACE="+os.Getenv("GORACE")+" atexit_sleep_ms=0")
 	// A debuggee exits in the middle of its test, so t.TempDir never cleans up. Checkpoints would need the files for longer.

@@ -4,20 +4,21 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
 	"io"
 	"os"
 	"regexp"
 	"sync"
+
+	"raftscope/internal/base/self"
 )
 
 // Build returns a short hash of this program. It tells builds apart that have the same version.
 func Build() (string, error) { return build() }
 
 var build = sync.OnceValues(func() (string, error) {
-	path, err := os.Executable()
+	path, err := self.Path()
 	if err != nil {
-		return "", fmt.Errorf("find the program raftscope: %w", err)
+		return "", err
 	}
 	f, err := os.Open(path)
 	if err != nil {

@@ -61,7 +61,7 @@ type checkpoint struct {
 
 // NewCheckpoints returns an empty set of checkpoints. The caller must close it.
 func NewCheckpoints() *Checkpoints {
-	off := !forkproc.Supported || os.Getenv(protocol.CheckpointsEnv) == "off"
+	off := !forkproc.Supported || os.Getenv(protocol.CheckpointsEnv) == "off" || filterForbidsClone()
 	return &Checkpoints{Every: 40 * time.Millisecond, Patience: 2 * time.Second, room: freeMemory, off: off}
 }
 

@@ -19,6 +19,7 @@ import (
 	"strconv"
 
 	"raftscope/engine/internal/debuggee"
+	"raftscope/internal/base/self"
 	"raftscope/internal/source"
 )
 
@@ -31,7 +32,7 @@ func findDelve() (delveProgram, error) {
 	if err != nil {
 		return "", errors.New("dlv is not on the PATH. To install Delve, type: go install github.com/go-delve/delve/cmd/dlv@v1.28.0")
 	}
-	if self, err := os.Executable(); err == nil && stripped(self) {
+	if program, err := self.Path(); err == nil && stripped(program) {
 		return "", errors.New("this raftscope has no debug information for Delve, as after go run. To build one, type: go build ./cmd/raftscope")
 	}
 	return delveProgram(dlv), nil

@@ -1,17 +1,16 @@
 package engine
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
-	"runtime"
 	"sync"
 	"syscall"
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"raftscope/internal/base/self"
 )
 
 // startWithHashKey starts a Go program whose large maps have the same order each time. The runtime derives its hash key
@@ -29,24 +28,30 @@ func startWithHashKey(cmd *exec.Cmd) error {
 	return nil
 }
 
-// hashKeyErr says why the order of large maps differs between processes, or returns nil. It tries to set the key of a
-// process that never runs.
+// hashKeyErr says why the order of large maps differs between processes, or returns nil.
 var hashKeyErr = sync.OnceValue(func() error {
-	runtime.LockOSThread()
-	defer runtime.UnlockOSThread()
-	cmd := exec.Command("/proc/self/exe")
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	err := startTraced(cmd)
-	if err == nil {
-		err = setHashKey(cmd.Process.Pid)
-		cmd.Process.Kill()
-		cmd.Wait()
-	}
-	if err != nil {
-		return fmt.Errorf("%w (%w)", errNoPtrace, cmp.Or(errors.Unwrap(err), err))
+	if err := attemptCall("ptrace"); err != nil {
+		return fmt.Errorf("%w (%w)", errNoPtrace, err)
 	}
 	return nil
 })
+
+// tryHashKey sets the key of a process that never runs. The thread must be locked.
+func tryHashKey() error {
+	cmd, err := self.Command()
+	if err != nil {
+		return err
+	}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	if err := startTraced(cmd); err != nil {
+		return err
+	}
+
+	err = setHashKey(cmd.Process.Pid)
+	cmd.Process.Kill()
+	cmd.Wait()
+	return err
+}
 
 // startTraced starts a program, and stops it before its first instruction.
 func startTraced(cmd *exec.Cmd) error {

@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"sync"
 	"time"
@@ -17,6 +16,8 @@ import (
 	"raftscope/engine/internal/rawio"
 	"raftscope/internal/base/awake"
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/base/fsutil"
+	"raftscope/internal/base/self"
 	"raftscope/replay/grammar"
 )
 
@@ -28,12 +29,15 @@ type setup struct {
 	compat, sendReads bool // the options that the event of the cluster leaves out
 }
 
-func (opt SessionOptions) setup(c grammar.Cluster) (setup, error) {
-	base, err := filepath.Abs(opt.Base)
-	if err != nil {
-		return setup{}, fmt.Errorf("find the directory %s: %w", opt.Base, err)
+// deletedDir stands for a working directory whose name is lost. With a relative base, a debuggee would read the nodes' own files.
+const deletedDir = "/(deleted directory)"
+
+func (opt SessionOptions) setup(c grammar.Cluster) setup {
+	base := fsutil.Absolute(opt.Base)
+	if !filepath.IsAbs(base) {
+		base = deletedDir
 	}
-	return setup{base, opt.Pause, c.Compat, c.SendReads}, nil
+	return setup{base, opt.Pause, c.Compat, c.SendReads}
 }
 
 // bytesRead estimates the size of the files in Reads.
@@ -63,11 +67,10 @@ func (s *Session) startProgram(wall bool) error {
 	if os.Getenv(protocol.DebuggeeEnv) != "" { // each child would start another one, until the system has no processes left
 		return errors.New("this process should be a debuggee: expected main or TestMain to call engine.MaybeDebuggee first")
 	}
-	self, err := os.Executable()
+	cmd, err := self.Command()
 	if err != nil {
-		return fmt.Errorf("find the program raftscope: %w", err)
+		return err
 	}
-	cmd := exec.Command(self)
 	dir := datadir.NewNameFor(s.copies)
 	if wall {
 		dir = datadir.NewNameOnDisk()

@@ -8,13 +8,14 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"os/signal"
 	"runtime/debug"
 	"syscall"
 
 	"github.com/charmbracelet/x/term"
 	"golang.org/x/sys/unix"
+
+	"raftscope/internal/base/self"
 )
 
 // No code of a Go program runs after "fatal error: out of memory", a panic in an unguarded goroutine, or SIGKILL.
@@ -34,6 +35,7 @@ func maybeWatchdog() {
 	if json.Unmarshal([]byte(os.Getenv(watchdogEnv)), &orders) != nil {
 		return
 	}
+	self.RestoreName()
 	signal.Ignore(syscall.SIGQUIT, syscall.SIGABRT) // they are meant for the cluster's process, and Go would print stacks over the screen
 	report := bufio.NewReaderSize(os.NewFile(3, "crash report"), 16)
 	report.ReadString('\n')
@@ -48,7 +50,7 @@ func maybeWatchdog() {
 // If that fails, the screen also works without.
 func startWatchdog(t *terminal, files crashFiles, details *os.File) (dismiss func()) {
 	dismiss = func() {}
-	self, err := os.Executable()
+	dog, err := self.Command()
 	if err != nil {
 		return dismiss
 	}
@@ -63,7 +65,6 @@ func startWatchdog(t *terminal, files crashFiles, details *os.File) (dismiss fun
 		return dismiss
 	}
 	orders, _ := json.Marshal(watchdogOrders{t.before, files}) // only numbers and strings
-	dog := exec.Command(self)
 	dog.Env = append(os.Environ(), watchdogEnv+"="+string(orders))
 	dog.Stdin, dog.Stdout, dog.Stderr, dog.ExtraFiles = t.in, t.out, os.Stderr, []*os.File{far}
 	dog.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // out of reach of Ctrl-C and job control

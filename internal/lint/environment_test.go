@@ -15,7 +15,7 @@ import (
 // privateVariables are the environment variables that users do not set.
 var privateVariables = []string{
 	// raftscope sets these for its child processes.
-	"RAFTSCOPE_APP", "RAFTSCOPE_BASE", "RAFTSCOPE_DEBUGGEE", "RAFTSCOPE_EVENTS", "RAFTSCOPE_FOLDER", "RAFTSCOPE_PAUSE",
+	"RAFTSCOPE_APP", "RAFTSCOPE_ATTEMPT", "RAFTSCOPE_BASE", "RAFTSCOPE_DEBUGGEE", "RAFTSCOPE_EVENTS", "RAFTSCOPE_FOLDER", "RAFTSCOPE_PAUSE",
 	"RAFTSCOPE_TEST_PARENT", "RAFTSCOPE_TEST_RUN", "RAFTSCOPE_TRAP", "RAFTSCOPE_WALL", "RAFTSCOPE_WATCHDOG",
 	// Only tests set this one.
 	"RAFTSCOPE_UNSEEDED",

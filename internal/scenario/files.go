@@ -3,11 +3,11 @@ package scenario
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"time"
 
 	"raftscope/engine"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
 	"raftscope/internal/stores/evidence"
 	"raftscope/replay/grammar"
@@ -99,9 +99,6 @@ func forgeFrom(s *evidence.Server, ids []string) (grammar.Forge, error) {
 	if err := engine.CheckForge(s); err != nil {
 		return empty, err
 	}
-	path, err := filepath.Abs(cmp.Or(s.Store.Unpacked, s.Store.Path))
-	if err != nil {
-		return empty, err
-	}
+	path := fsutil.Absolute(cmp.Or(s.Store.Unpacked, s.Store.Path))
 	return grammar.Forge{Nodes: empty.Nodes, From: path, Servers: ids}, nil
 }

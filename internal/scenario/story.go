@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
 
 	"raftscope/engine"
+	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/progress"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
@@ -32,10 +32,7 @@ const draftsMax = 3
 //
 // Story fails with engine.ErrDiverged if the journal or the scenario gives other events.
 func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.SessionOptions, noted ...notes.Note) (text string, left []Mark, err error) {
-	base, err := filepath.Abs(opt.Base)
-	if err != nil {
-		return "", nil, fmt.Errorf("find the directory %s: %w", opt.Base, err)
-	}
+	base := fsutil.Absolute(opt.Base)
 	lines, err := j.Results(ctx, opt)
 	if err != nil {
 		return "", nil, err

@@ -6,7 +6,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 
 	"raftscope/internal/base/fsutil"
 )
@@ -46,15 +45,11 @@ func openFile(path string) (*File, error) {
 	if !info.Mode().IsRegular() { // opening a pipe would block
 		return nil, errors.New("not a regular file")
 	}
-	full, err := filepath.Abs(path)
-	if err != nil {
-		return nil, err
-	}
 	file, err := fsutil.OpenShared(path)
 	if err != nil {
 		return nil, err
 	}
-	f, err := open(&diskFile{file, full})
+	f, err := open(&diskFile{file, fsutil.Absolute(path)})
 	if err != nil {
 		return nil, errors.Join(err, file.Close())
 	}

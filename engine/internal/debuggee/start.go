@@ -13,6 +13,7 @@ import (
 	"raftscope/engine/internal/rawio"
 	"raftscope/engine/internal/runtimeseed"
 	"raftscope/internal/base/datadir"
+	"raftscope/internal/base/self"
 )
 
 // init prepares a debuggee before the user's own setup runs. If that were preempted, it could continue on a thread whose
@@ -43,6 +44,7 @@ func Main() {
 	if !isDebuggee {
 		return
 	}
+	self.RestoreName()
 	wall := os.Getenv(protocol.WallEnv) != ""
 	if name != "" {
 		if _, err := app.Lookup(name); err != nil {

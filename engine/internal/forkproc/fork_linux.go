@@ -28,6 +28,21 @@ const (
 	spareRoom = 8
 )
 
+// cloneFlags make a copy a child of the main process.
+const cloneFlags = unix.CLONE_PARENT | uintptr(unix.SIGCHLD)
+
+// TryClone makes the system call of Fork, and returns its error. The copy exits at once, and the parent of this process must wait for it.
+func TryClone() error {
+	pid, _, errno := unix.RawSyscall6(unix.SYS_CLONE, cloneFlags, 0, 0, 0, 0, 0)
+	if errno != 0 {
+		return errno
+	}
+	if pid == 0 {
+		unix.RawSyscall(unix.SYS_EXIT_GROUP, 0, 0, 0)
+	}
+	return nil
+}
+
 // Fork copies this process and its working directory. It returns in both processes, when they no
 // longer share any file. A copy that fails exits, so only the original gets errors. All other
 // goroutines must be blocked.
@@ -37,7 +52,7 @@ func (o *Order) Fork() (isCopy bool, size Size, err error) {
 	if err := unix.Pipe2(ready[:], unix.O_CLOEXEC); err != nil {
 		return false, size, fmt.Errorf("make a pipe from a copy: %w", err)
 	}
-	pid, _, errno := unix.RawSyscall6(unix.SYS_CLONE, unix.CLONE_PARENT|uintptr(unix.SIGCHLD), 0, 0, 0, 0, 0)
+	pid, _, errno := unix.RawSyscall6(unix.SYS_CLONE, cloneFlags, 0, 0, 0, 0, 0)
 	switch {
 	case errno != 0:
 		closeAll(ready[:])

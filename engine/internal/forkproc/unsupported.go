@@ -18,6 +18,9 @@ func rights([]*os.File) []byte { return nil }
 // Next fails on this system.
 func (*Orders) Next(wait bool) (*Order, error) { return nil, errors.ErrUnsupported }
 
+// TryClone fails on this system.
+func TryClone() error { return errors.ErrUnsupported }
+
 // Fork fails on this system.
 func (*Order) Fork() (isCopy bool, size Size, err error) { return false, Size{}, errors.ErrUnsupported }
 

@@ -85,10 +85,14 @@ func Reason(err error) error {
 	return err
 }
 
-// Absolute returns the absolute form of a path. Without a working directory, the path stays as it is.
+// StartDir is the working directory in which this program began. It is empty if that had been deleted already.
+var StartDir, _ = os.Getwd()
+
+// Absolute returns the absolute form of a path, even if the working directory has been deleted. Without a StartDir, the path
+// can stay relative.
 func Absolute(path string) string {
 	if abs, err := filepath.Abs(path); err == nil {
 		return abs
 	}
-	return path
+	return filepath.Join(StartDir, path)
 }

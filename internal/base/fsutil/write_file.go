@@ -74,6 +74,9 @@ func reason(err error, name string) error {
 // answer "no such file or directory".
 func WhyNotCreated(path string, err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
+		if _, err := filepath.Abs(path); errors.Is(err, fs.ErrNotExist) {
+			return errors.New("the working directory has been deleted. Use an absolute path")
+		}
 		if _, err := os.Stat(filepath.Dir(path)); err != nil {
 			return errors.New("the directory does not exist")
 		}

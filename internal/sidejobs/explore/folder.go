@@ -32,7 +32,7 @@ type folder struct {
 // if the folder has none. It refuses a folder with other contents.
 func openFolder(dir string) (*folder, *state, error) {
 	if err := os.MkdirAll(dir, fsutil.FolderMode); err != nil {
-		return nil, nil, fmt.Errorf("create the directory %s: %w", dir, fsutil.Reason(err))
+		return nil, nil, fmt.Errorf("create the directory %s: %w", dir, fsutil.WhyNotCreated(dir, err))
 	}
 	if err := cmp.Or(checkOurs(dir), refuseLinks(dir, lockFile, knownFolder, workFolder)); err != nil {
 		return nil, nil, err

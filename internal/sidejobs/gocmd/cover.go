@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"raftscope/internal/base/self"
 )
 
 // Go's tool for coverage reads its sources without the overlay, and the compiler gets its output. So with -cover, the go command
@@ -25,8 +27,8 @@ type coverage struct {
 
 // toolexecFlag returns the flag that starts each tool through raftscope, and then through the user's own -toolexec.
 func toolexecFlag(overlayPath, hookPath, own string) (string, error) {
-	self, err := os.Executable()
-	return "-toolexec=" + joinQuoted([]string{self, toolArg, overlayPath, hookPath, own}), err
+	program, err := self.SharedPath()
+	return "-toolexec=" + joinQuoted([]string{program, toolArg, overlayPath, hookPath, own}), err
 }
 
 // MaybeTool runs one of Go's tools and exits, if the go command has started this program for that. Otherwise it returns.
