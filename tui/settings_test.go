@@ -63,7 +63,7 @@ func TestUnreadableFilesAreNamedDespiteANotice(t *testing.T) {
 		c := newCockpit(t, src, 120, 36, with)
 		c.shows(problem)
 		c.shows("welcome")
-		c.command("theme dark")
+		c.keys("s").command("theme dark")
 		c.hides(problem)
 
 		c.saveSettings()
