@@ -96,7 +96,7 @@ func TestViolationAfterTheLastEvent(t *testing.T) {
 	if status, out, _ := command(t, "check", path); status != statusFailed || !strings.Contains(out, "write-commits") {
 		t.Errorf("status %d\n%s", status, out)
 	}
-	if out := succeeds(t, "slow", "--json", path); strings.Count(out, `"kind": "violation"`) != 1 {
+	if out := succeeds(t, "slow", "--json", path); strings.Count(out, `"text": "n1 stalled while its disk was held, and no other node took over"`) != 1 {
 		t.Errorf("want one violation among the events:\n%s", out)
 	}
 }

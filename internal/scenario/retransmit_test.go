@@ -7,6 +7,7 @@ import (
 
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
+	"raftscope/sm"
 )
 
 func TestLaterCutKeepsTheEarlierRun(t *testing.T) {
@@ -26,10 +27,12 @@ func TestLaterCutKeepsTheEarlierRun(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	var got, want sm.Digest
 	for i := range short.Kept.Events() {
-		got, want := long.Kept.Event(i), short.Kept.Event(i)
-		if got.Wall, want.Wall = 0, 0; got != want {
-			t.Fatalf("event %d is %+v, want %+v", i, got, want)
-		}
+		got.Add(new(long.Kept.Event(i)))
+		want.Add(new(short.Kept.Event(i)))
+	}
+	if got != want {
+		t.Errorf("with the later cut, the earlier lines give the digest %s, want %s", got, want)
 	}
 }
