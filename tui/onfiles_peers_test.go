@@ -29,9 +29,25 @@ func TestUnsafePeersAreOnlyCopiedIfNamed(t *testing.T) {
 				t.Errorf("y has copied %d servers, expected %d", got, c.servers)
 			}
 			if c.servers == 0 {
-				cockpit.shows("not safe to copy. Instead, type: :recover consul-3")
+				cockpit.shows("not copied. To recover anyway, type: :recover consul-3")
 			}
 		})
+	}
+}
+
+func TestPeersOfOneSurvivorComeWithTheLoss(t *testing.T) {
+	files := incidentFiles()
+	files.Stores = files.Stores[2:]
+	c := newCockpit(t, filesSource(files), 80, 24).seeing("R")
+	c.shows("you can lose acknowledged writes")
+	if c.keys("y").clip != "" {
+		t.Error("y has copied the peers.json of servers that the user has not named")
+	}
+	c.shows("type: :recover consul-3")
+
+	c.seeing(":", "recover consul-3", "enter").shows("you can lose acknowledged writes")
+	if got := strings.Count(c.keys("y").clip, `"id"`); got != 1 {
+		t.Errorf("y has copied %d servers, expected 1", got)
 	}
 }
 

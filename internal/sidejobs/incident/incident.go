@@ -34,8 +34,7 @@ type Incident struct {
 	Cluster *evidence.Cluster `json:"files,omitempty"` // nil without data folders
 	Story   *serverlog.Story  `json:"logs,omitempty"`  // nil without server logs
 	Unused  []evidence.Unused `json:"unused,omitempty"`
-
-	skipped []serverlog.Skipped // files that may hold logs
+	Unread  []evidence.Unused `json:"unread,omitempty"` // the files of which all or a part could not be read
 }
 
 // NothingError says that the paths have neither a server's data nor its log.
@@ -65,7 +64,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 	files := evidence.Files{Names: map[string]string{}}
 	readPeers(&files, copies, takePeers(&found))
 	files.CleanSnapshots = takeCleanSnapshots(copies, &found)
-	addOthers(&files, found)
+	addOthers(&files, copies, found)
 	var failed error
 	for _, path := range found.Stores {
 		s, err := readStore(ctx, copies, path)
@@ -93,17 +92,18 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 	if in.Story, err = readLogs(ctx, &files, logsAmong(&files, copies, found.Texts, paths, names), in.Cluster, opt); err != nil {
 		return nil, err
 	}
-	in.noteSkipped(copies, found)
+	files.FlawedLogs = flawedLogs(in.Story)
+	in.noteSkipped(copies, found, files.Unreadable)
 	unused := slices.Concat(files.Unreadable, files.BadPeers, files.Unused, lonePeers(files.Peers))
 	switch {
 	case in.Cluster != nil:
 		markIgnored(&files, slices.Concat(paths, names.paths()), usedPaths(found, files, in.Story), in.Story)
 		files.Known = identities(in.Story)
 		in.Cluster = evidence.New(files) // again: the logs may have told whose files these are
-		in.Unused = in.Cluster.Unused
+		in.Unused, in.Unread = in.Cluster.Unused, in.Cluster.Unread
 		addProblems(in.Story, in.Cluster)
 	case in.Story != nil:
-		in.Unused = unused
+		in.Unused, in.Unread = unused, files.Unread()
 	case failed != nil:
 		return nil, failed
 	default:
@@ -113,13 +113,13 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 }
 
 // addOthers lists the files that cannot be opened. A raft.db among them is worth a finding.
-func addOthers(files *evidence.Files, found store.Found) {
+func addOthers(files *evidence.Files, copies *archive.Copies, found store.Found) {
 	for _, path := range found.Recordings {
 		files.LeaveOut(path, "a recording, which opens with raftscope replay")
 	}
 	for _, other := range found.Others {
-		matters := other.Role == store.MayBeData || other.Role == store.Flawed
-		u := evidence.Unused{Path: other.Path, What: other.What, Matters: matters, Partly: other.What == archive.CutOff}
+		skipped := other.Role == store.MayBeData || mayHoldLog(copies, found, other)
+		u := evidence.Unused{Path: other.Path, What: other.What, Skipped: skipped, Partly: other.What == archive.CutOff}
 		if isRaftDB(other.Path) {
 			files.Unreadable = append(files.Unreadable, u)
 		} else {

@@ -67,7 +67,7 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 	story, err := serverlog.Read(ctx, logs, opt)
 	if unread, ok := errors.AsType[*serverlog.NoLinesError](err); ok {
 		for _, f := range unread.Files {
-			files.LeaveOut(f.Path, f.What())
+			files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: f.What(), Skipped: f.Unread != nil})
 		}
 		return nil, nil
 	}
@@ -126,6 +126,7 @@ func deathOfFiles(d *serverlog.Death, noYear bool) *evidence.Death {
 // sameInLogs has the topics of the files that the logs can show too.
 var sameInLogs = map[evidence.Topic]serverlog.Topic{
 	evidence.Cloned: serverlog.TopicSameID, evidence.Moved: serverlog.TopicMoved, evidence.Wiped: serverlog.TopicLostData,
+	evidence.Unread: serverlog.TopicUnread,
 }
 
 // addProblems tells the story what is wrong with the files, unless the logs say it already.

@@ -20,9 +20,6 @@ func (in *Incident) WriteText(ctx context.Context, w io.Writer, opt serverlog.Te
 	width := opt.Width
 	if in.Story != nil {
 		b.WriteString(in.Story.Overview(opt) + in.Story.FindingsText(opt))
-	} else if in.skipped != nil {
-		warning := serverlog.SkippedFinding(in.skipped)
-		b.WriteString(human.Hang("! ", warning.Headline+" "+warning.Detail, width))
 	}
 	if in.Story != nil && in.Cluster != nil {
 		b.WriteString("IN THE DATA DIRECTORIES\n\n")

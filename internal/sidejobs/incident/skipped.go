@@ -11,26 +11,47 @@ import (
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/sidejobs/incident/serverlog"
 	"raftscope/internal/stores/archive"
+	"raftscope/internal/stores/evidence"
 	"raftscope/internal/stores/magic"
 	"raftscope/internal/stores/store"
 )
 
-// noteSkipped warns of the files that were not read, and may hold a log. Any unknown file rules out an all-clear.
-func (in *Incident) noteSkipped(copies *archive.Copies, found store.Found) {
-	isAllClear := in.Story != nil && in.Story.FindsNoFault()
-	for _, other := range found.Others {
-		if isRaftDB(other.Path) { // it has a finding of its own
-			continue
-		}
-		holdsText := other.Role == store.Flawed || slices.Contains(found.Archives, other.Path)
-		if isAllClear && other.Role == store.MayBeData || holdsText || mayBeLog(copies.Real(other.Path)) {
-			in.skipped = append(in.skipped, serverlog.Skipped{Path: other.Path, What: other.What, Partly: other.What == archive.CutOff})
-		}
+// noteSkipped makes the story warn of the files that were not read, and may hold a log. Any unknown file rules out an all-clear.
+func (in *Incident) noteSkipped(copies *archive.Copies, found store.Found, unreadable []evidence.Unused) {
+	if in.Story == nil {
+		return
 	}
 
-	if in.Story != nil {
-		in.Story.Lacks(in.skipped...)
+	var skipped []serverlog.Skipped
+	isAllClear := in.Story.FindsNoFault()
+	for _, other := range found.Others {
+		if !isRaftDB(other.Path) && (isAllClear && other.Role == store.MayBeData || mayHoldLog(copies, found, other)) {
+			skipped = append(skipped, serverlog.Skipped{Path: other.Path, What: other.What, Partly: other.What == archive.CutOff})
+		}
 	}
+	if in.Cluster == nil { // which would have a finding for each
+		for _, u := range unreadable {
+			skipped = append(skipped, serverlog.Skipped{Path: u.Path, What: u.What})
+		}
+	}
+	in.Story.Lacks(skipped...)
+}
+
+// mayHoldLog reports whether a file that was not read can have lines of raft.
+func mayHoldLog(copies *archive.Copies, found store.Found, other store.Other) bool {
+	return other.Role == store.Flawed || slices.Contains(found.Archives, other.Path) || mayBeLog(copies.Real(other.Path))
+}
+
+// flawedLogs returns the files of a story that have unread lines. The story may be nil.
+func flawedLogs(story *serverlog.Story) (all []evidence.Unused) {
+	if story != nil {
+		for _, f := range story.Files {
+			if f.Unread != nil {
+				all = append(all, evidence.Unused{Path: f.Path, What: f.What()})
+			}
+		}
+	}
+	return all
 }
 
 // logName matches s1.log.2, syslog and the like. LevelDB calls its data 000003.log, so a name needs a letter.

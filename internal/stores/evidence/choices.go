@@ -178,9 +178,11 @@ func (r *Recovery) risk() string {
 		longer = append(longer, o.Leaders...)
 	}
 
-	switch unfit := r.Keep.unfit(); {
+	switch unfit, failing := r.Keep.unfit(), r.Keep.failing(); {
+	case len(failing) > 0:
+		return against + list(failing) + " can exit during the recovery or after it, and leave the cluster without a quorum."
 	case len(unfit) > 0:
-		return against + list(unfit) + " can exit during the recovery or after it, and leave the cluster without a quorum."
+		return against + "Raft does not notice if the entries of " + either(unfit) + " are damaged, and the recovery applies them."
 	case r.Keep.spansHistories():
 		return against + "It mixes servers with different histories, and raft does not merge them. " +
 			"A server that loses the election loses its own writes. It can also get stuck, return to its old data, panic, or " + diverge + "."

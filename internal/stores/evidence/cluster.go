@@ -21,6 +21,7 @@ type Files struct {
 
 	Unreadable []Unused // stores and the like, with the error
 	BadPeers   []Unused // files that are meant as a peers.json, likewise
+	FlawedLogs []Unused // server logs with lines that could not be read
 
 	CleanSnapshots map[string]bool // by Store.Path: the file CleanSnapshot is next to it
 }
@@ -46,7 +47,8 @@ type Unused struct {
 	Path string `json:"path"`
 	What string `json:"what"` // like "a gzip file"
 
-	Matters bool `json:"-"` // it may have a server's data, or the user has asked for it
+	Skipped bool `json:"-"` // it could not be read, and may have a server's data or log
+	Matters bool `json:"-"` // the user has asked for it
 	Partly  bool `json:"-"` // its beginning does play a part
 }
 
@@ -71,6 +73,7 @@ type Cluster struct {
 	Findings []Finding // the most important one first; never empty
 	Peers    []Peers
 	Unused   []Unused
+	Unread   []Unused // the files of which all or a part could not be read
 
 	cleanSnapshots map[string]bool // see Files
 
@@ -78,6 +81,7 @@ type Cluster struct {
 
 	unreadable []Unused
 	badPeers   []Unused
+	flawedLogs []Unused
 	histories  []Side // at least one, unless there are no servers
 	retired    Group  // servers that only older configurations have
 	uneven     bool   // the files may be of different moments, so a server may have more than its files
@@ -113,6 +117,7 @@ type Server struct {
 	formerAddress string // likewise, but Address is newer
 	cloned        bool   // another server has run with its ID
 	rejoined      bool   // see hasRejoined
+	isSuspect     bool   // it has a twin that no majority of the copies confirms
 	wiped         bool   // it is in Cluster.Wiped
 	outdated      string // the sentence that shows that it has run since its files were copied; or empty
 	death         *Death
@@ -121,7 +126,7 @@ type Server struct {
 // New compares the stores. There must be at least one. Stores that do not belong to the cluster
 // become Unused, with a finding that says why.
 func New(f Files) *Cluster {
-	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused), unreadable: f.Unreadable, badPeers: f.BadPeers}
+	c := &Cluster{Peers: f.Peers, Unused: slices.Clone(f.Unused), unreadable: f.Unreadable, badPeers: f.BadPeers, flawedLogs: f.FlawedLogs}
 	c.cleanSnapshots = f.CleanSnapshots
 	for _, store := range f.Stores {
 		c.Servers = append(c.Servers, newServer(store, f.CleanSnapshots[store.Path]))
@@ -137,15 +142,17 @@ func New(f Files) *Cluster {
 	c.noteDeaths(f.Known)
 	c.noteOutdated(f.Known)
 	c.compare()
+	c.noteSuspects()
 	for _, s := range c.Servers {
 		s.Election = c.election(s)
 		if s.Election.Chance != CannotWin {
 			s.Election.Lost = c.removedBy(s)
 		}
-		if canWin(s) && s.isUnfit() {
+		if canWin(s) && s.mayFail() {
 			s.Election.Text = "yes, if it can run"
 		}
 	}
+	c.noteUnread(f)
 	c.find()
 	return c
 }

@@ -160,6 +160,9 @@ func (c *Cluster) Fate(r Range) string {
 	if len(r.Versions) == 0 {
 		return "No server has " + pick(r.Range, "this entry", "these entries") + "."
 	}
+	if i := slices.IndexFunc(r.Versions, func(v Version) bool { return v.backing == confirmed }); i >= 0 {
+		return "Same term, different contents. " + list(c.inLog(r, r.Versions[i])) + " are the majority."
+	}
 	if r.Twins {
 		return "Same term, different contents. Raft never notices that."
 	}

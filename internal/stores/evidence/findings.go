@@ -23,6 +23,8 @@ type Finding struct {
 	inFlight   bool // see Cluster.isInFlight
 }
 
+func (f Finding) sentences() string { return strings.TrimSpace(f.Text + " " + f.More) }
+
 // IsProblem reports whether the files of a healthy cluster would not have this finding.
 func (f Finding) IsProblem() bool { return f.Topic < Behind && !f.inFlight }
 
@@ -39,6 +41,7 @@ const (
 	Damaged                 // files are damaged, or a server cannot start
 	Quorum                  // no leader can be elected
 	Addresses               // addresses or a peers.json cannot work
+	Unread                  // files that may matter were not read, or not in full
 	Diverged                // raft logs conflict
 	Tail                    // an election can remove entries
 	Membership              // servers have different configurations
@@ -48,12 +51,12 @@ const (
 )
 
 // IsTrouble reports whether raft will not repair this by itself.
-func (t Topic) IsTrouble() bool { return t <= Addresses }
+func (t Topic) IsTrouble() bool { return t <= Unread }
 
 // MarshalText implements encoding.TextMarshaler.
 func (t Topic) MarshalText() ([]byte, error) {
 	return []byte([...]string{
-		"split", "cloned", "moved", "wiped", "mixed", "damaged", "quorum", "addresses",
+		"split", "cloned", "moved", "wiped", "mixed", "damaged", "quorum", "addresses", "unread",
 		"diverged", "tail", "membership", "behind", "agreed", "remark",
 	}[t]), nil
 }
@@ -81,6 +84,7 @@ func (c *Cluster) find() {
 	c.findTails()
 	c.findMembership()
 	c.findBehind()
+	c.findUnread()
 	c.findRemarks()
 	slices.SortStableFunc(c.Findings, func(a, b Finding) int { return cmp.Compare(a.Topic, b.Topic) })
 }
@@ -115,15 +119,12 @@ func (c *Cluster) findDamage() {
 
 // findSplit finds what raft promises never to happen.
 func (c *Cluster) findSplit() {
-	if i := slices.IndexFunc(c.Ranges, func(r Range) bool { return r.Twins }); i >= 0 {
-		r := c.Ranges[i]
-		more := "Raft only compares terms, so it never repairs this."
-		if !c.forked() {
-			more += " They may be of different clusters, or they were bootstrapped or recovered separately."
-		}
-		c.addAt(Split, r.First, c.sides(r)+" have different contents in "+r.Entries()+", with the same term.", more)
-		if c.forked() { // one conflict is enough to show what the sides mean
-			return
+	c.findOutvoted()
+	c.findDisputes()
+	for _, r := range c.Ranges {
+		if r.Versions = r.twinsAcrossHistories(); len(r.Versions) > 0 {
+			c.addAt(Split, r.First, c.sides(r)+" have different contents in "+r.Entries()+", with the same term.", neverRepaired)
+			return // one conflict is enough to show what the sides mean
 		}
 	}
 	for _, r := range c.Ranges {
@@ -139,11 +140,11 @@ func (c *Cluster) findSplit() {
 	}
 }
 
-// sides names one server for each version of a range.
+// sides names one server for each version of a range. It prefers those that have it in their logs.
 func (c *Cluster) sides(r Range) string {
 	var sides Group
 	for _, v := range r.Versions {
-		sides = append(sides, c.sorted(v.Servers)[0])
+		sides = append(sides, slices.Concat(c.inLog(r, v), c.sorted(v.Servers))[0])
 	}
 	return list(c.sorted(sides))
 }
@@ -166,17 +167,9 @@ func (c *Cluster) findQuorum() {
 	case absent == 0:
 		c.add(Quorum, "No server can win an election, so the cluster needs a recovery.", "")
 	default:
-		others := human.Plural(absent, "voter")
-		if c.assumed() == nil {
-			others = list(c.Absent.where(func(s *Server) bool { return s.Voter }))
-		}
-
-		missing := "are not here"
-		if len(c.unreadable) > 0 {
-			missing = "are unreadable or not here"
-		}
+		voters := c.Absent.where(func(s *Server) bool { return s.Voter })
 		c.add(Quorum, fmt.Sprintf("%s cannot elect a leader alone: that takes %d of %s.", list(c.Servers), config.Quorum(), human.Plural(config.Voters(), "voter")),
-			"The files of "+others+" "+missing+". If no other server comes back, the cluster needs a recovery.")
+			c.missingFilesText(voters, "voter")+" If no other server comes back, the cluster needs a recovery.")
 	}
 }
 

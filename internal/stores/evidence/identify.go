@@ -22,7 +22,7 @@ const membersMax = 128
 func (c *Cluster) keepOneCluster() {
 	for len(c.Servers) > ServersMax {
 		c.setAside(c.Servers[ServersMax], fmt.Sprintf("one server too many: at most %d are compared", ServersMax))
-		c.Unused[len(c.Unused)-1].Matters = true // the others get a finding
+		c.Unused[len(c.Unused)-1].Skipped = true // the others get a finding of their own
 	}
 	var largest Group
 	for _, s := range c.Servers {
@@ -264,7 +264,7 @@ func (c *Cluster) dropCopies(logs map[*Server]Identity) {
 		if index := firstTwin(s, other); index > 0 {
 			c.setAside(s, "a server of another cluster")
 			c.add(Mixed, show(s.Store.Path)+" has the same ID as "+kept+", but another history, so it is left out.",
-				fmt.Sprintf("Their entry %d differs, with the same term. Open the directories of one cluster at a time.", index))
+				fmt.Sprintf("Their entry %d differs, with the same term. One of them may be damaged. If they are of two clusters, open one at a time.", index))
 			continue
 		}
 

@@ -68,15 +68,12 @@ func (c *Cluster) MarshalJSON() ([]byte, error) {
 		Sides    [][]string    `json:"sides,omitempty"`
 		Entries  []versionJSON `json:"entries,omitempty"`
 		Peers    []Peers       `json:"peers,omitempty"`
-	}{Findings: c.Findings, Peers: c.Peers}
+	}{Findings: c.Findings, Absent: c.absentNames(), Peers: c.Peers}
 	for _, s := range c.Servers {
 		out.Servers = append(out.Servers, c.serverJSON(s))
 	}
 	for _, side := range c.Sides {
 		out.Sides = append(out.Sides, side.Names())
-	}
-	if c.assumed() == nil {
-		out.Absent = names(c.Absent)
 	}
 	for _, r := range c.Ranges {
 		for _, v := range r.Versions {
@@ -84,6 +81,14 @@ func (c *Cluster) MarshalJSON() ([]byte, error) {
 		}
 	}
 	return json.Marshal(out)
+}
+
+// absentNames returns the members without files, unless nothing says which members those are.
+func (c *Cluster) absentNames() []string {
+	if c.assumed() != nil {
+		return nil
+	}
+	return names(c.Absent)
 }
 
 func (c *Cluster) serverJSON(s *Server) serverJSON {
@@ -137,6 +142,7 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		File   string `json:"file"`
 	}
 	out := struct {
+		Headline string     `json:"headline"`
 		Doubts   []string   `json:"doubts,omitempty"`
 		Unread   []Unused   `json:"unread,omitempty"`
 		Keep     []string   `json:"keep"`
@@ -146,14 +152,15 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		Withheld string     `json:"withheld,omitempty"`
 		Start    []string   `json:"start,omitempty"`
 		Needless bool       `json:"needless"`
+		Absent   []string   `json:"absent,omitempty"`
 		Unseen   bool       `json:"absent_majority"`
 		Delete   []file     `json:"delete_first,omitempty"`
 		Peers    []Member   `json:"peers"`
 		Warnings []string   `json:"warnings,omitempty"`
 		Servers  []server   `json:"servers"`
 		Steps    []Step     `json:"steps"`
-	}{Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
-		Risk: r.Risk, Withheld: r.Withheld(), Start: names(r.Start), Warnings: r.Notices(""), Steps: r.Steps}
+	}{Headline: r.wholeHeadline(), Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
+		Risk: r.Risk, Withheld: r.Withheld(), Start: names(r.Start), Warnings: r.Notices(), Steps: r.Steps, Absent: r.cluster.absentNames()}
 	for _, s := range r.cluster.Servers {
 		out.Servers = append(out.Servers, server{s.Name, s.integrity(), s.death})
 	}

@@ -32,6 +32,9 @@ type Version struct {
 
 	// Unmatched is set if others only have a snapshot here, and nothing says if it has these entries.
 	Unmatched bool
+
+	backing  backing
+	isRepeat bool // another version stands for the same writes, so a loss counts there
 }
 
 // Cell is what one server has in a range.
@@ -117,6 +120,9 @@ func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 			r.Versions[r.Cells[i].Version].Standing = Committed
 		}
 	}
+	if r.Twins {
+		r.weighTwins()
+	}
 	settled := make([]bool, len(c.histories)) // a log of that history has a committed entry here
 	for i, cell := range p.cells {
 		if s := c.Servers[i]; cell.in == InLog && p.Last <= s.Committed {
@@ -162,10 +168,11 @@ func (r *Range) put(i int, s *Server, in Place, version int) {
 func (r *Range) putSnapshot(i int, s *Server) {
 	version := slices.IndexFunc(r.Versions, func(v Version) bool {
 		shared := slices.ContainsFunc(v.Servers, func(other *Server) bool { return r.Last <= sharedUpTo(s, other) })
-		return v.Standing == Committed && shared && (v.LastTerm == 0 || s.snapshot.canHave(r.Last, v.LastTerm))
+		return v.Standing == Committed && shared && !v.backing.isSuspect() && (v.LastTerm == 0 || s.snapshot.canHave(r.Last, v.LastTerm))
 	})
 	if version < 0 {
-		version, r.Versions = len(r.Versions), append(r.Versions, Version{Standing: Committed})
+		hidesTwin := r.isDisputed()
+		version, r.Versions = len(r.Versions), append(r.Versions, Version{Standing: Committed, Unmatched: hidesTwin, isRepeat: hidesTwin})
 	}
 	if v := &r.Versions[version]; r.Last == s.snapshot.Index && !s.SnapshotMissing {
 		v.FirstTerm, v.LastTerm = s.snapshot.Term, s.snapshot.Term
@@ -253,6 +260,9 @@ func (r *Range) extend(next Range) bool {
 		}
 		v, w := r.Versions[cell.Version], next.Versions[other.Version]
 		if v.Standing != w.Standing || v.Counted != w.Counted || v.Unmatched != w.Unmatched || len(v.Servers) != len(w.Servers) || !w.Has(v.Servers[0]) {
+			return false
+		}
+		if v.backing != w.backing || v.isRepeat != w.isRepeat {
 			return false
 		}
 		same[cell.Version] = other.Version

@@ -34,8 +34,8 @@ type Recovery struct {
 
 	Incomplete string // why Peers has placeholders; or empty
 
-	// Command is the command line that has named the files. If the caller sets it, better choices come with their commands.
-	Command string
+	// Command returns the command line that keeps some servers of the same files. If the caller sets it, better choices come with their commands.
+	Command func(keep []string) string
 
 	cluster     *Cluster
 	unit        unit
@@ -236,7 +236,7 @@ func (r *Recovery) doubt() {
 	repeat := func(topics ...Topic) {
 		for _, f := range c.Findings {
 			if slices.Contains(topics, f.Topic) && !f.ofSnapshot {
-				r.Doubts = append(r.Doubts, strings.TrimSpace(f.Text+" "+f.More))
+				r.Doubts = append(r.Doubts, f.sentences())
 			}
 		}
 	}
@@ -246,12 +246,17 @@ func (r *Recovery) doubt() {
 	for _, u := range c.Unused {
 		switch {
 		case u.Partly:
-			r.Unread, r.Doubts = append(r.Unread, u), append(r.Doubts, u.sentence()+" Copy it again before you recover.")
+			r.Doubts = append(r.Doubts, u.sentence()+" Copy it again before you recover.")
+		case u.Skipped:
+			r.Doubts = append(r.Doubts, u.sentence()+" It is left out.")
 		case u.Matters:
 			r.Unread, r.Doubts = append(r.Unread, u), append(r.Doubts, u.sentence()+" It is left out.")
 		}
 	}
-	r.Unread = slices.Concat(r.Unread, c.unreadable, c.badPeers)
+	for _, u := range c.flawedLogs {
+		r.Doubts = append(r.Doubts, u.sentence())
+	}
+	r.Unread = slices.Concat(r.Unread, c.Unread)
 	repeat(Mixed, Damaged)
 	for _, problem := range c.peersProblems() {
 		if problem.severity == unusual {

@@ -45,17 +45,18 @@ func (r *Recovery) Headline() (text, more string) {
 		if len(r.Better) == 0 && !r.cluster.forked() && len(r.leftOut().unfit()) == 0 {
 			more = "No other choice loses less."
 		}
-	case r.doubtsData():
-		text += "raftscope cannot rule out a loss."
-		more = "It finds none in what it could use."
 	case r.Unseen:
-		text += "raft's log keeps all committed entries that are in these files."
+		text += r.unseenText()
+		more = "raftscope cannot count them."
+	case r.doubtsData():
+		text += "raftscope cannot rule out a loss of acknowledged writes."
+		more = "It finds none in what it could use."
 	default:
 		text += "raft's log keeps all committed entries."
 	}
 
-	if r.Unseen && losesNothing {
-		more += " Servers whose raft logs are not here may have committed more."
+	if r.Unseen && !losesNothing {
+		more += " Besides, " + r.unseenText()
 	}
 	if r.doubtsData() && !losesNothing {
 		more += " The problems with the files can change that."
@@ -69,6 +70,29 @@ func (r *Recovery) Headline() (text, more string) {
 	return text, strings.TrimSpace(more + r.caveats())
 }
 
+// unseenText says why the recovery can lose entries that are in no file. It ends a sentence.
+func (r *Recovery) unseenText() string {
+	const loss = "you can lose acknowledged writes: "
+	c := r.cluster
+	config := c.configurationOf(r.Keep[0])
+	if !c.absentSuffice(config) {
+		config = c.Configuration
+	}
+	if config.Voters() == 0 {
+		return loss + "the members are unknown, so the files of a majority may be missing."
+	}
+
+	unknown := c.unknownVoters(config)
+	share, state := "a majority", "missing"
+	if unknown < config.Quorum() {
+		share = "half of the voters"
+	}
+	if unknown > c.absentVoters(config) {
+		state = "missing or incomplete"
+	}
+	return loss + "the files of " + share + " are " + state + "."
+}
+
 // caveats returns the sentences that limit the prediction, each after a space.
 func (r *Recovery) caveats() (text string) {
 	if len(r.worst().Lost) == 0 {
@@ -76,6 +100,17 @@ func (r *Recovery) caveats() (text string) {
 	}
 	if len(r.skipRestore) > 0 {
 		text += " With " + CleanSnapshot + " in place, a recovered rqlite loses the writes after its last snapshot."
+	}
+	return text + r.limits()
+}
+
+// limits returns the sentences about what raftscope has not seen or verified, each after a space.
+func (r *Recovery) limits() (text string) {
+	if absent := r.cluster.absentText(); absent != "" {
+		text = " " + absent
+	}
+	if long := r.cluster.Servers.where(func(s *Server) bool { return s.Store.Skipped > 0 }); len(long) > 0 {
+		text += " The oldest entries of " + list(long) + " are not compared."
 	}
 	return text + unverifiedText(r.Keep) + r.outrankedText()
 }
@@ -99,7 +134,7 @@ func (r *Recovery) anyway() string {
 		kept = list(r.Keep)
 	}
 	if r.Risk != "" {
-		return "Do not recover " + kept + " together: their raft logs differ." + unverifiedText(r.Keep) + r.outrankedText()
+		return "Do not recover " + kept + " together: their raft logs differ." + r.limits()
 	}
 
 	text := "If you recover " + kept + " anyway, "
@@ -134,32 +169,27 @@ func (r *Recovery) withoutRecovery() string {
 	return "You need no recovery if you can start " + list(r.Start) + "."
 }
 
-// Advice returns what speaks against the peers.json, and the better choices. Their commands end with flags.
-func (r *Recovery) Advice(flags string) (all []string) {
+// Summary returns the sentences that every form of the prediction begins with: the doubts, and the headline as one item.
+func (r *Recovery) Summary() []string { return append(slices.Clone(r.Doubts), r.wholeHeadline()) }
+
+func (r *Recovery) wholeHeadline() string {
+	text, more := r.Headline()
+	return strings.TrimSpace(text + " " + more)
+}
+
+// advice returns what speaks against the peers.json, and the better choices.
+func (r *Recovery) advice() (all []string) {
 	if r.Risk != "" {
 		all = append(all, r.Risk)
 	}
-	if unfit := r.Keep.unfit(); len(unfit) > 0 {
-		text, more := r.unfitHeadline(unfit)
-		all = append(all, strings.TrimSpace(text+" "+more))
-	} else if len(r.worst().Lost) > 0 {
-		loss, _ := r.Headline()
-		all = append(all, loss)
-	}
-
 	for _, choice := range r.Better {
 		text := "Better: keep only " + list(choice.Keep) + ". " + choice.Why
-		if r.Command != "" {
-			text += " Run: " + r.CommandFor(names(choice.Keep)) + flags
+		if r.Command != nil {
+			text += " Run: " + r.Command(names(choice.Keep))
 		}
 		all = append(all, text)
 	}
 	return all
-}
-
-// CommandFor returns Command for a recovery that keeps other servers.
-func (r *Recovery) CommandFor(keep []string) string {
-	return r.Command + " --keep " + strings.Join(keep, " ")
 }
 
 // FirstDoubts returns at most n sentences for Doubts. The last one may count the rest.
@@ -194,7 +224,7 @@ func (r *Recovery) Lines(o Outcome) []Line {
 	all := []Line{{Label: "survives", Text: fmt.Sprintf("Its whole raft log, up to entry %d of term %d.", o.Survives.Index, o.Survives.Term)}}
 	if o.Survives.Index == 0 {
 		all[0].Text = "Nothing: it has no entries."
-	} else if len(r.Keep.unfit()) > 0 {
+	} else if len(r.Keep.failing()) > 0 {
 		all[0].Text += " That only holds if the recovery works."
 	}
 	for _, s := range o.Lost {

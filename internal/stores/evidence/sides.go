@@ -40,6 +40,9 @@ func (c *Cluster) separate() {
 	for _, s := range c.Servers.where(func(s *Server) bool { return len(s.configs) == 0 }) {
 		c.join(Group{s})
 	}
+	for i, h := range c.histories {
+		c.histories[i].Configuration = h.Servers.confirmedLatest(h.Servers[0])
+	}
 }
 
 // join adds servers to a history that can be theirs, or starts one. It prefers one that has them as members.
@@ -73,7 +76,14 @@ func (c *Cluster) apart(a, b *Server) bool {
 	if len(a.configs) == 0 || len(b.configs) == 0 || sameIDs(a.Latest(), b.Latest()) {
 		return false
 	}
-	return rewroteMembers(a, b) || rewroteMembers(b, a) || c.electsWithout(a, b) || c.electsWithout(b, a) || firstTwin(a, b) > 0
+	return rewroteMembers(a, b) || rewroteMembers(b, a) || c.electsWithout(a, b) || c.electsWithout(b, a) || appendedApart(a, b)
+}
+
+// appendedApart reports whether two leaders of one term have appended to the logs. Damage leaves the time of an entry as it is.
+func appendedApart(a, b *Server) bool {
+	index := firstTwin(a, b)
+	e, _ := a.Entry(index)
+	return index > 0 && (e.Appended == 0 || !isOneAppend(index, a, b))
 }
 
 // rewroteMembers reports whether the snapshot of a has other members than b has committed for the same entries.

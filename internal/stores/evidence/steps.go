@@ -89,9 +89,9 @@ func (r *Recovery) compareText() string {
 	return text + ownFiles
 }
 
-// Notices returns all sentences that go with a bare peers.json, and the steps last. Commands in them end with flags.
-func (r *Recovery) Notices(flags string) []string {
-	all := slices.Concat(r.Doubts, r.Advice(flags), r.Warnings)
+// Notices returns all sentences that go with a bare peers.json, and the steps last.
+func (r *Recovery) Notices() []string {
+	all := slices.Concat(r.Summary(), r.advice(), r.Warnings)
 	for _, step := range r.Steps {
 		all = append(all, step.Text)
 	}

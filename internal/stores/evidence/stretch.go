@@ -63,12 +63,13 @@ func commands(r catalog.Range, servers Group) (n int, partial bool) {
 
 // lackedBy returns the entries that others have, and that are gone if a server leads.
 func (c *Cluster) lackedBy(s *Server) []Stretch {
-	return c.stretches(func(r Range, v Version) bool { return r.lacks(s, v) })
+	return c.stretches(func(r Range, v Version) bool { return r.loses(s, v) })
 }
 
 // removedBy returns the entries that other servers remove if one wins an election. Those of another history do not follow it.
 func (c *Cluster) removedBy(s *Server) []Stretch {
-	return slices.DeleteFunc(c.lackedBy(s), func(lost Stretch) bool { return len(c.rivals(lost.Servers, Group{s})) == 0 })
+	lacked := c.stretches(func(r Range, v Version) bool { return r.loses(s, v) && !r.hasTwinOf(s, v) }) // raft leaves twins alone
+	return slices.DeleteFunc(lacked, func(lost Stretch) bool { return len(c.rivals(lost.Servers, Group{s})) == 0 })
 }
 
 // uncomparedWith returns the entries that a server may or may not have. A snapshot of its own history has all committed ones.
@@ -77,6 +78,12 @@ func (c *Cluster) uncomparedWith(s *Server) []Stretch {
 		ofOtherHistory := len(c.rivals(v.Servers, Group{s})) == 0
 		return !v.Has(s) && !r.lacks(s, v) && (ofOtherHistory || r.hasUnmatched(s, v))
 	})
+}
+
+// loses reports whether a version has writes that are gone if a server leads. Of disputed twins, the other one may be the right one.
+func (r Range) loses(s *Server, v Version) bool {
+	mayBeRight := v.backing == disputed && r.hasTwinOf(s, v)
+	return r.lacks(s, v) && (!v.isRepeat || mayBeRight)
 }
 
 // lacks reports whether a server is known not to have a version.

@@ -57,7 +57,7 @@ func (c *Cluster) Report(ctx context.Context, width int, options ...ReportOption
 		if f.IsProblem() {
 			mark = "! "
 		}
-		p.say(mark, f.Text+" "+f.More)
+		p.say(mark, f.sentences())
 	}
 	p.section("Servers")
 	p.table(c.serverRows())
@@ -174,7 +174,7 @@ func (r Range) cellText(server int) string {
 	if r.Twins && cell.In != InSnapshot {
 		text += string(rune('a' + cell.Version%26))
 	}
-	if r.Conflict() && !v.Unmatched && (v.Standing != Committed || len(r.committed()) > 1) {
+	if r.Conflict() && !v.Unmatched && v.backing != confirmed && (v.Standing != Committed || len(r.committed()) > 1) {
 		text += "!"
 	}
 	return text
@@ -205,8 +205,7 @@ func (r *Recovery) Report(width int) string {
 	if len(r.Doubts) > 0 {
 		p.WriteString("\n")
 	}
-	text, more := r.Headline()
-	p.say("", text+" "+more)
+	p.say("", r.wholeHeadline())
 	for _, o := range r.Outcomes {
 		p.section(r.Title(o))
 		for _, line := range r.Lines(o) {
@@ -217,8 +216,8 @@ func (r *Recovery) Report(width int) string {
 		p.section("Better")
 		for _, choice := range r.Better {
 			p.say("  ", "Keep only "+list(choice.Keep)+". "+choice.Why)
-			if r.Command != "" {
-				p.WriteString("    " + r.CommandFor(names(choice.Keep)) + "\n")
+			if r.Command != nil {
+				p.WriteString("    " + r.Command(names(choice.Keep)) + "\n")
 			}
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"raftscope/internal/base/human"
 )
 
 // Death is the line of a server log in which the server dies of its files. No later line shows it at work.
@@ -31,8 +33,11 @@ func (c *Cluster) noteDeaths(known []Identity) {
 	}
 }
 
-// isUnfit reports whether a server's files may fail it in a recovery. Such a server is never recommended.
-func (s *Server) isUnfit() bool {
+// isUnfit reports whether a server's files are or may be damaged. Such a server is never recommended.
+func (s *Server) isUnfit() bool { return s.mayFail() || s.isSuspect }
+
+// mayFail reports whether a server's files may fail it in a recovery.
+func (s *Server) mayFail() bool {
 	return s.integrity() == Failed || s.death != nil || s.hasDamagedLog()
 }
 
@@ -46,8 +51,9 @@ func (s *Server) onlySnapshotFails() bool {
 	return newest.Integrity() == Failed && newest.Index > 0 && s.Last.Index >= newest.Index
 }
 
-func (g Group) unfit() Group { return g.where((*Server).isUnfit) }
-func (g Group) fit() Group   { return g.without(g.unfit()...) }
+func (g Group) unfit() Group   { return g.where((*Server).isUnfit) }
+func (g Group) failing() Group { return g.where((*Server).mayFail) }
+func (g Group) fit() Group     { return g.without(g.unfit()...) }
 
 func (s *Server) cannotRestore(snap Snapshot) string {
 	if snap.Index == 0 {
@@ -56,7 +62,7 @@ func (s *Server) cannotRestore(snap Snapshot) string {
 	return fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem))
 }
 
-// unfitText says why a server is unfit.
+// unfitText says why a server may fail.
 func (s *Server) unfitText() string {
 	if s.integrity() != Failed && s.death == nil {
 		return "The raft log of " + s.Name + " is damaged."
@@ -79,12 +85,12 @@ func (s *Server) unfitText() string {
 	return text
 }
 
-// doubtUnfit adds a doubt for each unfit server, first for the kept ones.
+// doubtUnfit adds a doubt for each server that may fail, first for the kept ones. The other unfit ones have a finding.
 func (r *Recovery) doubtUnfit() {
-	for _, s := range r.Keep.unfit() {
+	for _, s := range r.Keep.failing() {
 		r.Doubts = append(r.Doubts, s.unfitText())
 	}
-	for _, s := range r.leftOut().unfit() {
+	for _, s := range r.leftOut().failing() {
 		r.Doubts = append(r.Doubts, s.unfitText()+" "+s.Name+" is left out.")
 	}
 }
@@ -94,9 +100,18 @@ func (r *Recovery) leftOut() Group { return r.cluster.Servers.without(r.Keep...)
 
 // unfitHeadline is the headline if unfit servers are kept.
 func (r *Recovery) unfitHeadline(unfit Group) (text, more string) {
-	text = "Do not keep " + either(unfit) + ": a recovery from " + verb(unfit, "its", "their") + " files can fail."
+	why, loses := "a recovery from "+verb(unfit, "its", "their")+" files can fail.", "Even if it works, you can lose "
+	if len(unfit.failing()) == 0 {
+		why, loses = verb(unfit, "its raft log", "their raft logs")+" may be damaged.", " You can lose "
+		more = "A recovery can replace acknowledged writes with the damaged contents."
+	}
+
+	text = "Do not keep " + either(unfit) + ": " + why
 	if most := r.worst(); len(most.Lost) > 0 {
-		more = "Even if it works, you can lose " + r.lostText(most) + "."
+		more += loses + r.lostText(most) + "."
+	}
+	if r.Unseen {
+		more += " " + human.Capital(r.unseenText())
 	}
 	if len(r.cluster.worthKeeping().fit()) == 0 {
 		more += " No server here is safe to keep. Look for another server, an intact copy or a backup."

@@ -42,7 +42,7 @@ func TestRecoveryNamesUnverifiedSnapshots(t *testing.T) {
 		}
 
 		_, more := r.Headline()
-		for _, text := range []string{more, strings.Join(r.Notices(""), " ")} {
+		for _, text := range []string{more, strings.Join(r.Notices(), " ")} {
 			if strings.Contains(text, "could not verify the snapshot of "+keep) != want {
 				t.Errorf("keep %s: expected unverified to be %t in %q", keep, want, text)
 			}

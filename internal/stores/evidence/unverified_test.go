@@ -91,18 +91,26 @@ func TestWithheldPeers(t *testing.T) {
 	listed, cutOff := differing, files(store("a", three, "1 2x9"))
 	listed.Peers = []evidence.Peers{{Path: "peers.json", Members: three}}
 	cutOff.Unused = []evidence.Unused{{Path: "all.tar", What: "cut off", Partly: true}}
+	seven := members("a", "b", "c", "d", "e", "f", "g")
+	moved := files(store("a", three, "1 2x9"), store("b", three, "1 2x9"))
+	moved.Known = []evidence.Identity{{Name: "b", ID: "b", OwnAddress: "10.0.0.9:8300"}}
 
 	for name, c := range map[string]struct {
 		files      evidence.Files
 		keep, want string // want is a part of the remedy; empty if nothing is withheld
 	}{
-		"alike":        {files(store("a", three, "1 2x9"), store("b", three, "1 2x9")), "", ""},
-		"differing":    {differing, "", "Instead, type: keep c"},
-		"named":        {differing, "a b c", ""},
-		"listed":       {listed, "", ""},
-		"split":        {files(vaultSplit()...), "", "Choose a side, and type one of these: keep "},
-		"only damaged": {files(store("a", three, "1 2x9", snapshot(5, 2), failed)), "", "To take the risk, name the servers: keep SERVER..."},
-		"cut off":      {cutOff, "", "Collect the files again."},
+		"alike":          {files(store("a", three, "1 2x9"), store("b", three, "1 2x9")), "", "To recover anyway, type: keep a b"},
+		"survivor":       {files(store("a", three, "1 2x9")), "", "If they are gone, type: keep a"},
+		"named survivor": {files(store("a", three, "1 2x9")), "a", ""},
+		"half":           {files(store("a", five[:4], "1 2x9"), store("b", five[:4], "1 2x9")), "", "If they are gone, type: keep a b"},
+		"moved":          {moved, "", ""},
+		"differing":      {differing, "", "To recover anyway, type: keep c"},
+		"three of seven": {files(store("a", seven, "1 2x9"), store("b", seven, "1 2x6"), store("c", seven, "1 2x6")), "", "Instead, type: keep a"},
+		"named":          {differing, "a b c", ""},
+		"listed":         {listed, "", ""},
+		"split":          {files(vaultSplit()...), "", "Choose a side, and type one of these: keep "},
+		"only damaged":   {files(store("a", three, "1 2x9", snapshot(5, 2), failed)), "", "To take the risk, type: keep a"},
+		"cut off":        {cutOff, "", "Collect the files again. To use these anyway, type: keep a"},
 	} {
 		r := predicted(t, evidence.New(c.files), c.keep)
 		got := ""
@@ -129,7 +137,7 @@ func TestFilesOlderThanTheirLog(t *testing.T) {
 		r := predicted(t, evidence.New(f), "")
 		report := r.Report(1000)
 		isTold := strings.HasPrefix(report, "! The files of a are older than its server log.")
-		if isTold != want || strings.Contains(report, "log keeps") == want || (r.Withheld() != "") != want {
+		if isTold != want || strings.Contains(report, "log keeps") == want || strings.Contains(r.Withheld(), "out of date") != want {
 			t.Errorf("%+v: expected the files to be outdated: %t:\n%s", reached, want, report)
 		}
 	}

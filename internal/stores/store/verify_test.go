@@ -119,7 +119,7 @@ func checkAdvice(t *testing.T, c *evidence.Cluster, keep, damaged []string) {
 
 	if i := slices.IndexFunc(r.Keep, isDamaged); i >= 0 {
 		warning := r.Keep[i].Name + " cannot restore its snapshot"
-		warnsFirst := strings.HasPrefix(report, "! "+warning) && strings.HasPrefix(r.Notices("")[0], warning)
+		warnsFirst := strings.HasPrefix(report, "! "+warning) && strings.HasPrefix(r.Notices()[0], warning)
 		if !warnsFirst || strings.Contains(report, "log keeps") {
 			t.Errorf("keep %v: expected a warning first, and no promise:\n%s", keep, report)
 		}

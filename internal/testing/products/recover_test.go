@@ -115,10 +115,11 @@ func (s *server) damageSnapshots() {
 
 // advice is the part of the JSON of raftscope recover that an operator acts on.
 type advice struct {
-	Keep   []string
-	Risk   string
-	Better [][]string
-	Steps  []step
+	Keep     []string
+	Risk     string
+	Withheld string
+	Better   [][]string
+	Steps    []step
 }
 
 type step struct {
@@ -132,6 +133,10 @@ func (c *cluster) followRecover(flags []string) {
 	runJSON(c.t, &a, append([]string{"recover", "--json", c.dir}, flags...)...)
 	if a.Risk != "" && len(a.Better) > 0 && flags == nil {
 		c.followRecover(append([]string{"--keep"}, a.Better[0]...))
+		return
+	}
+	if a.Risk == "" && a.Withheld != "" {
+		c.followRecover(append([]string{"--keep"}, a.Keep...))
 		return
 	}
 	if a.Risk != "" {

@@ -59,7 +59,7 @@ func (u Unread) String() string {
 // PlainText is the end of "PATH is ..." for a text that is no log.
 const PlainText = "text without lines of raft"
 
-// What describes a file that is not Used, as the end of "PATH is ...".
+// What describes a file that is not Used or has Unread lines, as the end of "PATH is ...".
 func (f *File) What() string {
 	if f.Unread == nil {
 		return PlainText
@@ -123,8 +123,8 @@ type Skipped struct {
 	Partly bool   // its beginning was read
 }
 
-// SkippedFinding is the warning about at least one file that may hold a log.
-func SkippedFinding(files []Skipped) Finding {
+// skippedFinding is the warning about at least one file that may hold a log.
+func skippedFinding(files []Skipped) Finding {
 	subject := sayIf(files[0].Partly, "The end of ") + files[0].Path
 	if len(files) > 1 {
 		subject += " and " + human.Count(len(files)-1, "other file")
@@ -141,7 +141,7 @@ func SkippedFinding(files []Skipped) Finding {
 // Lacks puts the warning about some files first, and withdraws the all-clear.
 func (s *Story) Lacks(files ...Skipped) {
 	if len(files) > 0 {
-		s.Findings = slices.Insert(slices.DeleteFunc(s.Findings, findsNoFault), 0, SkippedFinding(files))
+		s.Findings = slices.Insert(slices.DeleteFunc(s.Findings, findsNoFault), 0, skippedFinding(files))
 	}
 }
 

@@ -57,7 +57,7 @@ func (p *View) Withheld() error {
 		return nil
 	}
 	remedy := r.result.Remedy(func(keep []string) string { return ":recover " + strings.Join(keep, " ") })
-	return errors.New("this peers.json is not safe to copy. " + remedy)
+	return errors.New("peers.json not copied. " + remedy)
 }
 
 // predict works out the recovery on the screen.
