@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/replay/election"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -122,27 +123,53 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 	}
 }
 
-// findMajority looks for the first disk write after which a majority of the leader's voters had an entry.
+// findMajority looks for the first moment at which a majority of the voters had an entry.
 func (p *Progress) findMajority(v replay.View, entry replay.MachineView) {
 	t := v.Timeline()
-	for _, s := range storingsOf(v, entry) {
-		before, after := t.At(s.event), t.At(s.event+1)
-		needs := after.Quorum(p.Leader).Needs()
-		copies, complete := copiesAmongVoters(after, p.Leader, entry)
+	for _, c := range p.countsOf(v, entry) {
+		before, after := t.At(c.event), t.At(c.event+1)
+		needs := election.Majority(len(c.voters))
+		copies, complete := copiesAmong(after, c.voters, entry)
 		if copies < needs {
 			continue
 		}
 
 		p.Majority.Reached = true
-		p.Voters = len(after.Voters(p.Leader))
+		p.Voters = len(c.voters)
 		p.Copies = copies
 		// An unrecorded voter may have stored it earlier, and a snapshot or a change of members may have made the majority.
-		if earlier, _ := copiesAmongVoters(before, p.Leader, entry); complete && earlier < needs {
+		if earlier, _ := copiesAmong(before, c.voters, entry); complete && earlier < needs {
 			p.Majority.At = after.Now()
 		}
 		return
 	}
-	p.Copies, _ = copiesAmongVoters(v, p.Leader, entry)
+	p.Copies, _ = copiesAmong(v, v.Voters(p.Leader), entry)
+}
+
+// copyCount is an event after which some voters may have enough copies of an entry.
+type copyCount struct {
+	event  int
+	voters []string
+}
+
+// countsOf returns the events that can give an entry its majority, in order: each disk write, and the commit. A change of members
+// can lead to the commit without a new copy.
+func (p *Progress) countsOf(v replay.View, entry replay.MachineView) (all []copyCount) {
+	t := v.Timeline()
+	for _, s := range storingsOf(v, entry) {
+		// A leader counts its own copy of a configuration before it uses it (raft.go, appendConfigurationEntry).
+		if s.copy.Machine == entry.Machine {
+			all = append(all, copyCount{s.event, Before(v, entry).Voters(p.Leader)})
+		}
+		all = append(all, copyCount{s.event, t.At(s.event + 1).Voters(p.Leader)})
+	}
+
+	if commit, ok := v.Decided(p.Outcome); ok && IsCommitted(p.Fate) {
+		then := t.At(commit + 1)
+		all = append(all, copyCount{commit, then.Voters(cmp.Or(then.NewestLeader(), p.Leader))})
+	}
+	slices.SortStableFunc(all, func(a, b copyCount) int { return cmp.Compare(a.event, b.event) })
+	return all
 }
 
 // findDecider sets Decider, given the point of no return. It stays nil if no new copy has made the entry safe, but a flush, an election
@@ -204,11 +231,11 @@ func storingsOf(v replay.View, entry replay.MachineView) (all []storing) {
 	return all
 }
 
-// copiesAmongVoters counts the voters of a leader that have an entry on disk. complete is false if one of the others is not recorded.
-func copiesAmongVoters(v replay.View, leader string, entry replay.MachineView) (copies int, complete bool) {
+// copiesAmong counts the voters that have an entry on disk. complete is false if one of the others is not recorded.
+func copiesAmong(v replay.View, voters []string, entry replay.MachineView) (copies int, complete bool) {
 	term, index, _ := entry.Position()
 	complete = true
-	for _, name := range v.Voters(leader) {
+	for _, name := range voters {
 		switch {
 		case stores(v, name, term, index) && !hasTwin(v, name, entry):
 			copies++

@@ -1,6 +1,7 @@
 package facts_test
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"testing"
@@ -61,6 +62,37 @@ func TestSafeBeforeTheMajority(t *testing.T) {
 	p := checkProgress(t, v, v.LastExec().Machine)
 	if second := naiveCopies(v, p.Entry)[1]; p.Decider != second.Machine || p.Safe.At >= p.Majority.At {
 		t.Errorf("expected it to be safe by %s, got %+v", second.Name(), p)
+	}
+}
+
+// The majority of a committed entry is the one that has committed it, whatever the members are by now.
+func TestMajorityAcrossChangesOfMembers(t *testing.T) {
+	for _, c := range []struct {
+		nodes           int
+		commands, after string
+		voters, copies  int
+	}{
+		{1, "add voter n2 wait", "advance 1s ; add voter n3 wait", 1, 1},
+		{1, "add nonvoter n2 wait ; advance 1s ; add voter n2 wait", "advance 1s", 1, 1},
+		{1, "add nonvoter n2 wait", "advance 1s ; add voter n2 wait", 1, 1},
+		{1, "add voter n2 wait ; advance 1s ; add voter n3 wait", "advance 1s", 3, 2},
+		{2, "crash n2 ; remove n2 wait", "add voter n3 wait ; advance 1s", 1, 1},
+		{2, "crash n2 ; demote n2 wait", "add voter n3 wait ; advance 1s", 1, 1},
+		{3, "add voter n4 wait", "advance 1s ; remove n4 wait", 4, 3},
+		{4, "crash n3 ; crash n4 ; remove n4 wait", "add nonvoter n5 wait ; advance 1s ; add voter n5 wait", 3, 2},
+	} {
+		t.Run(fmt.Sprint(c.nodes, " ", c.commands), func(t *testing.T) {
+			tier.SlowAfterFirst(t)
+			begin := fmt.Sprintf("cluster nodes=%d leader=n1 ; run until leader ; advance 200ms ; %s", c.nodes, c.commands)
+			changes := len(scenariotest.Lines(t, begin).View().ByKind(catalog.ConfigChange))
+			for _, lines := range []string{begin, begin + " ; " + c.after} {
+				v := scenariotest.Lines(t, lines).View()
+				p, _ := facts.ProgressOf(v, v.Of(v.ByKind(catalog.ConfigChange)[changes-1]))
+				if !p.Majority.Reached || p.Voters != c.voters || p.Copies != c.copies || p.Majority.At > p.Committed.At {
+					t.Errorf("%s: expected %d copies among %d voters by the commit, got %+v", lines, c.copies, c.voters, p)
+				}
+			}
+		})
 	}
 }
 
