@@ -238,6 +238,21 @@ func TestListOfBranches(t *testing.T) {
 	golden.Same(t, "testdata/branches.golden", strings.Join(screens, "\n"))
 }
 
+func TestListShowsLostAcknowledgedWrites(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	for _, size := range [][2]int{{60, 16}, {80, 24}} {
+		c := newCockpit(t, sevenSource(t), size[0], size[1])
+		c.command("crash n1 ; run until leader ; write leader set x 1 wait ; write leader set y 2 wait ; advance 1s")
+		c.command("write leader set y 3 wait")
+		c.command("undo ; crash n2 ; crash n3 ; recover n1 ; start n1 ; run until leader ; write leader set z 3 wait")
+		c.keys("enter") // yes, a recovery and no restart
+		if c.keys("|").matches(`(?m)^ › 2 .* lost 2 ack`); strings.Count(c.screen(), "lost 2 ack") != 1 {
+			t.Errorf("expected the loss only in the row of branch 2:\n%s", c.screen())
+		}
+	}
+}
+
 func TestDropBranches(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()

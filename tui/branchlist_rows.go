@@ -8,7 +8,6 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/rundiff"
 	"raftscope/replay"
-	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
@@ -19,14 +18,14 @@ import (
 
 // writeCount says what became of the writes of a branch since its fork.
 type writeCount struct {
-	recent   perMoment[string]             // of those in memory
-	all      pane.Scan[rundiff.WriteTally] // if that is not all of them
-	unloaded string                        // while the branch is unread; empty if they are not counted
+	recent   perMoment[string]              // of those in memory
+	all      pane.Scan[rundiff.BranchTally] // if that is not all of them
+	unloaded string                         // while the branch is unread; empty if they are not counted
 }
 
 // countSince returns a count that has not begun.
 func countSince(fork int) writeCount {
-	return writeCount{all: pane.Scan[rundiff.WriteTally]{From: fork}}
+	return writeCount{all: pane.Scan[rundiff.BranchTally]{From: fork}}
 }
 
 // writes returns the count for the branch's fork. That moves when the user drops its parent.
@@ -41,6 +40,7 @@ func (b *branch) writes() *writeCount {
 type forkedSpan struct {
 	fork   rundiff.Fork
 	until  sm.Time // 0 if the row counts all of its branch
+	events int     // of the whole branch, which can lose writes after the span
 	writes string  // empty until they are counted
 }
 
@@ -54,12 +54,13 @@ func (m *Model) limitFirstRow(root *branch) {
 		last := slices.MaxFunc(forks, func(a, b *debugger.Branch) int { return cmp.Compare(a.Until(), b.Until()) })
 		span.fork = rundiff.Fork{Events: min(first.Shared(), root.of.Events()), At: first.Began()}
 		span.until = min(last.Until(), root.of.Until())
+		span.events = root.of.Events()
 	}
 	if span.until <= span.fork.At { // as right after an undo
 		span = forkedSpan{}
 	}
 
-	if span.fork != root.span.fork || span.until != root.span.until {
+	if span.fork != root.span.fork || span.until != root.span.until || span.events != root.span.events {
 		root.span = span
 	}
 }
@@ -89,9 +90,9 @@ func (m *Model) countSpan(b *branch) pane.Step {
 	}}
 }
 
-// isInMemory reports whether all events since the fork are, so that the writes can be counted at once.
+// isInMemory reports whether all events that its row needs are, so that the writes can be counted at once.
 func (b *branch) isInMemory() bool {
-	return !b.of.Unread() && !b.isLimited() && window.Has(b.of.End(), b.of.Shared())
+	return !b.of.Unread() && !b.isLimited() && rundiff.HasAllWrites(b.of.End(), b.of.Shared())
 }
 
 // writesText counts the writes of a branch. Until all of a long one is added up, it says since when.

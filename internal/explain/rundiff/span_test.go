@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/windowtest"
 	"raftscope/replay"
+	"raftscope/replay/window"
 	"raftscope/sm"
 )
 
@@ -35,6 +36,33 @@ func (x branches) diff(t *testing.T) *Diff {
 }
 
 func flatText(d *Diff) string { return strings.Join(strings.Fields(d.Text(200, seeAll)), " ") }
+
+func TestBranchNamesLossesFromBeforeItsFork(t *testing.T) {
+	tier.Slow(t)
+	const broken = "expect violation acknowledged-write and violation leader-completeness and violation state-machine-safety"
+	written := "cluster leader=n1\nrun until leader\n" + sets(strings.Repeat("a", 100)) + "advance 1s; crash n3; set x 1 wait; set y 2 wait"
+	x := forked(t, written, "crash n1; crash n2; recover n3; start n3; run until leader; set z 3 wait; "+broken, "set z 3 wait")
+	const want = "lost 2 acknowledged; "
+	if lossy, safe := Writes(x.a, x.fork.Events), Writes(x.b, x.fork.Events); lossy != want+"1 ok" || safe != "1 ok" {
+		t.Errorf("got %q and %q", lossy, safe)
+	}
+
+	long := windowtest.Roll(t, x.a.Timeline(), 1000, nil).Newest().View()
+	if got := Writes(long, x.fork.Events); HasAllWrites(long, x.fork.Events) || !strings.HasPrefix(got, "losses not counted; ") {
+		t.Errorf("without its beginning, a long run has %q", got)
+	}
+	var all BranchTally
+	err := window.ScanBetween(t.Context(), long, x.fork.Events, long.Events(), func(p window.Part) (err error) {
+		all, err = all.With(t.Context(), p)
+		return err
+	})
+	if got := all.String(); err != nil || got != want+"1 ok" {
+		t.Errorf("a long run: got %q and %v", got, err)
+	}
+	if got, err := WritesInSpan(t.Context(), long, x.fork, x.fork.At+1); err != nil || !strings.HasPrefix(got, want) {
+		t.Errorf("a span that ends before the loss: got %q and %v", got, err)
+	}
+}
 
 func TestWhatIfHasNeitherThePastNorTheFuture(t *testing.T) {
 	tier.Slow(t)

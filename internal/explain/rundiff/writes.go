@@ -9,6 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay"
 	"raftscope/replay/window"
@@ -16,8 +17,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Writes counts the writes of a run after some events by their answers: "3 ok, 4 failed (3 lost)", or "none". It includes those that
-// are in flight there. The parentheses have the fates that an answer does not suggest.
+// Writes counts the writes of a branch after some events by their answers: "3 ok, 4 failed (3 lost)", or "none". It includes those that
+// are in flight there. The parentheses have the fates that an answer does not suggest. The text begins as that of a BranchTally.
 // In a long run, it only counts those of the view's timeline, and says so.
 func Writes(v replay.View, fork int) string {
 	if v.Timeline() == nil {
@@ -30,11 +31,37 @@ func Writes(v replay.View, fork int) string {
 	if recent.From > fork { // this comes first, because a narrow column cuts off the end
 		text = "since " + human.Rounded(v.Timeline().At(recent.From).Now(), 1) + ": " + text
 	}
-	return text
+
+	if hasLossesAtHand(v) {
+		if lost, err := outcome.CountLost(context.Background(), v); err == nil {
+			return withLosses(lost, text)
+		}
+	}
+	return "losses not counted; " + text
+}
+
+// HasAllWrites reports whether Writes counts everything, because the events that it needs are in memory.
+func HasAllWrites(v replay.View, fork int) bool {
+	return window.Has(v, fork) && (v.Timeline() == nil || hasLossesAtHand(v))
+}
+
+// hasLossesAtHand reports whether the lost acknowledged writes can be counted without reading the disk.
+func hasLossesAtHand(v replay.View) bool { return window.Has(v, 0) || !facts.MayUnsettle(v) }
+
+// withLosses puts the number of lost acknowledged writes before a text, where a narrow column does not cut it off.
+func withLosses(lost int, text string) string {
+	if lost == 0 {
+		return text
+	}
+	return "lost " + human.Thousands(lost) + " acknowledged; " + text
 }
 
 // WritesInSpan is Writes from a fork to a time, in a run of any length. It names that span, and fails like window.Scan.
 func WritesInSpan(ctx context.Context, v replay.View, fork Fork, until sm.Time) (string, error) {
+	lost, err := outcome.CountLost(ctx, v)
+	if err != nil {
+		return "", err
+	}
 	end, err := window.LoadUntil(ctx, v, fork.Events, until)
 	if err != nil {
 		return "", err
@@ -45,10 +72,29 @@ func WritesInSpan(ctx context.Context, v replay.View, fork Fork, until sm.Time) 
 		all, err = all.With(ctx, p)
 		return err
 	})
-	return periods.Seconds(fork.At) + "–" + periods.Seconds(end.Now()) + " s: " + all.String(), err
+	return withLosses(lost, periods.Seconds(fork.At)+"–"+periods.Seconds(end.Now())+" s: "+all.String()), err
 }
 
-// WriteTally is Writes for a run that comes in parts. The first part begins at the fork. The zero value has no writes.
+// BranchTally is Writes for a branch that comes in parts. A branch can lose writes that were acknowledged before its fork,
+// so it counts those losses over the whole run.
+type BranchTally struct {
+	writes WriteTally
+	lost   int
+}
+
+// With is like WriteTally.With.
+func (t BranchTally) With(ctx context.Context, next window.Part) (_ BranchTally, err error) {
+	t.writes, err = t.writes.With(ctx, next)
+	if err == nil && next.Last {
+		t.lost, err = outcome.CountLost(ctx, next.View)
+	}
+	return t, err
+}
+
+// String returns the counts, and first any loss: "lost 2 acknowledged; 3 ok".
+func (t BranchTally) String() string { return withLosses(t.lost, t.writes.String()) }
+
+// WriteTally counts the writes of a run that comes in parts. The first part begins at the fork. The zero value has no writes.
 type WriteTally struct {
 	counts  [replay.CallStatuses]int
 	fates   [replay.CallStatuses]latency.FateCounts
@@ -179,7 +225,7 @@ var statusWords = []struct {
 	word   string
 }{{replay.CallOK, "ok"}, {replay.CallFailed, "failed"}, {replay.CallUnseen, "not recorded"}, {replay.CallNever, "never answered"}, {replay.CallOpen, "pending"}}
 
-// String returns the counts as Writes does.
+// String returns the counts: "3 ok, 4 failed (3 lost)", or "none".
 func (t WriteTally) String() string {
 	var texts []string
 	for _, s := range statusWords {
