@@ -34,7 +34,7 @@ func unwrapped(text string) string { return strings.Join(strings.Fields(text), "
 var flawedFiles = map[string]struct {
 	spoil  func(*testing.T)
 	named  string // in each result
-	unread string // the path in the JSON
+	unread string // the path in the JSON; empty if the other servers still prove what a recovery keeps
 }{
 	"a missing server": {func(t *testing.T) {
 		if err := errors.Join(os.RemoveAll("inc/n3"), os.Remove("inc/n3.log")); err != nil {
@@ -109,7 +109,7 @@ func TestEveryFormSaysWhatWasNotRead(t *testing.T) {
 				if flaw.unread == "" {
 					isListed = slices.Equal(slices.Concat(got.Absent, got.Files.Absent), []string{flaw.named})
 				}
-				if !isListed || flaw.unread != "" && isAllClear(out) {
+				if !isListed || strings.Contains(out, "nothing-wrong") || flaw.unread != "" && isAllClear(out) {
 					t.Errorf("%s --json: expected %s to be listed, and no all-clear:\n%s", verb, flaw.named, out)
 				}
 			}

@@ -166,11 +166,11 @@ func TestRecoverFindsCleanSnapshot(t *testing.T) {
 	packFolder(t, "all.tar", "all")
 	for _, paths := range []string{"all", "all.tar", "all/gamma/raft.db", "all/gamma/raft.db all/gamma/clean_snapshot"} {
 		for flag, want := range map[string]string{
-			"--text":  "If you keep gamma, and first delete the file clean_snapshot on gamma, raft's log keeps",
+			"--text":  "If you keep gamma, and first delete the file clean_snapshot on gamma, you can lose",
 			"--peers": "raftscope: Then delete the file clean_snapshot on gamma,",
 			"--json":  `"delete_first": [{"server": "gamma", "file": "clean_snapshot"}]`,
 		} {
-			status, out, errs := command(t, append([]string{"recover", flag}, strings.Fields(paths)...)...)
+			status, out, errs := command(t, strings.Fields("recover "+flag+" "+paths+" --keep gamma")...)
 			unspaced := strings.NewReplacer(" ", "", "\n", "").Replace
 			if status != statusOK || !strings.Contains(unspaced(out+errs), unspaced(want)) {
 				t.Errorf("%s %s: status %d, want %q in\n%s%s", paths, flag, status, want, out, errs)

@@ -93,7 +93,6 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 		return nil, err
 	}
 	files.FlawedLogs = flawedLogs(in.Story)
-	in.noteSkipped(copies, found, files.Unreadable)
 	unused := slices.Concat(files.Unreadable, files.BadPeers, files.Unused, lonePeers(files.Peers))
 	switch {
 	case in.Cluster != nil:
@@ -101,7 +100,6 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 		files.Known = identities(in.Story)
 		in.Cluster = evidence.New(files) // again: the logs may have told whose files these are
 		in.Unused, in.Unread = in.Cluster.Unused, in.Cluster.Unread
-		addProblems(in.Story, in.Cluster)
 	case in.Story != nil:
 		in.Unused, in.Unread = unused, files.Unread()
 	case failed != nil:
@@ -109,6 +107,8 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 	default:
 		return nil, nothing(paths, unused)
 	}
+	in.noteSkipped(copies, found, files.Unreadable)
+	addProblems(in.Story, in.Cluster)
 	return in, nil
 }
 

@@ -131,7 +131,7 @@ var sameInLogs = map[evidence.Topic]serverlog.Topic{
 
 // addProblems tells the story what is wrong with the files, unless the logs say it already.
 func addProblems(story *serverlog.Story, c *evidence.Cluster) {
-	if story == nil {
+	if story == nil || c == nil {
 		return
 	}
 

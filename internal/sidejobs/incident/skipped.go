@@ -16,23 +16,28 @@ import (
 	"raftscope/internal/stores/store"
 )
 
-// noteSkipped makes the story warn of the files that were not read, and may hold a log. Any unknown file rules out an all-clear.
+// noteSkipped makes the story warn of the files that were not read, and may hold a log. Any unread file rules out an all-clear.
 func (in *Incident) noteSkipped(copies *archive.Copies, found store.Found, unreadable []evidence.Unused) {
 	if in.Story == nil {
 		return
 	}
 
-	var skipped []serverlog.Skipped
-	isAllClear := in.Story.FindsNoFault()
+	var files []evidence.Unused
 	for _, other := range found.Others {
-		if !isRaftDB(other.Path) && (isAllClear && other.Role == store.MayBeData || mayHoldLog(copies, found, other)) {
-			skipped = append(skipped, serverlog.Skipped{Path: other.Path, What: other.What, Partly: other.What == archive.CutOff})
+		if !isRaftDB(other.Path) && mayHoldLog(copies, found, other) {
+			files = append(files, evidence.Unused{Path: other.Path, What: other.What, Partly: other.What == archive.CutOff})
 		}
 	}
-	if in.Cluster == nil { // which would have a finding for each
-		for _, u := range unreadable {
-			skipped = append(skipped, serverlog.Skipped{Path: u.Path, What: u.What})
-		}
+	switch {
+	case in.Story.FindsNoFault():
+		files = in.Unread
+	case in.Cluster == nil: // which would have a finding for each
+		files = append(files, unreadable...)
+	}
+
+	var skipped []serverlog.Skipped
+	for _, u := range files {
+		skipped = append(skipped, serverlog.Skipped{Path: u.Path, What: u.What, Partly: u.Partly})
 	}
 	in.Story.Lacks(skipped...)
 }

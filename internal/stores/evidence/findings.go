@@ -123,7 +123,7 @@ func (c *Cluster) findSplit() {
 	c.findDisputes()
 	for _, r := range c.Ranges {
 		if r.Versions = r.twinsAcrossHistories(); len(r.Versions) > 0 {
-			c.addAt(Split, r.First, c.sides(r)+" have different contents in "+r.Entries()+", with the same term.", neverRepaired)
+			c.addAt(Split, r.First, c.sides(r)+" have different contents in "+r.Entries()+", with the same term.", "Raft only compares terms, so it never repairs this.")
 			return // one conflict is enough to show what the sides mean
 		}
 	}

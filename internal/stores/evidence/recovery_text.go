@@ -47,7 +47,7 @@ func (r *Recovery) Headline() (text, more string) {
 		}
 	case r.Unseen:
 		text += r.unseenText()
-		more = "raftscope cannot count them."
+		more = "raftscope cannot count those writes."
 	case r.doubtsData():
 		text += "raftscope cannot rule out a loss of acknowledged writes."
 		more = "It finds none in what it could use."

@@ -130,10 +130,7 @@ func (g Group) confirmedLatest(s *Server) Configuration {
 	return latest
 }
 
-const (
-	otherCauses   = " The files can also be of different clusters, or of separate bootstraps or recoveries."
-	neverRepaired = " Raft only compares terms, so it never repairs this."
-)
+const otherCauses = " The files can also be of different clusters, bootstraps or recoveries. Raft never repairs this."
 
 // findOutvoted reports each server that differs from a majority of equal copies.
 func (c *Cluster) findOutvoted() {
@@ -161,7 +158,7 @@ func (c *Cluster) findOutvoted() {
 			others = list(majority)
 		}
 		c.addAbout(s, Split, spans[0].First, s.Name+" has other contents than "+others+" in "+entriesText(spans)+", with the same term.",
-			"A majority of the copies are equal, so the raft log of "+s.Name+" is probably damaged."+otherCauses+neverRepaired)
+			"A majority of the copies are equal, so the raft log of "+s.Name+" is probably damaged."+otherCauses)
 	}
 }
 
@@ -189,7 +186,7 @@ func (c *Cluster) findDisputes() {
 
 	for _, division := range divisions {
 		c.addAt(Split, spans[division][0].First, division+" in "+entriesText(spans[division])+", with the same term.",
-			"One of these raft logs may be damaged, and no majority of equal copies says which."+otherCauses+neverRepaired)
+			"One of these raft logs may be damaged, and no majority of equal copies says which."+otherCauses)
 	}
 }
 

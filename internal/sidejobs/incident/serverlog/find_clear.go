@@ -40,8 +40,21 @@ func (c *scene) allClear() {
 	if proof.Kind == Pipelining {
 		why = c.answerAt(proof)
 	}
-	c.report(Notice, TopicHealthy, fmt.Sprintf("Raft logs no error, and the last leader in its lines is %s.", c.reigns[len(c.reigns)-1]),
+	topic := TopicHealthy
+	if silent := c.serversWithoutLog(); silent != nil {
+		topic, why = TopicUndecided, why+" No log is known to be from "+list(silent)+"."
+	}
+	c.report(Notice, topic, fmt.Sprintf("Raft logs no error, and the last leader in its lines is %s.", c.reigns[len(c.reigns)-1]),
 		why+" The lines cannot show slow writes, or that a server was killed after its last line.", proof)
+}
+
+func (c *scene) serversWithoutLog() (names []string) {
+	for _, s := range c.Servers {
+		if !s.HasLog() {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 // proofOfWork returns the line in which a follower accepts the entries of the last leader, or in which that leader needs no follower.
