@@ -2,13 +2,11 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"net/url"
-	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"raftscope/engine"
@@ -49,13 +47,10 @@ func printHandout(ctx context.Context, out io.Writer, l *lesson.Lesson, folder s
 		return &scenario.PlaceError{File: l.File.Name, Pos: c.Position(), Err: err}
 	}
 	text, err := h.Markdown(l)
-	if err == nil {
-		err = pictures.save(force)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		err = emit(out, human.CleanLines(text))
-	}
-	return err
+	return pictures.save(force, func() error { return emitWhole(out, human.CleanLines(text)) })
 }
 
 // handoutWidth is the number of columns that fit on paper.
@@ -81,16 +76,24 @@ func (p *logPictures) add(v replay.View) (string, error) {
 	return fmt.Sprintf("![The logs of all nodes](%s)", &url.URL{Path: filepath.ToSlash(p.path(len(p.scenes) - 1))}), nil
 }
 
-func (p *logPictures) save(force bool) error {
+// save writes all pictures or none, and calls show once they have their room on the disk. With force, it removes the pictures that an
+// earlier handout had in addition.
+func (p *logPictures) save(force bool, show func() error) error {
+	set := fsutil.Set{Ready: show}
 	for i, picture := range p.scenes {
-		if err := os.MkdirAll(filepath.Dir(p.prefix), fsutil.FolderMode); err != nil {
+		file, err := draw.PageFile(p.path(i), picture, force)
+		if err != nil {
 			return err
 		}
-		if _, err := draw.Save(p.path(i), picture, draw.Look{Theme: draw.Light}, force); errors.Is(err, fs.ErrExist) {
-			return fsutil.ExistsError("pictures", p.path(i))
-		} else if err != nil {
-			return err
+		set.Files = append(set.Files, file)
+	}
+
+	if folder := filepath.Dir(p.prefix); len(set.Files) > 0 {
+		set.Folders = []string{folder}
+		if force {
+			isOurs := regexp.MustCompile(`^` + regexp.QuoteMeta(filepath.Base(p.prefix)) + `-\d+\.svg$`)
+			set.Outdated = draw.OutdatedPageFiles(folder, isOurs.MatchString, set.Files)
 		}
 	}
-	return nil
+	return existsAs("pictures", set.Write(force))
 }

@@ -36,19 +36,28 @@ func (f *drawFlags) write(s streams, picture *draw.Scene) error {
 		_, err := s.out.Write(picture.SVG(look.Theme))
 		return err
 	}
+	var set fsutil.Set
 	warning := ""
 	for _, path := range f.files {
-		text, err := draw.Save(path, picture, look, f.force)
-		if errors.Is(err, fs.ErrExist) {
-			return fsutil.ExistsError("output", path)
-		}
+		file, text, err := draw.File(path, picture, look, f.force)
 		if err != nil {
 			return err
 		}
-		warning = cmp.Or(warning, text)
+		set.Files, warning = append(set.Files, file), cmp.Or(warning, text)
+	}
+	if err := set.Write(f.force); err != nil {
+		return existsAs("output", err)
 	}
 	if warning != "" {
 		say(s.err, "%s", warning)
 	}
 	return nil
+}
+
+// existsAs words the error of a fsutil.Set for a flag, if it means that one of the files exists.
+func existsAs(flag string, err error) error {
+	if file, ok := errors.AsType[*fs.PathError](err); ok && errors.Is(err, fs.ErrExist) {
+		return fsutil.ExistsError(flag, file.Path)
+	}
+	return err
 }

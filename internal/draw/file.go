@@ -3,10 +3,8 @@ package draw
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -38,43 +36,49 @@ type Look struct {
 // there is none. Save fails with fs.ErrExist if there is another file and force is not set. The warning
 // says what a PNG cannot show.
 func Save(path string, s *Scene, look Look, force bool) (warning string, err error) {
-	png, err := IsPNG(path)
+	file, warning, err := File(path, s, look, force)
 	if err != nil {
 		return "", err
+	}
+	return warning, fsutil.Set{Files: []fsutil.File{file}}.Write(force)
+}
+
+// File returns what Save would write, for a caller with several files.
+func File(path string, s *Scene, look Look, force bool) (file fsutil.File, warning string, err error) {
+	png, err := IsPNG(path)
+	if err != nil {
+		return file, "", err
 	}
 	var picture bytes.Buffer
 	if !png {
 		picture.Write(s.SVG(look.Theme))
 	} else if err := s.PNG(&picture, look.Theme, cmp.Or(look.Scale, 2)); err != nil {
-		return "", err
+		return file, "", err
 	} else {
 		warning = boxes(s.Missing())
 	}
-	err = writePicture(path, force, picture.Bytes())
-	if errors.Is(err, fs.ErrExist) {
-		if old, _ := os.ReadFile(path); bytes.Equal(old, picture.Bytes()) {
-			return warning, nil // the same command was run before
-		}
-	}
+
+	target, err := pictureFile(path, force)
 	if err != nil {
-		return "", &fs.PathError{Op: "write", Path: path, Err: err}
+		return file, "", &fs.PathError{Op: "write", Path: path, Err: err}
 	}
-	return warning, nil
+	return fsutil.File{Path: target, Data: picture.Bytes()}, warning, nil
 }
 
-// writePicture follows a symbolic link, but only to a picture. So a picture never takes the place of a recording.
-func writePicture(path string, force bool, picture []byte) error {
-	if force {
-		target, err := fsutil.FollowLink(path)
-		if err != nil {
-			return err
-		}
-		if _, err := IsPNG(target); err != nil {
-			return fmt.Errorf("it is a link: %w", err)
-		}
-		path = target
+// pictureFile follows a symbolic link, but only to a picture. So a picture never takes the place of a recording.
+func pictureFile(path string, force bool) (string, error) {
+	if !force {
+		return path, nil
 	}
-	return fsutil.WriteBytes(path, force, picture)
+
+	target, err := fsutil.FollowLink(path)
+	if err != nil {
+		return "", err
+	}
+	if _, err := IsPNG(target); err != nil {
+		return "", fmt.Errorf("it is a link: %w", err)
+	}
+	return target, nil
 }
 
 // IsPNG reports whether Save writes a file as PNG, and not as SVG. It fails if the extension is

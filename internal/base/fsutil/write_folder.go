@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 )
 
 // WriteFolder makes files that appear in the folder at path when they are all complete. create must write them into the temporary folder
@@ -32,7 +31,7 @@ func WriteFolder(path string, names []string, force bool, create func(folder str
 		}
 		makePrivate(work)
 		if exists {
-			return placeAll(work, path, names, force)
+			return fill(work, path, names, force)
 		}
 		return place(work, path, true) // os.Rename never replaces anything with a folder
 	})
@@ -61,41 +60,14 @@ func mayFill(path string, names []string, force bool) (exists bool, err error) {
 	return true, nil
 }
 
-// placeAll moves files into an existing folder. If that fails, it puts back those that it has replaced. They wait in a folder that no
-// sweep removes, so they also survive a kill.
-func placeAll(work, path string, names []string, force bool) (err error) {
-	replaced, err := os.MkdirTemp(path, "replaced-")
-	if err != nil {
-		return err
-	}
-	var undo []func()
-	defer func() {
-		if err == nil {
-			err = os.RemoveAll(replaced)
-			return
-		}
-		for _, step := range slices.Backward(undo) {
-			step() // the first error is the one to report
-		}
-		os.Remove(replaced) // only if it is empty
-	}()
-	for i := len(names) - 1; force && i >= 0; i-- {
-		old, aside := filepath.Join(path, names[i]), filepath.Join(replaced, names[i])
-		if err := mayWrite(old, force); err != nil { // a folder may have appeared there
-			return fmt.Errorf("%s: %w", names[i], err)
-		}
-		InheritAccess(filepath.Join(work, names[i]), old)
-		if err := os.Rename(old, aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
-		undo = append(undo, func() { os.Rename(aside, old) })
-	}
+// fill moves files into an existing folder, like placeAll.
+func fill(work, path string, names []string, force bool) error {
+	var moves []relocation
 	for _, name := range names {
-		to := filepath.Join(path, name)
-		if err := place(filepath.Join(work, name), to, force); err != nil {
-			return err
-		}
-		undo = append(undo, func() { os.Remove(to) })
+		moves = append(moves, relocation{filepath.Join(work, name), filepath.Join(path, name)})
+	}
+	if failed, err := placeAll(moves, force); err != nil {
+		return fmt.Errorf("%s: %w", filepath.Base(failed), Reason(err))
 	}
 	return nil
 }
