@@ -15,6 +15,7 @@ type branch struct {
 	of *debugger.Branch // required
 
 	walk     *walk.Walk // through its scenario or lesson; may be nil
+	noted    walk.Stamp // of the walk, when the debugger last heard of it
 	subjects subjects
 	clients  health.Clients
 	lastNote notes.Note // that the user has made or gone to; see Model.noteOnScreen

@@ -86,6 +86,9 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	}
 	m.scene.Pages = &pane.Pages{UsesBolt: app.UsesBolt}
 	context.AfterFunc(ctx, m.scene.Pages.Close)
+	if src.Lesson != nil {
+		src.Scenario = src.Lesson.File
+	}
 	m.dbg, m.branches = debugger.New(src.Config), branches{}
 	m.src.Timeline, m.src.Resumed, m.src.Saved = nil, nil, debugger.Restoration{} // a long run replaces its timelines
 	m.shown = m.branch()
@@ -104,6 +107,8 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.message.hold(errors.Join(m.settings.read(opt.Settings, &m.display, &m.pace), err))
 	if src.Lesson != nil {
 		m.branch().walk = walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events())
+	} else {
+		m.resumeWalks()
 	}
 	if src.Cover != nil {
 		m.display.dialogs.open(src.Cover)

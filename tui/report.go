@@ -54,6 +54,7 @@ func (m *Model) reportName(force bool) string {
 
 // reportSource returns what a page needs of the investigation.
 func (m *Model) reportSource(page string) markdown.Source {
+	m.noteWalk()
 	b := m.current()
 	recording := b.File()
 	if b.IsRecording() {

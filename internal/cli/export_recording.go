@@ -54,14 +54,18 @@ func (j *exportJob) copyRun(ctx context.Context, path string) error {
 // investigation returns what a copy gets besides its events. The other branches need all of the payload and all of the run.
 func (j *exportJob) investigation(ctx context.Context) (save.Investigation, error) {
 	file, work := j.in.saved(j.s.err)
-	if _, limited := limitOf(j.payload); file != nil && !limited && !j.in.cutsLater() {
+	_, limited := limitOf(j.payload)
+	if file != nil && !limited && !j.in.cutsLater() {
 		return j.allBranches(file)
 	}
 	if len(work.Branches) == 0 {
 		return work, nil
 	}
 	sayOnlyRecorded(j.s.err, work)
-	work = work.Redacted()
+	withSlides := work.Main().Notes
+	if work = work.Redacted(); !limited {
+		work.Branches[0].Notes = withSlides.Detached()
+	}
 	if main := &work.Branches[0]; j.in.cutsLater() {
 		r, err := j.readPart(ctx)
 		if err != nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/creack/pty"
 
+	"raftscope/internal/debugger"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
 	"raftscope/tui"
@@ -121,7 +122,7 @@ func TestCockpitAsksForOutsideFiles(t *testing.T) {
 		at := src.Timeline.View()
 		_, _, branch := src.Pool.Branch(ctx, at, 2)
 		_, refused := src.Pool.Refused(ctx, at)
-		_, story := src.Pool.SavedScenario(ctx, at, nil, "story.txt", false)
+		_, story := src.Pool.SavedScenario(ctx, debugger.ScenarioSource{Run: at}, "story.txt", false)
 		for i, err := range []error{src.Pool.Check(at), branch, refused, story} {
 			if err == nil || !strings.Contains(err.Error(), "raftscope resume theirs/a.rsc") {
 				t.Errorf("replay, way %d to run the commands: %v", i, err)

@@ -38,6 +38,9 @@ type Branch struct {
 	given    int        // how many of its events need no saving, because the command line gives them again
 	newMarks int        // how many of the last marks are in no file
 
+	slides   notes.List     // see Walk
+	progress *save.Progress // may be nil
+
 	process    Process // nil for a recording
 	unreported bool    // see HasReport
 	shared     int     // its first events that are equal to those of parent. Neither has fewer

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/grammar/notes"
 	"raftscope/replay/save"
@@ -21,6 +22,8 @@ type Config struct {
 	Follow   bool             // the recording grows while another process writes it
 
 	Breakpoints []breaks.Break // those of the run that this one replaces
+
+	Scenario *grammar.File // that the run comes from, or nil
 
 	// Resumed is the recording that the cluster continues from one of its moments, or nil. It is the first branch.
 	Resumed *replay.Timeline
@@ -40,6 +43,8 @@ type Debugger struct {
 	givenNotes  notes.List // that need no saving
 	view        int        // the client's, which is only stored
 	reading     bool       // the client still reads the recording
+
+	scenario openedScenario
 
 	recent       []*Branch // see RecentMax. The last one is current
 	cannotUnload bool      // the disk has failed since the last switch
@@ -87,6 +92,7 @@ func New(c Config) *Debugger {
 	d.current, d.window = b, newWindow(b)
 	d.branches[0].opened = true
 	d.surviveAccident(b, 0)
+	d.openScenario(c.Scenario, c.Saved.Scenario)
 	d.restoreBranches(c.Saved, c.Return)
 
 	for _, read := range d.Those(func(b *Branch) bool { return !b.Unread() }) {

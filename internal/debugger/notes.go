@@ -1,7 +1,9 @@
 package debugger
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/replay"
@@ -50,6 +52,11 @@ func (d *Debugger) AddNote(place grammar.Place, text string, at replay.View) (no
 
 // EditNote gives a note another text. An empty one deletes it.
 func (d *Debugger) EditNote(note notes.Note, text string) error {
+	if note.Slide > 0 && d.scenario.file != nil {
+		name := d.scenario.stored.Name
+		save := SaveRequest{File: UnusedName(strings.TrimSuffix(name, ScenarioEnd)+ScenarioEnd, nil)}
+		return fmt.Errorf("this note is slide %d of %s. To edit that scenario, first type: %s", note.Slide, name, save)
+	}
 	if err := d.Notes().Edited(note, text).Check(); err != nil {
 		return err
 	}

@@ -49,6 +49,7 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 			b.unreported = s.Cluster.Unreported
 		}
 		b.notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
+		b.progress = s.Progress
 		b.stored = storedAs(s, d.missingIndex(s.Parent) >= 0)
 	}
 	d.spreadNotes(main)

@@ -140,7 +140,8 @@ func (b checked) eventsUpTo(last uint64) int {
 type savedScenario struct {
 	path          string
 	sum           [sha256.Size]byte
-	events, marks int // how many it has
+	events, marks int  // how many it has
+	amends        bool // it has all of the opened scenario
 }
 
 // sumOf returns the checksum of a file. That of a missing one is zero.

@@ -8,10 +8,8 @@ import (
 	"slices"
 	"sync"
 
-	"raftscope/engine"
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
-	"raftscope/internal/scenario"
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/grammar/notes"
@@ -91,7 +89,7 @@ func (s *Saver) Save(ctx context.Context, work save.Investigation, path string, 
 	if inPlace {
 		err = s.annotate(ctx, work)
 	} else {
-		err = s.replace(ctx, path, force, func(draft string) error { return s.writeDraft(ctx, draft, work) })
+		err = s.replace(ctx, path, replace.Options{Force: force}, func(draft string) error { return s.writeDraft(ctx, draft, work) })
 	}
 
 	switch isRefused := errors.Is(err, replace.ErrBusy) || errors.Is(err, save.ErrReadOnly); {
@@ -191,7 +189,7 @@ func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
 	}
 
 	hasAllEvents := s.openedIsUnchanged() || s.receipts.cover(file.Path, work)
-	err := s.replace(ctx, file.Path, true, func(draft string) error {
+	err := s.replace(ctx, file.Path, replace.Options{Force: true}, func(draft string) error {
 		err := file.Annotate(ctx, draft, base, work)
 		if err == nil && hasAllEvents {
 			s.receipts.addDraft(draft, work)
@@ -207,12 +205,12 @@ func (s *Saver) annotate(ctx context.Context, work save.Investigation) error {
 }
 
 // replace is replace.File, and tells the user of a file that is set aside.
-func (s *Saver) replace(ctx context.Context, path string, force bool, write func(draft string) error) error {
+func (s *Saver) replace(ctx context.Context, path string, opt replace.Options, write func(draft string) error) error {
 	if s.IsOriginal != nil && s.IsOriginal(path) {
 		return errors.New("this run is read from that file. Save a copy under another name")
 	}
 
-	opt := replace.Options{Force: force, Removed: s.work.removals(), KeepAll: true}
+	opt.Removed, opt.KeepAll = s.work.removals(), true
 	if !s.knows(path, func(f knownFile) bool { return f.only == 0 }) { // its branches may have other numbers
 		opt.Removed.Branches = nil
 	}
@@ -298,33 +296,6 @@ func (s *Saver) withJournals(work save.Investigation) save.Investigation {
 		}
 	}
 	return work
-}
-
-// SavedScenario writes a run as a scenario, with a slide for each note. It returns the marks that it has left out.
-func (p *Pool) SavedScenario(ctx context.Context, run replay.View, marks []Mark, path string, force bool, noted ...notes.Note) (left []Mark, err error) {
-	p.busy.Lock()
-	defer p.busy.Unlock()
-	err = p.replace(ctx, path, force, func(name string) error {
-		j, err := p.journal(run)
-		if err != nil {
-			return err
-		}
-		var text string
-		opt := engine.SessionOptions{Base: p.opt.Base, Results: p.ahead.Options.Results}
-		if text, left, err = scenario.Story(ctx, j, marks, opt, noted...); err != nil {
-			return p.opt.Origin.Explain(err)
-		}
-		return os.WriteFile(name, []byte(text), fsutil.FileMode)
-	})
-	if err != nil {
-		return nil, fmt.Errorf("save %s: %w", path, err)
-	}
-	advice := "Saved. To run the scenario, type: raftscope run "
-	if len(noted) > 0 {
-		advice = "Saved. To show the slides, type: raftscope open "
-	}
-	p.recommend(path, p.payloadWarning("The scenario")+human.Advice(advice)+human.ShellWord(path))
-	return left, nil
 }
 
 // Share returns the line that opens a moment. Not every terminal has a clipboard, so ListSaved repeats it.

@@ -15,6 +15,7 @@ import (
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/base/human"
+	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/grammar/notes"
 	"raftscope/replay/save"
@@ -63,7 +64,7 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 			return nil, fmt.Errorf("save %s: this run is being recorded there, and the file gets your notes when you quit. Save a copy under another name", s.path)
 		}
 	}
-	noted := d.Notes()
+	noted := d.Notes().Own()
 	return func(ctx context.Context) Commit {
 		var err error
 		for i := 0; i < len(all); i++ {
@@ -80,10 +81,14 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 			} else if lacks != "" {
 				text = "saved. " + lacks
 			}
-			if text != "" {
-				for _, remark := range d.saver.remarks {
+			for _, remark := range d.saver.remarks {
+				if incomplete != nil {
+					incomplete = fmt.Errorf("%w. %s", incomplete, remark)
+				} else if text != "" {
 					text = human.Sentence(text) + " " + remark
 				}
+			}
+			if text != "" || incomplete != nil {
 				d.saver.remarks = nil
 			}
 			return text, cmp.Or(err, incomplete)
@@ -101,7 +106,10 @@ func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 	work := d.Snapshot()
 	d.saver.work.take(work)
 	for _, b := range d.branches {
-		s := saving{branch: b, work: work, marks: slices.Clone(b.marks), path: c.File, savedScenario: c.IsScenario()}
+		s := saving{branch: b, work: work, path: c.File, savedScenario: c.IsScenario()}
+		if s.savedScenario && (c.All || b == d.current) {
+			s.source = ScenarioSource{marks: slices.Clone(b.marks), opened: d.scenario.file, slides: d.slidesOn(b), earlier: b.savedScenarios}
+		}
 		if c.All || s.savedScenario || d.saver.Redacts() {
 			s.work, s.only = work.Only(b.number), b.number
 		}
@@ -131,10 +139,10 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 
 	force := c.Force || d.saver.owns(s.path, s.only)
 	if s.savedScenario {
-		s.slides = work.Main().Notes.Until(work.Main().End)
-		s.left, err = d.pool.SavedScenario(ctx, work.Main().Run, s.marks, s.path, force, s.slides...)
-		s.sum = sumOf(s.path)
-		s.violations = len(work.Main().Run.BrokenRules())
+		main := work.Main()
+		s.source.Run, s.source.notes = main.Run, main.Notes.Own().Until(main.End)
+		s.written, err = d.pool.SavedScenario(ctx, s.source, s.path, force)
+		s.source.Run = replay.View{} // all branches may not fit into memory
 		if errors.Is(err, window.ErrStale) {
 			d.saver.busy.Lock()
 			defer d.saver.busy.Unlock()
@@ -142,6 +150,11 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 		}
 	} else {
 		err = d.saver.Save(ctx, work, s.path, force)
+		if err == nil && d.scenario.stored.Text != work.Scenario.Text {
+			d.saver.busy.Lock()
+			defer d.saver.busy.Unlock()
+			d.saver.remark("The file lacks the slides of " + d.scenario.stored.Name + ", which is too large")
+		}
 	}
 	if c.Force = true; errors.Is(err, fs.ErrExist) {
 		return Exists(s.path, c.String())
@@ -169,33 +182,15 @@ func (d *Debugger) WithUnusedName(c SaveRequest) SaveRequest {
 type saving struct {
 	branch        *Branch
 	work          save.Investigation // its recorded branch is this one; later events are not in the file
-	marks         []Mark
 	path          string
-	only          int               // the number of the branch if the file gets no other, else 0
-	savedScenario bool              // the file gets a scenario
-	left          []Mark            // that the scenario lacks
-	slides        notes.List        // that the scenario has
-	sum           [sha256.Size]byte // of the scenario
-	violations    int               // that the scenario expects
+	only          int            // the number of the branch if the file gets no other, else 0
+	savedScenario bool           // the file gets a scenario
+	source        ScenarioSource // for the scenario
+	written       WrittenScenario
 
 	read   reader // nil unless the branch is unread
 	events int    // of the file
 	advice string // see howToOpen
-}
-
-// contents says what the scenario shows and expects, or returns "".
-func (s *saving) contents() string {
-	var all []string
-	if len(s.slides) > 0 {
-		all = append(all, human.Count(len(s.slides), "slide"))
-	}
-	if len(s.marks) > 0 {
-		all = append(all, human.Count(len(s.marks), "expectation"))
-	}
-	if s.violations > 0 {
-		all = append(all, human.Count(s.violations, "expected violation"))
-	}
-	return human.JoinAnd(all)
 }
 
 // withRun returns the work with the run of its recorded branch. An unread one stays so, because all of them would not fit.
@@ -223,8 +218,10 @@ func rememberSavedScenarios(all []saving) {
 		}
 
 		b := s.branch
-		b.newMarks = min(b.newMarks, len(b.marks)-len(s.marks))
-		b.savedScenarios = append(b.savedScenarios, savedScenario{path: s.path, sum: s.sum, events: s.events, marks: len(s.marks)})
+		b.newMarks = min(b.newMarks, len(b.marks)-len(s.source.marks))
+		b.savedScenarios = append(b.savedScenarios, savedScenario{
+			path: s.path, sum: sha256.Sum256([]byte(s.written.text)), events: s.events, marks: len(s.source.marks), amends: s.written.amends,
+		})
 	}
 }
 
@@ -244,7 +241,7 @@ func savedText(all []saving, c SaveRequest) (text string, err error) {
 	var paths []string
 	var left []Mark
 	for _, s := range all {
-		paths, left = append(paths, s.path), append(left, s.left...)
+		paths, left = append(paths, s.path), append(left, s.written.left...)
 	}
 	switch c.Force = true; {
 	case len(all) == 0:
@@ -252,14 +249,14 @@ func savedText(all []saving, c SaveRequest) (text string, err error) {
 		err = fmt.Errorf("saved without %s, because a scenario cannot stop at such a moment. The first one is: expect %s", human.Count(len(left), "mark"), left[0].Cond)
 	case len(all) > 1:
 		text = "saved " + human.JoinAnd(paths)
-	case all[0].savedScenario && all[0].contents() == "":
+	case all[0].savedScenario && all[0].written.contents == "":
 		text = "saved, but it expects nothing. To make it a test, use expect where it matters, and type: " + c.String()
 	case strings.ContainsAny(paths[0], " \\'\"$&;|<>()*?#~") || paths[0] != human.Clean(paths[0]) || paths[0][0] == '-':
 		text = "saved" // a shell needs quotes, so the command is printed at the end
-	case len(all[0].slides) > 0:
-		text = fmt.Sprintf("saved, with %s. To show it, type: raftscope open %s", all[0].contents(), paths[0])
+	case all[0].written.slides > 0:
+		text = fmt.Sprintf("saved, with %s. To show it, type: raftscope open %s", all[0].written.contents, paths[0])
 	case all[0].savedScenario:
-		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", all[0].contents(), paths[0])
+		text = fmt.Sprintf("saved, with %s. To run it, type: raftscope run %s", all[0].written.contents, paths[0])
 	default:
 		text = "saved. " + all[0].advice + paths[0]
 	}
@@ -273,7 +270,7 @@ func leftOutNotes(all []saving, noted notes.List) string {
 	}
 
 	for _, s := range all {
-		noted = noted.Without(s.slides...)
+		noted = noted.Without(s.source.notes...)
 	}
 	if len(noted) == 0 {
 		return ""

@@ -24,7 +24,7 @@ func (d *Debugger) Snapshot() save.Investigation {
 		now.Branches = append(now.Branches, m.Branch)
 	}
 	slices.SortFunc(now.Branches, func(a, b save.Branch) int { return a.Number - b.Number })
-	return now
+	return d.withScenario(now)
 }
 
 // typedBytesMax is how much a file stores of the user's words in each branch. Older commands come back in their standard form.

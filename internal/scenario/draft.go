@@ -23,6 +23,7 @@ import (
 type draft struct {
 	events  *window.Cursor // of the journal
 	journal *engine.Journal
+	head    opening
 	base    string // the absolute folder in which relative paths begin
 	plain   bool   // prefer advance, which is hard to read but always ends at the right time
 
@@ -31,8 +32,27 @@ type draft struct {
 	expects  map[int]int   // the index of each mark, by its line in the file
 }
 
-// headLines is the number of lines before the commands: the comment and the cluster.
+// opening is the text that a draft begins with.
+type opening struct {
+	text     string            // ends with a line break
+	commands []grammar.Command // in the text
+	lines    int               // of the journal that the text stands for
+}
+
+// headLines is the number of lines that openingOf returns: the comment and the cluster.
 const headLines = 2
+
+// openingOf returns the opening of a new scenario.
+func openingOf(j *engine.Journal) opening {
+	took := grammar.FormatDuration(time.Duration(j.Past().Now()).Round(time.Millisecond))
+	return opening{text: fmt.Sprintf("# A session of raftscope. It takes %s of virtual time.\n%s\n", took, ClusterLine(j.Cluster))}
+}
+
+// length returns the number of lines in the text.
+func (o opening) length() int { return strings.Count(o.text, "\n") }
+
+// has reports whether a position is in the text.
+func (o opening) has(at grammar.Pos) bool { return at.Line <= o.length() }
 
 // write returns the scenario. The marks are sorted.
 func (d *draft) write(lines []engine.Result, marks []placed) string {
@@ -44,14 +64,12 @@ func (d *draft) write(lines []engine.Result, marks []placed) string {
 		return some
 	}
 	d.expect(of(-1)...)
-	for i, line := range lines {
-		d.line(line, of(i))
+	for i := d.head.lines; i < len(lines); i++ {
+		d.line(lines[i], of(i))
 	}
 	d.flush()
 	d.expectViolations()
-
-	took := grammar.FormatDuration(time.Duration(d.journal.Past().Now()).Round(time.Millisecond))
-	return fmt.Sprintf("# A session of raftscope. It takes %s of virtual time.\n%s\n%s", took, ClusterLine(d.journal.Cluster), grammar.TypedLines(d.commands))
+	return d.head.text + grammar.TypedLines(d.commands)
 }
 
 // line adds a line of the journal, and the marks during and after it.
@@ -188,7 +206,7 @@ func (d *draft) flush() {
 func (d *draft) expect(marks ...placed) {
 	for _, m := range marks {
 		d.add(grammar.Expect{Cond: m.cond})
-		d.expects[headLines+len(d.commands)] = m.index
+		d.expects[d.head.length()+len(d.commands)] = m.index
 	}
 }
 
@@ -196,7 +214,7 @@ func (d *draft) expect(marks ...placed) {
 func (d *draft) expectViolations() {
 	for _, v := range d.journal.Past().BrokenRules() {
 		expect := grammar.Expect{Cond: cond.Violation{Rule: v.Rule}}
-		if !slices.ContainsFunc(d.commands, func(c grammar.Command) bool { return c.String() == expect.String() }) {
+		if !slices.ContainsFunc(slices.Concat(d.head.commands, d.commands), func(c grammar.Command) bool { return c.String() == expect.String() }) {
 			d.add(expect)
 		}
 	}

@@ -71,9 +71,13 @@ func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, 
 // leftOf returns the marks that were not kept.
 func leftOf(marks []Mark, kept []placed) (left []Mark) {
 	for i, m := range marks {
-		if !slices.ContainsFunc(kept, func(p placed) bool { return p.index == i }) {
+		if !hasMark(kept, i) {
 			left = append(left, m)
 		}
 	}
 	return left
+}
+
+func hasMark(all []placed, index int) bool {
+	return slices.ContainsFunc(all, func(p placed) bool { return p.index == index })
 }

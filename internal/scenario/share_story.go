@@ -58,7 +58,7 @@ func (s *Shared) text() string {
 	var b strings.Builder
 	b.WriteString(s.Cluster.String())
 	if len(s.Notes) > 0 {
-		list, _ := json.Marshal(s.Notes) // only numbers and strings
+		list, _ := json.Marshal(s.Notes.Detached()) // only numbers and strings
 		b.WriteString(notesComment + string(list))
 	}
 	for _, c := range s.commands {
@@ -136,7 +136,7 @@ func ParseShareLine(word string) (*Shared, error) {
 		if json.Unmarshal([]byte(list), &s.Notes) != nil {
 			return nil, errDamaged
 		}
-		if s.Notes, err = notes.Clean(s.Notes); err != nil {
+		if s.Notes, err = notes.Clean(s.Notes.Detached()); err != nil {
 			return nil, err
 		}
 	}

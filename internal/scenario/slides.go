@@ -96,10 +96,9 @@ func (all instants) take(e sm.Event) {
 	}
 }
 
-// instantIn returns the moment of the slide, given the events of its time in the scenario. Only the commands can differ from those
-// of the session: steps are added up, and refused commands are left out.
-func (s slide) instantIn(events []sm.Event) grammar.Instant {
-	n := 0
+// eventsIn returns how many events precede the slide, given the events of its time in the scenario. Only the commands can differ from
+// those of the session: steps are added up, and refused commands are left out.
+func (s slide) eventsIn(events []sm.Event) (n int) {
 	for _, e := range s.before {
 		isSame := func(other sm.Event) bool {
 			return other.Type != sm.Command || e.Type == sm.Command && other.Text == e.Text
@@ -109,7 +108,12 @@ func (s slide) instantIn(events []sm.Event) grammar.Instant {
 			n += next + 1
 		}
 	}
+	return n
+}
 
+// instantIn returns the moment of the slide, given the events of its time in the scenario.
+func (s slide) instantIn(events []sm.Event) grammar.Instant {
+	n := s.eventsIn(events)
 	if n == len(events) {
 		return grammar.Instant{At: s.At}
 	}
@@ -123,12 +127,16 @@ func withSlides(draft string, slides []slide, events instants) string {
 	}
 
 	lines := strings.SplitAfterN(draft, "\n", headLines+1)
+	return strings.Join(lines[:headLines], "") + slidesText(lines[headLines], slides, events)
+}
+
+// slidesText returns the lines of some slides. The first one has the commands.
+func slidesText(commands string, slides []slide, events instants) string {
 	var b strings.Builder
-	b.WriteString(strings.Join(lines[:headLines], ""))
 	for i, s := range slides {
 		b.WriteString("\n" + comment(s.Text))
 		if i == 0 {
-			b.WriteString(lines[headLines])
+			b.WriteString(commands)
 		}
 		b.WriteString(grammar.Print{What: grammar.PrintView, Place: s.Place, At: new(s.instantIn(events[s.At]))}.String() + "\n")
 	}

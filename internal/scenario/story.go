@@ -3,7 +3,9 @@ package scenario
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -32,11 +34,6 @@ const draftsMax = 3
 //
 // Story fails with engine.ErrDiverged if the journal or the scenario gives other events.
 func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.SessionOptions, noted ...notes.Note) (text string, left []Mark, err error) {
-	base := fsutil.Absolute(opt.Base)
-	lines, err := j.Results(ctx, opt)
-	if err != nil {
-		return "", nil, err
-	}
 	kept, err := place(ctx, j, marks)
 	if err != nil {
 		return "", nil, err
@@ -45,28 +42,54 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 	if err != nil {
 		return "", nil, err
 	}
+	told, err := tell(ctx, j, openingOf(j), kept, slides, opt)
+	if err != nil {
+		return "", nil, err
+	}
+	return finished(told.text, told.verdict, slides, told.events), leftOf(marks, told.marks), nil
+}
+
+// checkedDraft is a draft that gives the events of its journal.
+type checkedDraft struct {
+	text    string
+	marks   []placed // that it has
+	verdict Verdict
+	events  instants // at the times of the slides
+}
+
+var errNoScenario = errors.New("the run cannot be written as a scenario")
+
+// tell writes the lines of a journal that an opening lacks, and checks the result.
+func tell(ctx context.Context, j *engine.Journal, head opening, marks []placed, slides []slide, opt engine.SessionOptions) (checkedDraft, error) {
+	base := fsutil.Absolute(opt.Base)
+	lines, err := j.Results(ctx, opt)
+	if err != nil {
+		return checkedDraft{}, err
+	}
+
 	events := window.NewCursor(ctx, j.Past().Timeline()) // if it fails, so does runDraft
 	defer events.Close()
+	marks = slices.Clone(marks)
 	for plain := 0; ; {
-		d := draft{journal: j, events: events, base: base, plain: plain > 0}
-		text = d.write(lines, kept)
-		atSlides := instantsOf(slides)
+		d := draft{journal: j, head: head, events: events, base: base, plain: plain > 0}
+		text, atSlides := d.write(lines, marks), instantsOf(slides)
 		v, err := runDraft(ctx, text, j.Past(), opt, atSlides)
+		missed := slices.DeleteFunc(v.Missed, head.has)
 		switch {
 		case ctx.Err() != nil:
-			return "", nil, ctx.Err()
+			return checkedDraft{}, ctx.Err()
 		case err != nil && plain == draftsMax-1:
-			return "", nil, fmt.Errorf("the run cannot be written as a scenario: %w. Save it as a recording instead", err)
+			return checkedDraft{}, fmt.Errorf("%w: %w. Save it as a recording instead", errNoScenario, err)
 		case err != nil:
 			if plain++; plain == draftsMax-1 { // perhaps a command cannot be split
-				kept = slices.DeleteFunc(kept, func(m placed) bool { return m.splits })
+				marks = slices.DeleteFunc(marks, func(m placed) bool { return m.splits })
 			}
-		case v.Failed > 0:
-			if kept, err = d.without(kept, v.Missed); err != nil {
-				return "", nil, err
+		case len(missed) > 0:
+			if marks, err = d.without(marks, missed); err != nil {
+				return checkedDraft{}, err
 			}
 		default:
-			return finished(text, v, slides, atSlides), leftOf(marks, kept), nil
+			return checkedDraft{text, marks, v, atSlides}, nil
 		}
 	}
 }
@@ -87,7 +110,7 @@ func finished(text string, v Verdict, slides []slide, events instants) string {
 
 // runDraft runs a scenario, and fills in some instants. It fails at the first event that differs from the past.
 func runDraft(ctx context.Context, text string, past replay.View, opt engine.SessionOptions, wanted instants) (Verdict, error) {
-	file, err := grammar.ParseFile("scenario", strings.NewReader(text))
+	file, err := grammar.ParseFile(filepath.Join(opt.Base, "scenario"), strings.NewReader(text))
 	if err != nil {
 		return Verdict{}, err
 	}
@@ -101,8 +124,8 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 	return v, same.end()
 }
 
-// sameEvents compares events with those of an earlier run. It ignores commands, and the numbers of events.
-type sameEvents struct {
+// comparison is how far a run has been compared with an earlier one.
+type comparison struct {
 	past   replay.View
 	events *window.Cursor
 	wanted instants
@@ -111,9 +134,12 @@ type sameEvents struct {
 }
 
 // share returns how much of the past is compared, from 0 to 1.
-func (s *sameEvents) share() float64 {
+func (s *comparison) share() float64 {
 	return float64(s.shown.Load()) / float64(max(1, s.past.Events()))
 }
+
+// sameEvents compares events with those of an earlier run. It ignores commands, and the numbers of events.
+type sameEvents struct{ comparison }
 
 // Take implements sm.Sink.
 func (s *sameEvents) Take(events []sm.Event) error {

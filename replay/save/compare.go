@@ -50,6 +50,10 @@ func (f *File) Lacks(ctx context.Context, old *File) (Inventory, error) {
 		Conditions: without(old.Investigation.Conditions(), f.Investigation.Conditions()),
 		Unreadable: old.Unreadable != nil,
 	}
+	if was := old.Investigation.Scenario; was.Text != f.Investigation.Scenario.Text {
+		gone.Scenario = was.Name
+		gone.Notes = gone.Notes.Own()
+	}
 	if len(old.Investigation.Branches) > 1 {
 		gone.Branches = branches
 	} else {

@@ -23,6 +23,9 @@
 // them, the note only has its moment. Notes in share tokens have the same fields. All branches share one list of breakpoints, but
 // each stores its own copy. A reader merges copies that differ.
 //
+// An investigation that was opened from a scenario has its text, and each branch has its [Progress]. The slides that have a moment
+// in a branch are among its notes, with their numbers.
+//
 // Branch frames precede the investigation frame, and the count in the header is the branch's number. wire.BranchFrame describes
 // their payload. A branch only stores the events after those that it shares with its base. The base is the recorded branch or one
 // with a lower number, and need not be the parent. A branch without its own kinds uses those of the file.

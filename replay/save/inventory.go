@@ -14,12 +14,14 @@ type Inventory struct {
 	Branches   []int
 	Notes      notes.List
 	Conditions []string // of breakpoints and marks
+	Scenario   string   // the name of one that was opened, or empty
 	Unreadable bool     // there are some that this release cannot list
 }
 
-// Inventory returns all notes and branches. A single branch is just the run, so it does not count.
+// Inventory returns all notes and branches. A single branch is just the run, so it does not count. Nor do the slides of a
+// scenario, which has its own file.
 func (v Investigation) Inventory() Inventory {
-	all := Inventory{Notes: v.Notes()}
+	all := Inventory{Notes: v.Notes().Own()}
 	if len(v.Branches) > 1 {
 		for _, b := range v.Branches {
 			all.Branches = append(all.Branches, b.Number)
@@ -45,7 +47,7 @@ func (v Investigation) Conditions() (all []string) {
 
 // Beyond returns what an output lacks if it only has the recorded branch and some notes.
 func (v Investigation) Beyond(included notes.List) Inventory {
-	rest := Inventory{Notes: v.Notes().Without(included...)}
+	rest := Inventory{Notes: v.Notes().Own().Without(included...)}
 	for _, b := range v.Branches {
 		if b.Number != v.Recorded {
 			rest.Branches = append(rest.Branches, b.Number)
@@ -63,7 +65,7 @@ func (f *File) Inventory() Inventory {
 
 // Empty reports whether there is nothing to name.
 func (in Inventory) Empty() bool {
-	return !in.Run && len(in.Branches)+len(in.Notes)+len(in.Conditions) == 0 && !in.Unreadable
+	return !in.Run && len(in.Branches)+len(in.Notes)+len(in.Conditions) == 0 && in.Scenario == "" && !in.Unreadable
 }
 
 // Without returns the inventory without the branches, notes and conditions of another one.
@@ -111,6 +113,9 @@ func (in Inventory) text(notesMax, widthMax int) string {
 	}
 	if n := len(in.Conditions); n > 0 {
 		parts = append(parts, human.Pick(n, "a breakpoint or mark", fmt.Sprintf("%d breakpoints or marks", n)))
+	}
+	if in.Scenario != "" {
+		parts = append(parts, "the slides of "+in.Scenario)
 	}
 	if in.Unreadable {
 		parts = append(parts, "notes or branches that cannot be read")

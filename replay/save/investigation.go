@@ -33,6 +33,8 @@ type Investigation struct {
 	View     int      `json:"view"`
 	Branches []Branch `json:"branches"` // by number
 
+	Scenario Scenario `json:"scenario,omitzero"`
+
 	Commands *int `json:"commands,omitempty"` // how many in the recorded branch act on the cluster. Only a kept copy counts them
 }
 
@@ -54,6 +56,8 @@ type Branch struct {
 	Typed   []Typed        `json:"typed,omitempty"`
 	Misfits []Misfit       `json:"misfits,omitempty"`
 	Cluster *Cluster       `json:"cluster,omitempty"` // nil if it had no running one, and in files up to 0.5.0
+
+	Progress *Progress `json:"progress,omitempty"` // nil if it does not follow the scenario
 
 	Run     replay.View     `json:"-"` // its newest moment; zero in a file that was just read, and for a branch that is missing
 	DiskRun *window.DiskRun `json:"-"` // its events, if a cockpit has unloaded its run
@@ -143,7 +147,7 @@ func (v Investigation) Branch(number int) Branch {
 func (v Investigation) Only(number int) Investigation {
 	b := v.Branch(number).inPlaceOf(Branch{Number: 1})
 	b.Journal = nil
-	return Investigation{Recorded: 1, Current: 1, View: v.View, Branches: []Branch{b}}
+	return Investigation{Recorded: 1, Current: 1, View: v.View, Branches: []Branch{b}, Scenario: v.Scenario}
 }
 
 // inPlaceOf returns the branch with the number and the origin of another one.
@@ -163,12 +167,14 @@ func (b Branch) WithoutEvents() Branch {
 // Empty reports whether the branch is only a moment of its parent, as after an undo.
 func (b Branch) Empty() bool { return b.Parent != 0 && b.End.Seq == b.Fork.Seq }
 
-// Redacted returns what a recording with a limited payload may store. Commands and conditions can contain keys and values.
+// Redacted returns what a recording with a limited payload may store. Commands, conditions and a scenario's comments can
+// contain keys and values.
 func (v Investigation) Redacted() Investigation {
 	v = v.Only(v.Recorded)
 	b := &v.Branches[0]
 	b.Breaks, b.Expects, b.Typed, b.Misfits = nil, nil, nil, nil
 	b.Cluster = nil
+	v.Scenario, b.Progress, b.Notes = Scenario{}, nil, b.Notes.Own()
 	return v
 }
 
@@ -200,6 +206,7 @@ func parseInvestigation(version uint32, payload []byte) (Investigation, error) {
 		return Investigation{}, errDamagedAttachment
 	}
 	v, last := stored.Investigation, 0
+	v.Scenario.Name = human.Clean(v.Scenario.Name)
 	for _, b := range stored.Branches {
 		if b.Number == 0 {
 			break
@@ -210,6 +217,9 @@ func parseInvestigation(version uint32, payload []byte) (Investigation, error) {
 		var err error
 		if b.Notes, err = notes.Clean(b.Notes); err != nil {
 			return Investigation{}, err
+		}
+		if v.Scenario.Text == "" {
+			b.Notes = b.Notes.Detached()
 		}
 		if b.Cluster != nil {
 			b.Cluster.clean()

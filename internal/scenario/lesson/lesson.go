@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"hash/fnv"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay/grammar"
 )
 
@@ -25,6 +27,7 @@ type Lesson struct {
 type Page struct {
 	Text     []string          // paragraphs
 	Commands []grammar.Command // without cluster
+	End      int               // its last line, if another slide can be inserted there without changing its neighbors; else 0
 
 	// A page can end with a question or with a task.
 	Question *Question
@@ -64,6 +67,56 @@ func (p *Page) Explains() bool { return p.Answers != nil || p.Solves != nil }
 // Unsolved reports whether the page belongs to a task without a solution, as in a copy for students. Its expectations
 // are about a solution that has not run.
 func (p *Page) Unsolved() bool { return p.Solves != nil && len(p.Solves.Solution) == 0 }
+
+// View returns the print view that chooses what the page shows. ok is false if there is none.
+func (p *Page) View() (_ grammar.Print, ok bool) {
+	for _, c := range slices.Backward(p.Commands) {
+		if asked, ok := c.(grammar.Print); ok && asked.What == grammar.PrintView {
+			return asked, true
+		}
+	}
+	return grammar.Print{}, false
+}
+
+// Place returns what a picture of the page shows: its view, the last tree that it prints, or else the logs.
+func (p *Page) Place() grammar.Place {
+	if view, ok := p.View(); ok {
+		return view.Place
+	}
+
+	for _, c := range slices.Backward(p.Commands) {
+		if asked, ok := c.(grammar.Print); ok && (asked.What == grammar.PrintTree || asked.What == grammar.PrintPages) {
+			return grammar.Place{Page: grammar.PageTree, Subject: asked.Machine}
+		}
+	}
+	return grammar.Place{Page: grammar.PageLogs}
+}
+
+// CoverLength returns how many paragraphs of the first page introduce the whole scenario. The last one is always about the commands
+// below it.
+func (l *Lesson) CoverLength() int {
+	if len(l.Pages) == 0 {
+		return 0
+	}
+	return max(0, min(l.Intro, len(l.Pages[0].Text)-1))
+}
+
+// TextOf returns the text of a page in one line, with its question or task. Pages count from 0.
+func (l *Lesson) TextOf(page int) string {
+	p := &l.Pages[page]
+	all := slices.Clip(p.Text)
+	if page == 0 {
+		all = all[l.CoverLength():]
+	}
+
+	switch {
+	case p.Question != nil:
+		all = append(all, p.Question.Text)
+	case p.Task != nil:
+		all = append(all, p.Task.Text)
+	}
+	return human.Clean(join(all))
+}
 
 // Silent reports whether a command only looks at the cluster.
 func Silent(c grammar.Command) bool { return grammar.VerbOf(c).Class == grammar.QueryClass }

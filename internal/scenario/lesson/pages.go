@@ -13,6 +13,7 @@ type paragraph struct {
 	back     bool // the commands have the mark #<
 	mark     grammar.Mark
 	lines    []string
+	last     int  // the number of its last line
 	apart    bool // there is an empty line above it
 }
 
@@ -21,15 +22,15 @@ func paragraphsOf(lines []grammar.Line) (all []paragraph) {
 	for _, line := range lines {
 		switch mark, text := line.Comment(); {
 		case len(line.Commands)+len(line.Back) > 0:
-			all = append(all, paragraph{commands: slices.Concat(line.Commands, line.Back), back: line.Back != nil})
+			all = append(all, paragraph{commands: slices.Concat(line.Commands, line.Back), back: line.Back != nil, last: line.Number})
 			open, apart = false, false
 		case text == "" && mark == grammar.Text:
 			open, apart = false, apart || strings.TrimSpace(line.Text) == ""
 		case open && all[len(all)-1].mark == mark:
 			last := &all[len(all)-1]
-			last.lines = append(last.lines, text)
+			last.lines, last.last = append(last.lines, text), line.Number
 		default:
-			all = append(all, paragraph{mark: mark, lines: []string{text}, apart: apart})
+			all = append(all, paragraph{mark: mark, lines: []string{text}, last: line.Number, apart: apart})
 			open, apart = true, false
 		}
 	}
@@ -43,10 +44,12 @@ type divider struct {
 	open   bool     // the page answers or solves something, and its expect is still to come
 	remark string   // about the next command of a solution
 	forged []string // the forge commands so far
+	end    int      // the last line so far, or 0 once all commands need the mark #<
 }
 
 func (l *Lesson) divide(all []paragraph) {
 	d := &divider{Lesson: l}
+	goesBack := false
 	for i, p := range all {
 		switch {
 		case p.commands != nil:
@@ -65,10 +68,19 @@ func (l *Lesson) divide(all []paragraph) {
 		case d.page.Commands == nil && all[i-1].mark == grammar.Question: // the second line of a question lacks its mark
 			d.page.Answers.Text += " " + join(p.lines)
 		}
+
+		d.end = p.last
+		if goesBack = goesBack || p.back; goesBack {
+			d.end = 0
+		}
 	}
 	if n := len(l.Pages); n > 0 && d.page.Text == nil && !d.page.Explains() { // nothing to read
 		l.Pages[n-1].Commands = append(l.Pages[n-1].Commands, d.page.Commands...)
+		l.Pages[n-1].End = d.end
 	} else if d.page.Text != nil || d.page.Commands != nil {
+		if d.page.Commands != nil || n == 0 { // else the text of the next slide would join this one
+			d.page.End = d.end
+		}
 		d.turn()
 	}
 }
@@ -82,6 +94,7 @@ func (d *divider) turn() {
 
 func (d *divider) text(text string, apart bool) {
 	if p := &d.page; p.Text != nil && p.Commands != nil && (apart || !p.Explains()) {
+		p.End = d.end
 		d.turn()
 	}
 	d.page.Text = append(d.page.Text, text)

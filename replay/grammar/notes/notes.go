@@ -55,6 +55,8 @@ type Note struct {
 	Moment
 	Text  string        `json:"text"`
 	Place grammar.Place `json:"place,omitzero"` // from a file, it can name operations that the run lacks
+
+	Slide int `json:"slide,omitempty"` // its number if it is a slide of the opened scenario, from 1; else 0
 }
 
 // List is a set of notes in the order of time. No method changes it, so goroutines can share it.
@@ -74,6 +76,25 @@ func (l List) With(more ...Note) List {
 // Without returns the list without some notes.
 func (l List) Without(some ...Note) List {
 	return slices.DeleteFunc(slices.Clone(l), func(n Note) bool { return slices.Contains(some, n) })
+}
+
+// Slides returns the notes that are slides of a scenario.
+func (l List) Slides() List {
+	return slices.DeleteFunc(slices.Clone(l), func(n Note) bool { return n.Slide == 0 })
+}
+
+// Own returns the notes that are no slides of a scenario.
+func (l List) Own() List {
+	return slices.DeleteFunc(slices.Clone(l), func(n Note) bool { return n.Slide > 0 })
+}
+
+// Detached returns the list for a run without a scenario, in which its slides are like any other note.
+func (l List) Detached() List {
+	all := slices.Clone(l)
+	for i := range all {
+		all[i].Slide = 0
+	}
+	return all.With()
 }
 
 // Edited returns the list with another text for one note.
@@ -108,7 +129,7 @@ func Clean(untrusted []Note) (all List, err error) {
 		return nil, err
 	}
 	for _, n := range untrusted {
-		all = append(all, Note{Moment{n.Seq, max(0, n.At)}, human.Clean(n.Text), n.Place})
+		all = append(all, Note{Moment{n.Seq, max(0, n.At)}, human.Clean(n.Text), n.Place, max(0, n.Slide)})
 	}
 	return all.With(), nil
 }

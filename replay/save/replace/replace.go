@@ -14,6 +14,9 @@ type Options struct {
 	Removed save.Inventory // what the user has removed on purpose, so that the old file need not stay for it
 	Reads   []string       // the inputs of the command, which stay even if they are named like an old file
 	KeepAll bool           // no plain run takes the place of an earlier one, which a person may have typed
+
+	// WhyKeep says why an old file that is no recording must stay, like Aside.Because, or returns "". If it is nil, none stays.
+	WhyKeep func(path string) string
 }
 
 // File makes a file that appears at path when it is complete. write creates it under another name. The file need not be a recording.
@@ -56,7 +59,7 @@ func With(ctx context.Context, draft, path string, opt Options) (Aside, error) {
 	switch {
 	case err != nil, !opt.Force: // a file that has appeared meanwhile stays
 		return Aside{}, fsutil.Place(draft, path, false)
-	case !info.Mode().IsRegular(), written == nil && !mayBeRecording(path):
+	case !info.Mode().IsRegular(), written == nil && opt.WhyKeep == nil && !mayBeRecording(path):
 		return Aside{}, fsutil.Place(draft, path, true)
 	}
 
@@ -67,8 +70,11 @@ func With(ctx context.Context, draft, path string, opt Options) (Aside, error) {
 	}
 
 	var lost loss
-	if mayBeRecording(path) { // anything else is what Force is for
+	switch { // any other file is what Force is for
+	case mayBeRecording(path):
 		lost = lossOf(ctx, written, path, opt.Removed)
+	case opt.WhyKeep != nil:
+		lost.because = opt.WhyKeep(path)
 	}
 	switch {
 	case ctx.Err() != nil:

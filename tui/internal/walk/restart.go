@@ -89,7 +89,7 @@ func (w *Walk) Until(v replay.View) *Walk {
 		}
 	}
 	c.changes = slices.DeleteFunc(slices.Clone(w.changes), func(at int) bool { return at >= n })
-	c.changed = slices.ContainsFunc(c.changes, func(at int) bool { return at >= c.checkpoint.events })
+	c.changed = c.hasChangedSinceCheckpoint()
 	if c.open == c.at && c.at > 0 && c.pages[c.at-1].Task != nil {
 		p := &c.pages[c.at-1]
 		c.spoiled, c.changed = spoils(p.Task, v, p.end), c.changed || p.elsewhere
@@ -106,7 +106,7 @@ func (p *page) cut(events int) (done int) {
 		done++
 	}
 	p.ends, p.end, p.goal, p.printed = slices.Clone(p.ends[:done]), 0, 0, nil
-	p.seen = nil
+	p.seen, p.instant = nil, nil
 	if p.misfit > done {
 		p.misfit = 0
 	}

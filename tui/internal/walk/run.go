@@ -21,7 +21,7 @@ var errChanged = errors.New("you changed the cluster, so this slide no longer fi
 
 // Start runs a lesson up to the page at which the learner left it, or its first page. Other walks wait for the user.
 func (w *Walk) Start() []Action {
-	if !w.IsLesson() || len(w.pages) == 0 {
+	if !w.IsLesson() || len(w.pages) == 0 || w.isResumed {
 		return nil
 	}
 	w.ahead = max(1, min(w.result.Pages, len(w.pages)))

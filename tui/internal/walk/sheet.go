@@ -68,7 +68,7 @@ func (s Sheet) draw(c grid.Canvas, at grid.Rect, lines [][]Span) {
 	}
 	end := at.W - grid.Width(where) - 5
 	x := c.Cut(2, at.Y-1, end-2, theme.Strong, " "+grid.Clean(w.name)+" ")
-	textHasTitle := w.onCover() && w.introduction() > 0
+	textHasTitle := w.onCover() && w.source.CoverLength() > 0
 	if !textHasTitle && w.title != "" && end-x > 10 {
 		x = c.Cut(x, at.Y-1, end-x-1, theme.Ink, " "+grid.Clean(w.title))
 		c.Text(x, at.Y-1, theme.Ink, " ")

@@ -83,10 +83,8 @@ func (p *page) endOfText() End {
 
 // choosesView reports whether a page has a print view. It need not have run.
 func (p *page) choosesView() bool {
-	return slices.ContainsFunc(p.Commands, func(c grammar.Command) bool {
-		asked, ok := c.(grammar.Print)
-		return ok && asked.What == grammar.PrintView
-	})
+	_, ok := p.View()
+	return ok
 }
 
 // pinned replaces names like exec@last, which can mean another operation when the page has ended. With --at, they are about that moment.

@@ -37,7 +37,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 	played := number < w.at && !s.Playing && (!s.AtHit || s.Behind())
 	switch {
 	case w.onCover():
-		for _, paragraph := range p.Text[:w.introduction()] {
+		for _, paragraph := range p.Text[:w.source.CoverLength()] {
 			t.paragraph(theme.Ink, paragraph)
 		}
 		t.paragraph(theme.Soft, "Press `space` to run the first slide.")
@@ -58,7 +58,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 	case p.Explains() && !w.fits(number):
 		text = []string{"Without your changes, the run would have been different."}
 	case w.hasCover() && number == 0:
-		text = text[w.introduction():]
+		text = text[w.source.CoverLength():]
 	case w.lesson && number == 0 && len(text) > 1 && text[0] == w.title: // the hairline has it
 		text = text[1:]
 	}

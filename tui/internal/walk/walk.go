@@ -44,6 +44,7 @@ type Walk struct {
 	held   int // the still on the screen, from 1; 0: none
 
 	isOfNotes bool
+	isResumed bool // it comes from a file, and waits where the user has left it
 
 	lesson bool // it has questions or tasks, or belongs to a course
 	source *lesson.Lesson
@@ -92,6 +93,8 @@ type page struct {
 	view *grammar.Print  // the print view that makes it a still, or nil
 	note *notes.Note     // the note that it is, or nil
 	seen *place.Waypoint // its picture, once the screen has rested there
+
+	instant *notes.Moment // of the --at of its print view, once Slides has found it
 
 	elsewhere bool // it ran in another branch, before the learner went back
 
@@ -167,9 +170,6 @@ func (w *Walk) onCover() bool { return w.hasCover() && w.at == 0 && w.done == 0 
 
 // hasCover reports whether the walk waits for the user before its first page. A lesson does not.
 func (w *Walk) hasCover() bool { return !w.lesson }
-
-// introduction returns how many paragraphs of the first page the cover takes. The last one is always about the commands below it.
-func (w *Walk) introduction() int { return max(0, min(w.source.Intro, len(w.pages[0].Text)-1)) }
 
 // Busy reports whether the commands of a page are running. w may be nil.
 func (w *Walk) Busy() bool { return w != nil && w.busy }

@@ -1,0 +1,266 @@
+package scenario
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"strings"
+
+	"raftscope/engine"
+	"raftscope/internal/base/progress"
+	"raftscope/internal/scenario/lesson"
+	"raftscope/replay/grammar"
+	"raftscope/replay/grammar/notes"
+	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/window"
+	"raftscope/sm"
+)
+
+// Obstacle says why a scenario cannot take a run, or what the user has added to it.
+type Obstacle string
+
+// The obstacles.
+const (
+	OtherCourse  Obstacle = "this branch takes another course"
+	MarkInSlide  Obstacle = "an expectation would split a slide"
+	NoteInTask   Obstacle = "a note would split a question or a task"
+	RelativePath Obstacle = "it reads files from another directory"
+)
+
+// Error returns the reason, as a clause.
+func (o Obstacle) Error() string { return string(o) }
+
+// Amend is [Story] for a run that was opened from a scenario. Each line of that stays as it is, even if it has not run yet. The notes
+// become slides between the others, and the commands that the user gave after its end follow it.
+//
+// It fails with an Obstacle if that is impossible.
+func Amend(ctx context.Context, f *grammar.File, j *engine.Journal, marks []Mark, opt engine.SessionOptions, noted ...notes.Note) (text string, left []Mark, err error) {
+	kept, err := place(ctx, j, marks)
+	if err != nil {
+		return "", nil, err
+	}
+	for _, m := range kept { // to find their events in the scenario
+		noted = append(slices.Clip(noted), notes.Note{Seq: uint64(m.Events), At: m.At})
+	}
+	all, err := slidesOf(ctx, j.Past(), noted)
+	if err != nil {
+		return "", nil, err
+	}
+	slides, atMarks := all[:len(all)-len(kept)], all[len(all)-len(kept):]
+
+	a := &amendment{file: f, journal: j, events: instantsOf(all), added: map[int]string{}}
+	if err := a.follow(ctx, opt); err != nil {
+		return "", nil, err
+	}
+
+	var later []placed
+	for i, m := range kept {
+		switch {
+		case a.expect(m, atMarks[i]):
+		case a.continues && m.line >= a.next:
+			later = append(later, m)
+		default:
+			return "", nil, MarkInSlide
+		}
+	}
+	left = leftOf(marks, kept)
+
+	var rest string
+	if a.continues {
+		var stay []placed
+		if rest, stay, err = a.continuation(ctx, later, opt, all); err != nil {
+			return "", nil, err
+		}
+		left = leftOf(marks, slices.DeleteFunc(kept, func(m placed) bool { return hasMark(later, m.index) && !hasMark(stay, m.index) }))
+	}
+
+	slides = slices.DeleteFunc(slides, a.insert)
+	switch {
+	case !a.continues && len(slides) > 0:
+		return "", nil, NoteInTask
+	case len(slides) > 0:
+		rest = slidesText(rest, slides, a.events)
+	case rest != "": // without a slide of their own, the commands would change the picture of the last one
+		rest = "\n# The run continues.\n" + rest
+	}
+
+	return a.text(rest), left, nil
+}
+
+// amendment is a scenario with the lines that are added to it.
+type amendment struct {
+	file    *grammar.File
+	journal *engine.Journal
+	events  instants
+
+	gaps      []gap
+	continues bool // the run is longer than the scenario
+	next      int  // if so, the first line of the journal that the scenario lacks
+
+	added map[int]string // by the number of the line that they follow
+}
+
+// gap is a place between two slides of the scenario.
+type gap struct {
+	line    int   // that it follows
+	reached point // by the run
+	shown   point // by the slide above it
+}
+
+// point is a moment in the scenario's own run: a time, and how many events of that time have happened. These are only counted at
+// the times of notes and marks.
+type point struct {
+	at     sm.Time
+	events int
+}
+
+// afterAll is later than the whole journal.
+var afterAll = point{at: math.MaxInt64}
+
+func (p point) isAfter(other point) bool {
+	return cmp.Or(cmp.Compare(p.at, other.at), cmp.Compare(p.events, other.events)) > 0
+}
+
+func (a *amendment) pointOf(s slide) point { return point{s.At, s.eventsIn(a.events[s.At])} }
+
+// follow runs the scenario for as long as the journal lasts, and finds its gaps.
+func (a *amendment) follow(ctx context.Context, opt engine.SessionOptions) error {
+	past := a.journal.Past()
+	same := &sameActions{past: past, events: window.NewCursor(ctx, past.Timeline()), wanted: a.events}
+	defer same.events.Close()
+	defer progress.Show(ctx, "testing the scenario", same.share)()
+
+	// The scenario can come from a recording, so the user may not have allowed the files of its later commands.
+	s, err := engine.Start(a.file.Cluster, engine.SessionOptions{Pause: opt.Pause, Out: same, Base: opt.Base, Reads: a.journal.Files()})
+	if err != nil {
+		return cmp.Or(same.verdict(), err)
+	}
+	defer s.Close()
+
+	var stopped error
+	var now point
+	for _, page := range lesson.Of(a.file).Pages {
+		for _, c := range page.Commands {
+			if stopped == nil && !lesson.Silent(c) && a.file.Lines[c.Position().Line-1].Back == nil {
+				stopped = cmp.Or(runUnseen(ctx, s, c), same.end)
+			}
+		}
+
+		now = point{s.Now(), len(a.events[s.Now()])}
+		if stopped != nil {
+			now = afterAll
+		}
+		if page.End > 0 {
+			a.gaps = append(a.gaps, gap{line: page.End, reached: now, shown: a.shownBy(page, now)})
+		}
+	}
+
+	hasAll := same.isExhausted() && (errors.Is(same.end, errBeyond) || s.Now() >= past.Now())
+	switch err := cmp.Or(ctx.Err(), same.verdict()); {
+	case err != nil || hasAll:
+		return err
+	case stopped != nil:
+		return OtherCourse
+	}
+
+	a.continues = true
+	a.next = slices.IndexFunc(a.journal.Lines, func(l engine.Line) bool { return l.Start.Events >= same.next && l.Start.At >= now.at })
+	if a.next < 0 || a.journal.Lines[a.next].Start.At != now.at { // the scenario ends in the middle of one of the user's commands
+		return OtherCourse
+	}
+	return nil
+}
+
+// runUnseen runs a command of a scenario without a transcript.
+func runUnseen(ctx context.Context, s *engine.Session, c grammar.Command) error {
+	all, err := resolve.Command(s.Timeline().View(), c)
+	for i := 0; err == nil && i < len(all); i++ {
+		err = s.DoContext(ctx, all[i])
+	}
+	return err
+}
+
+// shownBy returns the moment that a page shows, if it ends at one.
+func (a *amendment) shownBy(page lesson.Page, end point) point {
+	view, ok := page.View()
+	if !ok || view.At == nil {
+		return end
+	}
+
+	shown := point{view.At.At, len(a.events[view.At.At])}
+	if view.At.IsCut {
+		shown.events = min(shown.events, view.At.Events)
+	}
+	return shown
+}
+
+// expect adds a mark to the first slide that ends at its moment. It returns false if there is none.
+func (a *amendment) expect(m placed, at slide) bool {
+	from := a.pointOf(at)
+	isNoCommand := func(e sm.Event) bool { return e.Type != sm.Command }
+	i := slices.IndexFunc(a.gaps, func(g gap) bool {
+		return g.reached.at == from.at && g.reached.events >= from.events && !slices.ContainsFunc(a.events[from.at][from.events:g.reached.events], isNoCommand)
+	})
+	if i >= 0 {
+		a.added[a.gaps[i].line] += grammar.TypedLines([]grammar.Command{grammar.Expect{Cond: m.cond}})
+	}
+	return i >= 0
+}
+
+// insert adds a slide before the first one that shows a later moment, but not before the run has reached its own. It returns false if
+// no gap is that late.
+func (a *amendment) insert(s slide) bool {
+	at := a.pointOf(s)
+	i := slices.IndexFunc(a.gaps, func(g gap) bool { return !at.isAfter(g.reached) })
+	if i < 0 {
+		return false
+	}
+
+	for i+1 < len(a.gaps) && !a.gaps[i+1].shown.isAfter(at) {
+		i++
+	}
+	a.added[a.gaps[i].line] += slidesText("", []slide{s}, a.events)
+	return true
+}
+
+// continuation returns the commands that follow the scenario, with the marks that they could keep. It collects the events at the
+// times of some slides again.
+func (a *amendment) continuation(ctx context.Context, marks []placed, opt engine.SessionOptions, slides []slide) (commands string, kept []placed, err error) {
+	head := a.text("")
+	if !strings.HasSuffix(head, "\n") {
+		head += "\n"
+	}
+
+	told, err := tell(ctx, a.journal, opening{text: head, commands: a.file.Commands(), lines: a.next}, marks, slides, opt)
+	if errors.Is(err, errNoScenario) {
+		return "", nil, OtherCourse
+	}
+	a.events = told.events
+	return strings.TrimPrefix(told.text, head), told.marks, err
+}
+
+// text returns the scenario with the added lines, and some more at its end. They get the file's line breaks.
+func (a *amendment) text(rest string) string {
+	lines := slices.Collect(strings.Lines(a.file.WithApp()))
+	shift := len(lines) - len(a.file.Lines) // 1 if WithApp has added a cluster command
+	lineBreak := "\n"
+	if len(lines) > 0 && strings.HasSuffix(lines[0], "\r\n") {
+		lineBreak = "\r\n"
+	}
+
+	var b strings.Builder
+	add := func(text string) {
+		if text != "" && b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
+			b.WriteString(lineBreak)
+		}
+		b.WriteString(strings.ReplaceAll(text, "\n", lineBreak))
+	}
+	for i, line := range lines {
+		b.WriteString(line)
+		add(a.added[i+1-shift])
+	}
+	add(rest)
+	return b.String()
+}
