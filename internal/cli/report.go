@@ -60,7 +60,10 @@ func newReport(s streams) *cobra.Command {
 			src.Omissions = unread
 			made, err := markdown.New(ctx, r.view, root, &survey, src)
 			if err == nil {
-				err = made.SavePictures(ctx, ".", force)
+				err = made.SavePictures(ctx, ".", force, func() error {
+					addCommands(ctx, s.err, made)
+					return emitWhole(s.out, made.Page())
+				})
 			}
 			if file, ok := errors.AsType[*fs.PathError](err); ok && file.Op == "write" && errors.Is(err, fs.ErrExist) {
 				return fmt.Errorf("%s already exists and is another picture. To overwrite it, add --force", file.Path)
@@ -69,10 +72,6 @@ func newReport(s streams) *cobra.Command {
 				return signalOr(ctx, err)
 			}
 
-			addCommands(ctx, s.err, made)
-			if err := emit(s.out, made.Page()); err != nil {
-				return err
-			}
 			if isPicked {
 				fmt.Fprintf(s.err, "The page is about %s, %s.\n", root.Name(), survey.Picked.Why)
 			}

@@ -79,8 +79,11 @@ func image(p Picture) string {
 	if p.Path == "" {
 		return ""
 	}
-	return "![" + prose(p.Shows) + "](" + (&url.URL{Path: p.Path}).String() + ")"
+	return "![" + prose(p.Shows) + imageTarget(p.Path)
 }
+
+// imageTarget returns the end of an image, which names its file.
+func imageTarget(path string) string { return "](" + (&url.URL{Path: path}).String() + ")" }
 
 // code returns a text from the run as code inside a line.
 func code(s string) string { return span(human.Clip(human.Clean(s), textMax)) }

@@ -14,10 +14,27 @@ type Note struct {
 	Table   string // lines of plain text, for a page that has no picture
 }
 
+// Slide is a slide of the opened scenario that the run has not reached.
+type Slide struct {
+	Number int
+	Text   string
+}
+
 // Picture is a file that a page shows. The zero value is none.
 type Picture struct {
 	Path  string // from the folder of the page, with slashes
 	Shows string // in plain text, for readers who cannot see it
+}
+
+// Shows reports whether the text of a page has a picture.
+func Shows(page, path string) bool { return strings.Contains(page, imageTarget(path)) }
+
+// writeSlides writes a section for each slide.
+func writeSlides(b *strings.Builder, all []Slide) {
+	for _, s := range all {
+		fmt.Fprintf(b, "\n### Slide %d, which this run has not reached\n", s.Number)
+		paragraph(b, typed(s.Text))
+	}
 }
 
 // writeNotes writes a section for each note. They have the numbers that they have in the cockpit.

@@ -29,6 +29,7 @@ type Source struct {
 	Copies   []string          // the raft.db files that the nodes started with: "n1 with alpha.db"
 	Commands []string          // the lines of a scenario that gives the same run, as package grammar prints them; nil if there is none
 	Notes    []Note
+	Slides   []Slide
 
 	Survey *Survey // a long run needs it
 }
@@ -70,6 +71,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 		paragraph(&b, prose(human.Capital(rule)))
 	}
 	writeNotes(&b, src.Notes)
+	writeSlides(&b, src.Slides)
 	again(&b, m, src)
 	return b.String()
 }

@@ -1,7 +1,6 @@
 package markdown
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -11,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 
 	"raftscope/internal/base/fsutil"
 	"raftscope/internal/draw"
@@ -35,20 +33,47 @@ func (r *Report) Pictures() (paths []string) {
 	return paths
 }
 
-// SavePictures writes the pictures for a page in a folder. It fails like draw.Save, with an *fs.PathError.
-func (r *Report) SavePictures(ctx context.Context, folder string, force bool) error {
-	for i, p := range r.pictures {
-		path := filepath.Join(folder, filepath.FromSlash(p.Path))
-		if isFirstNote := i == 1; isFirstNote {
-			if err := os.MkdirAll(filepath.Dir(path), fsutil.FolderMode); err != nil {
-				return err
-			}
-		}
-		if _, err := draw.Save(path, p.scene, draw.Look{Theme: draw.Light}, force); err != nil || ctx.Err() != nil {
-			return cmp.Or(err, context.Cause(ctx))
-		}
+// SavePictures writes all pictures for a page that is printed, or none. show prints the page, once the pictures have their room on the
+// disk. SavePictures fails like show or [fsutil.Set.Write].
+func (r *Report) SavePictures(ctx context.Context, folder string, force bool, show func() error) error {
+	set, err := r.pictureSet(ctx, folder, force)
+	if err != nil {
+		return err
 	}
-	return nil
+	set.Ready = show
+	return r.write(set, folder, force)
+}
+
+// pictureSet draws the pictures for a page in a folder. With force, the earlier pictures of other notes are outdated.
+func (r *Report) pictureSet(ctx context.Context, folder string, force bool) (set fsutil.Set, err error) {
+	for _, p := range r.pictures {
+		file, err := draw.PageFile(filepath.Join(folder, filepath.FromSlash(p.Path)), p.scene, force)
+		if err = cmp.Or(err, context.Cause(ctx)); err != nil {
+			return set, err
+		}
+		set.Files = append(set.Files, file)
+	}
+
+	ofNotes := filepath.Join(folder, r.notesFolder)
+	if len(r.pictures) > 1 {
+		set.Folders = []string{ofNotes}
+	}
+	if force {
+		set.Outdated = draw.OutdatedPageFiles(ofNotes, func(string) bool { return true }, set.Files)
+	}
+	return set, nil
+}
+
+// write writes a set, and removes the folder of the notes if that has lost its last picture.
+func (r *Report) write(set fsutil.Set, folder string, force bool) error {
+	ofNotes := filepath.Join(folder, r.notesFolder)
+	isOfNote := func(path string) bool { return filepath.Dir(path) == ofNotes }
+
+	err := set.Write(force)
+	if info, missing := os.Lstat(ofNotes); err == nil && missing == nil && info.IsDir() && slices.ContainsFunc(set.Outdated, isOfNote) {
+		os.Remove(ofNotes) // only if it is empty
+	}
+	return err
 }
 
 // HasPictures reports whether the current folder may have pictures of an earlier report with a name.
@@ -111,37 +136,32 @@ func rootOf(ctx context.Context, end replay.View, picked cond.Ref) (v replay.Vie
 	return v, root, nil
 }
 
-// save writes all files. The page only appears once it has its pictures, and a page that is refused leaves none.
+// save writes all files, or none.
 func (r *Report) save(ctx context.Context, path string, force bool) error {
-	page := []byte(r.Page())
-	savePictures := sync.OnceValue(func() error { return r.SavePictures(ctx, filepath.Dir(path), force) })
-
 	target, err := pageFile(path, force)
-	if err == nil {
-		err = fsutil.WriteFile(target, force, func(draft string) error {
-			if savePictures() != nil {
-				return errPictures
-			}
-			return os.WriteFile(draft, page, fsutil.FileMode)
-		})
-	}
-
-	switch {
-	case errors.Is(err, errPictures), errors.Is(err, fs.ErrExist) && hasContents(path, page): // the same command was run before
-		return savePictures()
-	case err != nil:
+	if err != nil {
 		return &fs.PathError{Op: "write", Path: path, Err: err}
 	}
-	return nil
+
+	folder := filepath.Dir(path)
+	if _, err := os.Stat(folder); err != nil { // the folder of the notes must not create it
+		return &fs.PathError{Op: "write", Path: path, Err: fsutil.WhyNotCreated(path, err)}
+	}
+	set, err := r.pictureSet(ctx, folder, force)
+	if err != nil {
+		return err
+	}
+
+	if old, err := fsutil.ReadHead(target, pageBytesMax); force && err == nil { // it may have been about another operation
+		isOnPage := func(name string) bool { return report.Shows(string(old), name) }
+		set.Outdated = append(set.Outdated, draw.OutdatedPageFiles(folder, isOnPage, set.Files)...)
+	}
+	set.Files = append(set.Files, fsutil.File{Path: target, Data: []byte(r.Page())})
+	return r.write(set, folder, force)
 }
 
-// errPictures stands for an error that names a picture, and not the page.
-var errPictures = errors.New("cannot write the pictures")
-
-func hasContents(path string, want []byte) bool {
-	got, err := os.ReadFile(path)
-	return err == nil && bytes.Equal(got, want)
-}
+// pageBytesMax is far more than any page has.
+const pageBytesMax = 16 << 20
 
 // pageFile follows a symbolic link, but only to a page. So a report never takes the place of a recording.
 func pageFile(path string, force bool) (string, error) {

@@ -12,6 +12,7 @@ import (
 	"raftscope/internal/draw"
 	"raftscope/internal/explain/pages"
 	"raftscope/internal/explain/report"
+	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
 	"raftscope/replay/grammar/notes"
@@ -56,7 +57,7 @@ func (r *Report) addNotes(ctx context.Context, src Source) error {
 				return fmt.Errorf("cannot draw note %d: %w", i+1, err)
 			}
 			if p.scene != nil {
-				p.Path = fmt.Sprintf("%s/%d.svg", NotesFolder(src.Name), i+1)
+				p.Path = fmt.Sprintf("%s/%d.svg", r.notesFolder, i+1)
 				p.Shows += fmt.Sprint(" for note ", i+1)
 				r.pictures = append(r.pictures, p)
 			}
@@ -64,6 +65,27 @@ func (r *Report) addNotes(ctx context.Context, src Source) error {
 		}
 	}
 	return nil
+}
+
+// addOtherSlides adds the slides of the opened scenario that are no notes, because no branch has reached them. Those of a lesson
+// would give its answers away.
+func (r *Report) addOtherSlides(work save.Investigation) {
+	file := work.Scenario.File()
+	if file == nil {
+		return
+	}
+	l := lesson.Of(file)
+	if l.Asks() {
+		return
+	}
+
+	noted := work.Notes()
+	for i := range l.Pages {
+		isNote := slices.ContainsFunc(noted, func(n notes.Note) bool { return n.Slide == i+1 })
+		if text := l.TextOf(i); !isNote && text != "" {
+			r.page.Slides = append(r.page.Slides, report.Slide{Number: i + 1, Text: text})
+		}
+	}
 }
 
 // branch gives the moments of a branch's notes.

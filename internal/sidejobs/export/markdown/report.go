@@ -2,9 +2,11 @@
 // The command line takes the steps one by one, because it prints the page:
 //
 //	r, err := markdown.New(ctx, v, root, &survey, src)
-//	err = r.SavePictures(ctx, ".", force)
-//	whyNot := r.AddCommands(ctx)
-//	fmt.Print(r.Page())
+//	err = r.SavePictures(ctx, ".", force, func() error {
+//		whyNot = r.AddCommands(ctx)
+//		_, err := fmt.Print(r.Page())
+//		return err
+//	})
 //
 // The cockpit calls [Write], which takes the same steps.
 package markdown
@@ -49,6 +51,8 @@ type Report struct {
 	origin   debugger.Origin
 	page     report.Source
 	pictures []picture // that of the root comes first
+
+	notesFolder string
 }
 
 // picture is a drawing with its place in a page.
@@ -66,11 +70,12 @@ func New(ctx context.Context, v replay.View, root *replay.Machine, survey *repor
 	}
 	first.Path = draw.Name(src.Name, root, ".png")
 
-	r := &Report{v: v, root: root, origin: debugger.Origin(src.Header), pictures: []picture{first}}
+	r := &Report{v: v, root: root, origin: debugger.Origin(src.Header), pictures: []picture{first}, notesFolder: NotesFolder(src.Name)}
 	r.page = report.Source{File: src.Files, Picture: first.Picture, Versions: src.Header.Versions, Copies: CopiedFiles(v.Timeline()), Survey: survey}
 	if err := r.addNotes(ctx, src); err != nil {
 		return nil, err
 	}
+	r.addOtherSlides(src.Work)
 	return r, nil
 }
 

@@ -3,6 +3,7 @@ package markdown_test
 import (
 	"errors"
 	"fmt"
+	"image/png"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -87,7 +88,7 @@ func TestNotesHaveThePicturesOfTheirPages(t *testing.T) {
 	src.Work.Branches = append(src.Work.Branches, save.Branch{Number: 2, Run: other, End: notes.MomentOf(other), Notes: notes.List{elsewhere}})
 
 	r, dir := draft(t, src), t.TempDir()
-	must(t, r.SavePictures(t.Context(), dir, false))
+	must(t, r.SavePictures(t.Context(), dir, false, nil))
 	want := fmt.Sprintf(`
 ### Note 1, at %s on branch 2, where the run took another course
 
@@ -135,7 +136,7 @@ messages
 		"2.svg": draw.Tree(waiting, write.Machine, opt),
 		"6.svg": draw.Logs([]replay.View{elected}, opt),
 	} {
-		if read(t, dir, "run-notes", file) != string(want.SVG(draw.Light)) {
+		if !strings.HasPrefix(read(t, dir, "run-notes", file), string(want.SVG(draw.Light))) {
 			t.Errorf("%s is another picture than %q", file, want.Title)
 		}
 	}
@@ -188,8 +189,8 @@ func TestLongRunHasTheSamePictures(t *testing.T) {
 	}
 
 	wholeDir, longDir := t.TempDir(), t.TempDir()
-	must(t, draft(t, sourceOf(run.View(), all...)).SavePictures(t.Context(), wholeDir, false))
-	must(t, draft(t, sourceOf(long, all...)).SavePictures(t.Context(), longDir, false))
+	must(t, draft(t, sourceOf(run.View(), all...)).SavePictures(t.Context(), wholeDir, false, nil))
+	must(t, draft(t, sourceOf(long, all...)).SavePictures(t.Context(), longDir, false, nil))
 	for i, n := range all {
 		if file := fmt.Sprintf("run-notes/%d.svg", i+1); read(t, wholeDir, file) != read(t, longDir, file) {
 			t.Errorf("the %s at %s differ", n.Text, n.Clock(run))
@@ -236,8 +237,8 @@ func TestWriteReplacesNothing(t *testing.T) {
 		if !errors.Is(err, fs.ErrExist) || file == nil || file.Path != mine || read(t, mine) != "mine" {
 			t.Errorf("with %s, got %v", taken, err)
 		}
-		if files, _ := os.ReadDir(dir); taken == "run.md" && len(files) != 1 {
-			t.Errorf("a page that is refused leaves %v", files)
+		if files, _ := os.ReadDir(dir); len(files) != 1 {
+			t.Errorf("a report that is refused leaves %v", files)
 		}
 
 		must(t, write(page, true))
@@ -250,4 +251,42 @@ func TestWriteReplacesNothing(t *testing.T) {
 	if err := write(filepath.Join("no", "run.md"), false); err == nil || !strings.HasSuffix(err.Error(), "run.md: the directory does not exist") {
 		t.Errorf("got %v", err)
 	}
+}
+
+func TestReplacedReportOnlyRemovesItsOwnPictures(t *testing.T) {
+	tier.Slow(t)
+	end := scenariotest.Run(t, "truncation").View()
+	t.Chdir(t.TempDir())
+	write := func(end replay.View, texts ...string) {
+		t.Helper()
+		var all []notes.Note
+		for _, text := range texts {
+			all = append(all, noteAt(end, text, grammar.PageLogs, cond.Ref{}))
+		}
+		_, err := markdown.Write(t.Context(), "run.md", true, sourceOf(end, all...))
+		must(t, err)
+	}
+	has := func(pattern, want string) {
+		t.Helper()
+		found, _ := filepath.Glob(pattern)
+		if got := filepath.ToSlash(strings.Join(found, " ")); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+
+	write(end, "a", "b", "c")
+	must(t, os.WriteFile("run-notes/9.svg", []byte(read(t, "run-notes/2.svg")), 0o600))
+	must(t, os.WriteFile("run-notes/3.svg", []byte(strings.Replace(read(t, "run-notes/3.svg"), "n1", "alpha", 1)), 0o600))
+	write(end, "a")
+	has("run-notes/*", "run-notes/1.svg run-notes/3.svg run-notes/9.svg")
+
+	must(t, errors.Join(os.Remove("run-notes/3.svg"), os.Remove("run-notes/9.svg")))
+	picture := read(t, "run-exec56.png")
+	_, err := png.Decode(strings.NewReader(picture))
+	must(t, err)
+	must(t, os.WriteFile("run-exec7.png", []byte(picture), 0o600))
+	write(end.Timeline().AtTime(1169e6))
+	has("run-notes", "")
+	has("run-exec56.png", "")
+	has("run-exec7.png", "run-exec7.png")
 }
