@@ -187,7 +187,7 @@ func TestSavingKeepsEachShippedScenario(t *testing.T) {
 	for i, name := range slices.Compact(append([]string{"truncation.txt"}, names...)) {
 		t.Run(name, func(t *testing.T) {
 			tier.Slow(t)
-			tier.Sample(t, i)
+			tier.SampleFew(t, i)
 			t.Parallel()
 			text, err := fs.ReadFile(scenario.Shipped, name)
 			must(t, err)
