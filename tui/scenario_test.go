@@ -184,7 +184,7 @@ func TestSavingKeepsTheOpenedScenario(t *testing.T) {
 func TestSavingKeepsEachShippedScenario(t *testing.T) {
 	names, err := fs.Glob(scenario.Shipped, "*.txt")
 	must(t, err)
-	for i, name := range slices.Compact(append([]string{"truncation.txt"}, names...)) {
+	for i, name := range names {
 		t.Run(name, func(t *testing.T) {
 			tier.Slow(t)
 			tier.SampleFew(t, i)

@@ -124,8 +124,8 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 	return v, same.end()
 }
 
-// comparison is how far a run has been compared with an earlier one.
-type comparison struct {
+// matching is how far a run has been compared with an earlier one.
+type matching struct {
 	past   replay.View
 	events *window.Cursor
 	wanted instants
@@ -134,12 +134,12 @@ type comparison struct {
 }
 
 // share returns how much of the past is compared, from 0 to 1.
-func (s *comparison) share() float64 {
+func (s *matching) share() float64 {
 	return float64(s.shown.Load()) / float64(max(1, s.past.Events()))
 }
 
 // sameEvents compares events with those of an earlier run. It ignores commands, and the numbers of events.
-type sameEvents struct{ comparison }
+type sameEvents struct{ matching }
 
 // Take implements sm.Sink.
 func (s *sameEvents) Take(events []sm.Event) error {
