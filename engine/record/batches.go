@@ -22,6 +22,7 @@ type batches struct {
 	ticks      int  // since it began
 	spare      []byte
 	timer      *time.Timer
+	tickDue    time.Duration // when the timer expires
 	noCutUntil time.Duration // for an error
 
 	number     uint64      // of the last batch
@@ -125,6 +126,7 @@ func (l *life) tickLater() {
 		wait = testBatchTime
 	}
 
+	l.tickDue = l.now + wait
 	if l.timer == nil {
 		l.timer = time.AfterFunc(wait, l.tick)
 	} else {

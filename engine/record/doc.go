@@ -26,7 +26,7 @@
 //
 // The recorder wraps raft's stores, transport, state machine and logger. It writes down each call, and when it returned.
 // So a recording has IDs, addresses, terms, indexes, sizes, errors and raft's log lines. It has no commands, results or contents
-// of snapshots. You can add more:
+// of snapshots. It also has the times in which the process was paused. You can add more:
 //
 //   - Options.Describe gives each command a label.
 //   - [Recorder.Apply] adds the wait in raft's queue, and the error that your client got, also up to 5 s after a shutdown.

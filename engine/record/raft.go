@@ -60,6 +60,7 @@ func (r *Recorder) describeServer(conf *raft.Config, trans raft.Transport) calls
 		ID: calls.ServerID(conf.LocalID), Address: string(trans.LocalAddr()), Name: r.options.Name, Raft: raftVersion(),
 		HeartbeatTimeout: conf.HeartbeatTimeout, CommitTimeout: conf.CommitTimeout,
 		NoPreVote: tap.PreVoteDisabled(conf) || !canPreVote, NoRestore: conf.NoSnapshotRestoreOnStart, InTest: r.test != "",
+		NoticesPauses: true,
 	}
 }
 

@@ -53,3 +53,11 @@ func (d delayed) Error() error {
 	time.Sleep(d.by)
 	return d.ApplyFuture.Error()
 }
+
+// HoldTimer keeps the timer from firing for a time, like a process that does not run. Virtual time has no other way to be late.
+func (r *Recorder) HoldTimer(d time.Duration) {
+	l := r.lives.all()[0]
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.timer.Reset(max(d, l.tickDue-time.Since(l.start)))
+}

@@ -8,7 +8,11 @@ type Batch struct {
 	Until   time.Duration // the end of that time: the server still ran
 	Stop    Stop
 	Records []Record
+	Pauses  []Pause // in order; only if Server.NoticesPauses
 }
+
+// Pause is a time in which the server's process did not run. It begins at the last sign of life, so it can be a little too long.
+type Pause struct{ From, To time.Duration }
 
 // Stop says why the recorder stops after a batch, although raft continues.
 type Stop uint8
@@ -61,6 +65,7 @@ type Server struct {
 	NoPreVote                       bool
 	NoRestore                       bool // raft.Config.NoSnapshotRestoreOnStart
 	InTest                          bool // "raftscope go test" has recorded it
+	NoticesPauses                   bool // its recorder fills in Batch.Pauses; those up to 2.0.0 do not
 }
 
 // State is what a server knows at a moment. A Store or a Delete that is in progress counts as done.

@@ -14,8 +14,8 @@ func everything() *Batch {
 	members := []Member{{"a", "10.0.0.1:1", 0}, {"b", "10.0.0.2:1", 1}}
 	config := Configuration{7, members}
 	entry := Entry{Position{3, 1 << 40}, ConfigurationEntry, 99, "set x", 5, members, 1<<32 - 1}
-	b := &Batch{Until: time.Minute, Stop: StopClosed,
-		Server: Server{"a", "10.0.0.1:1", "east", "v1.7.3", time.Second, time.Millisecond, true, true, true},
+	b := &Batch{Until: time.Minute, Stop: StopClosed, Pauses: []Pause{{time.Second, 2 * time.Second}, {3 * time.Second, time.Minute}},
+		Server: Server{"a", "10.0.0.1:1", "east", "v1.7.3", time.Second, time.Millisecond, true, true, true, true},
 		Life:   1<<63 + 5, Number: 9, After: AfterSample, At: time.Second, Wall: time.Unix(1e9, 5).UTC(), Operations: 70, Dropped: 3,
 		State: State{Leader, 3, "a", 4, entry, 1 << 40, Position{2, 6}, 8, 7, config, Configuration{1, members[:1]}}}
 	for i, c := range []Call{
@@ -40,6 +40,9 @@ func encode(b *Batch) []byte {
 		Add(&e, r.At, r.Call)
 	}
 	e.Stop(b.Stop)
+	for _, p := range b.Pauses {
+		e.Pause(p)
+	}
 	return e.Finish(b.Until)
 }
 
@@ -65,6 +68,14 @@ func TestEveryCutIsAnError(t *testing.T) {
 		if _, err := decode(frame[:n]); err == nil {
 			t.Errorf("%d of %d bytes: no error", n, len(frame))
 		}
+	}
+}
+
+func TestPauseAfterItsBatchIsAnError(t *testing.T) {
+	b := everything()
+	b.Until--
+	if _, err := decode(encode(b)); err == nil {
+		t.Error("no error")
 	}
 }
 

@@ -65,8 +65,25 @@ func decodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (
 	b.Server, b.State = d.server(), d.state()
 	if more := d.bytes(d.uint()); len(more) > 0 {
 		b.Stop = Stop(more[0])
+		if len(more) > 1 && b.Server.NoticesPauses {
+			b.Pauses = d.pauses(more[1:], b.At, b.Until)
+		}
 	}
 	return d, b
+}
+
+// pauses reads the list at the start of some bytes that the decoder has passed.
+func (d *decoder) pauses(more []byte, at, until time.Duration) []Pause {
+	within := decoder{b: more, size: d.size - len(d.b)}
+	next := func() time.Duration {
+		at += time.Duration(within.upTo(uint64(until - at)))
+		return at
+	}
+	all := list(&within, 0, func() Pause { return Pause{From: next(), To: next()} })
+	if within.bad != nil {
+		d.bad, d.b = within.bad, nil
+	}
+	return all
 }
 
 // decoder reads a payload. After the first error, every read returns zero. Go evaluates the calls in a composite literal from left
@@ -154,7 +171,8 @@ func (d *decoder) call() Call {
 func (d *decoder) server() Server {
 	s := Server{ID: ServerID(d.name()), Address: d.name(), Name: d.text(), Raft: d.text(),
 		HeartbeatTimeout: time.Duration(d.int()), CommitTimeout: time.Duration(d.int())}
-	s.NoPreVote, s.NoRestore, s.InTest = d.flags()
+	flags := d.uint()
+	s.NoPreVote, s.NoRestore, s.InTest, s.NoticesPauses = flags&1 != 0, flags&2 != 0, flags&4 != 0, flags&8 != 0
 	return s
 }
 

@@ -86,13 +86,15 @@
 //   - operations that the recorder has dropped so far: <uint>, summed over all lives that it records
 //   - server: ID <name>, address <name>, the application's name for it <text>, raft's version <text>
 //   - settings: heartbeat timeout <int>, commit timeout <int>, <flags> (no pre-vote, no snapshot restore on start, recorded in a
-//     test)
+//     test, notices pauses)
 //   - state at "from": <role>, term <uint>, leader <name> (empty if it knows none)
 //   - its log: first <index>, newest snapshot <position>, applied <index>, commit <index>, last <index>, last <entry> (index 0 if
 //     unknown)
 //   - its members: newest <configuration>, and the <configuration> before it (empty once the newest is committed)
 //   - more: a string, usually empty. Its first byte says why the recorder stops after this batch while raft runs: 1 switched off,
-//     2 closed. Skip other values and further bytes
+//     2 closed. Ignore other values. With the flag "notices pauses", a list of the times in which the process did not run can
+//     follow. Each has its start <uint> and its length <uint>, and ends by "to". The start counts from the end of the pause
+//     before, or from "from". Skip further bytes
 //
 // # Records
 //

@@ -80,6 +80,8 @@ type Encoder struct {
 	records    int
 	operations int
 	extension  int // the offset in buf of the length of the head's last field
+	stop       Stop
+	pauses     []Pause
 	base
 }
 
@@ -105,11 +107,31 @@ func (e *Encoder) Begin(buf []byte, h *Head) {
 	e.uint(0)
 }
 
-// Stop says why no batch follows. Call it at most once for a batch. It goes into the part of the head that older readers skip.
-func (e *Encoder) Stop(why Stop) {
-	if why != NoStop {
-		e.buf = slices.Replace(e.buf, e.extension, e.extension+1, 1, byte(why))
+// Stop says why no batch follows.
+func (e *Encoder) Stop(why Stop) { e.stop = why }
+
+// Pause adds a pause. It must lie within the batch, and after the one before.
+func (e *Encoder) Pause(p Pause) { e.pauses = append(e.pauses, p) }
+
+// extendHead puts the stop and the pauses into the part of the head that older readers skip.
+func (e *Encoder) extendHead() {
+	if e.stop == NoStop && len(e.pauses) == 0 {
+		return
 	}
+
+	more := Encoder{buf: []byte{byte(e.stop)}}
+	if len(e.pauses) > 0 {
+		more.uint(uint64(len(e.pauses)))
+	}
+	at := e.from
+	for _, p := range e.pauses {
+		more.uint(uint64(p.From - at))
+		more.uint(uint64(p.To - p.From))
+		at = p.To
+	}
+
+	length := binary.AppendUvarint(nil, uint64(len(more.buf)))
+	e.buf = slices.Replace(e.buf, e.extension, e.extension+1, append(length, more.buf...)...)
 }
 
 // Add adds a call to the batch. A time before that of the last record counts as that time. Add keeps no reference to the call.
@@ -134,6 +156,7 @@ func (e *Encoder) Operations() int { return e.operations }
 
 // Finish ends the batch at a time. It returns a frame without compression, in the buffer from Begin. Call Begin before the next Add.
 func (e *Encoder) Finish(until time.Duration) (frame []byte) {
+	e.extendHead()
 	frame, e.buf = e.buf, nil
 	wire.Seal(frame, wire.FrameHeader{Kind: wire.FrameCalls, Count: uint32(e.records), Unpacked: uint32(len(frame) - wire.FrameHeaderLen),
 		First: e.number, From: sm.Time(e.from), To: sm.Time(max(until, e.at))})
@@ -323,7 +346,7 @@ func (e *Encoder) server(s *Server) {
 	e.text(s.Raft)
 	e.int(int64(s.HeartbeatTimeout))
 	e.int(int64(s.CommitTimeout))
-	e.flags(s.NoPreVote, s.NoRestore, s.InTest)
+	e.uint(bit(s.NoPreVote) | bit(s.NoRestore)<<1 | bit(s.InTest)<<2 | bit(s.NoticesPauses)<<3)
 }
 
 func (e *Encoder) state(s *State) {

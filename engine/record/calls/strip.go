@@ -16,6 +16,9 @@ func Strip(h wire.FrameHeader, payload []byte, limit clip.Limit) (frame []byte, 
 	b.State.Last.strip(limit)
 	e.Begin(nil, &b.Head)
 	e.Stop(b.Stop)
+	for _, p := range b.Pauses {
+		e.Pause(p)
+	}
 	for _, r := range b.Records {
 		Add(&e, r.At, stripCall(r.Call, limit))
 	}
