@@ -25,8 +25,16 @@ func (v View) LogsText(w io.Writer, width int) error {
 		}
 	}
 	logs.choose(width)
-	_, err := io.WriteString(w, logs.print()+logs.applies())
+	_, err := io.WriteString(w, logs.print()+logs.applies()+logs.outdated())
 	return err
+}
+
+// outdated returns a line about what missing events mean for the logs, or "".
+func (v *logView) outdated() string {
+	if v.Missing() == 0 {
+		return ""
+	}
+	return "The states of older entries " + OutdatedWords + ".\n"
 }
 
 // logView is the table of LogsText.

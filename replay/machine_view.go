@@ -72,6 +72,19 @@ func (m MachineView) Abandoned() bool { return m.packed()&machineAbandoned != 0 
 // abandoned.
 func (m MachineView) Open() bool { return m.group.kind.openIn(m.packed()) }
 
+// MayBeOutdated reports whether the machine can have left its state in events that are missing.
+func (m MachineView) MayBeOutdated() bool {
+	missing := m.view().Missing()
+	if missing == 0 || m.packed()&machineClosed != 0 {
+		return false
+	}
+	canMove := m.Open() || len(m.Kind().States()[m.State()].Next) > 0
+	return canMove && missing > m.t().At(int(m.lastMove())+1).Missing()
+}
+
+// OutdatedWords is what to say of the state of a machine that MayBeOutdated.
+const OutdatedWords = "may be outdated, because events are missing"
+
 // isOpen is Open for a view that may be zero.
 func (m MachineView) isOpen() bool { return m.Known() && m.Open() }
 

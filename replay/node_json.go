@@ -37,6 +37,8 @@ type EntryJSON struct {
 	Index   uint64 `json:"index"`
 	State   string `json:"state"`
 	Label   string `json:"label,omitempty"`
+
+	Outdated bool `json:"may_be_outdated,omitempty"` // see MachineView.MayBeOutdated
 }
 
 // ViewsJSON is the JSON form of LogViews. It leaves out what does not apply, such as raft's view on
@@ -102,7 +104,7 @@ func (v View) NodesJSON(names []string, logs bool) []NodeJSON {
 		j.Newest, j.Committed = newest.json(), committed.json()
 		if logs {
 			for _, m := range v.Log(name) {
-				j.Log = append(j.Log, EntryJSON{m.Name(), m.key.Term, m.key.Index, v.Of(m).StateName(), m.label})
+				j.Log = append(j.Log, v.Of(m).EntryJSON())
 			}
 		}
 		all = append(all, j)
@@ -118,6 +120,12 @@ func (v View) NodesJSON(names []string, logs bool) []NodeJSON {
 		}
 	}
 	return all
+}
+
+// EntryJSON returns an entry as a part of its log.
+func (m MachineView) EntryJSON() EntryJSON {
+	term, index, _ := m.Position()
+	return EntryJSON{m.Name(), term, index, m.StateName(), m.label, m.MayBeOutdated()}
 }
 
 // json returns nil if there are no members.

@@ -73,6 +73,7 @@ func (v View) selection(withBacklog bool) []uint32 {
 		s.replication(l)
 		s.stepDown(l)
 		s.inheritance(l)
+		s.pauses(l)
 	}
 	for _, then := range v.samples() {
 		s.state(then)
@@ -159,9 +160,12 @@ func (s *selector) operations() {
 		if k.model == catalog.Node || k.model == catalog.Replication { // all that happens on a node is their effect
 			far = 0
 		}
-		if k.model != catalog.Entry { // a restarted node's entries stay open although its snapshot has them
-			for _, m := range k.openings.open {
+		for _, m := range k.openings.open {
+			switch {
+			case k.model != catalog.Entry: // a restarted node's entries stay open although its snapshot has them
 				s.keep(m, far)
+			case s.Of(m).MayBeOutdated(): // a window takes a forgotten entry for an applied one
+				s.keep(m, 0)
 			}
 		}
 		if far != 0 && !isBusy(k) {
@@ -313,6 +317,16 @@ func (s *selector) stepDown(l lifeView) {
 				s.keep(m, toCauses)
 			}
 		}
+	}
+}
+
+// pauses keeps the pauses of a real server that an open operation may have waited for.
+func (s *selector) pauses(l lifeView) {
+	if !s.t.Joined() {
+		return
+	}
+	for _, change := range tail(items(&l.pauses), 2*keyframe.RareKept) {
+		s.event(change.event)
 	}
 }
 

@@ -17,6 +17,7 @@ type jsonBranch struct {
 	Node     string         `json:"node,omitempty"`
 	Life     uint32         `json:"life,omitempty"`
 	State    string         `json:"state,omitempty"`
+	Outdated bool           `json:"may_be_outdated,omitempty"`
 	Born     *sm.Time       `json:"born,omitempty"`  // since the start of the run
 	Start    *sm.Time       `json:"start,omitempty"` // since the birth of the root
 	Motion   string         `json:"motion,omitempty"`
@@ -77,6 +78,7 @@ func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 		return j
 	}
 	j.Subject, j.Label, j.Node, j.Life, j.State = m.subject, m.label, m.Node(), m.Life(), m.StateName()
+	j.Outdated = m.MayBeOutdated()
 	born := m.Born()
 	j.Born, j.Start = &born, new(born-root)
 	if b.motion != NeverMoved {

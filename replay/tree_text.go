@@ -274,6 +274,9 @@ func (b *branch) remark(blocker string) string {
 	} else if b.caching().State == InCache {
 		parts = append(parts, "(only cached)")
 	}
+	if b.MayBeOutdated() {
+		parts = append(parts, "("+OutdatedWords+")")
+	}
 	if source, _ := b.source.words(); source != "" {
 		parts = append(parts, "("+source+")")
 	}

@@ -107,9 +107,6 @@ func printNodesJSON(ctx context.Context, w io.Writer, v replay.View, names []str
 	all := v.NodesJSON(names, logs)
 	withLog := slices.DeleteFunc(slices.Clone(all), func(n replay.NodeJSON) bool { return len(n.Log) == 0 })
 	return writeJSONLists(w, all, func(nth int, add func(replay.EntryJSON) error) error {
-		return window.EachEntry(ctx, v, withLog[nth].Node, func(m replay.MachineView) error {
-			term, index, _ := m.Position()
-			return add(replay.EntryJSON{Machine: m.Name(), Term: term, Index: index, State: m.StateName(), Label: m.Label()})
-		})
+		return window.EachEntry(ctx, v, withLog[nth].Node, func(m replay.MachineView) error { return add(m.EntryJSON()) })
 	})
 }

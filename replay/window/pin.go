@@ -141,9 +141,12 @@ func (p *pins) limit() int {
 	return PinnedMax
 }
 
-// each calls do with the events of a window.
+// each calls do with the events that a timeline of a window has, one for each position.
 func (p *pins) each(window int, do func(*sm.Event)) error {
 	w := &p.windows[window]
+	if w.hasGaps() {
+		return p.eachIntact(window, do)
+	}
 	return p.run.each(p.ctx, w.From.Seq, func(events []sm.Event) error {
 		for i := range events {
 			if events[i].Seq > w.To.Seq {
@@ -155,6 +158,24 @@ func (p *pins) each(window int, do func(*sm.Event)) error {
 	})
 }
 
+// eachIntact is each for a window with missing events. The file also has those that contradict others, such as a link to a machine
+// whose birth is lost. Only a timeline can tell which these are.
+func (p *pins) eachIntact(window int, do func(*sm.Event)) error {
+	k, err := p.run.now().keyframeBefore(window)
+	if err != nil {
+		return err
+	}
+	w := &p.windows[window]
+	t, err := p.run.loadFrom(p.ctx, k, k.Events, w.To.Events)
+	if err != nil {
+		return err
+	}
+	for _, e := range Loaded(t.At(w.To.Events), w.From.Events) {
+		do(&e)
+	}
+	return nil
+}
+
 // carried calls do with the wanted events of a window, as a keyframe would carry them.
 func (p *pins) carried(window int, wanted func(*sm.Event) bool, do func(keyframe.Carried)) error {
 	type group struct{ kind, node string }
@@ -162,8 +183,10 @@ func (p *pins) carried(window int, wanted func(*sm.Event) bool, do func(keyframe
 	if window > 0 {
 		before = p.windows[window-1]
 	}
-	born, bornOn, lost := map[string]int{}, map[group]int{}, int(before.To.Seq)-before.To.Events
+	born, bornOn := map[string]int{}, map[group]int{}
+	position := before.To.Events - 1
 	return p.each(window, func(e *sm.Event) {
+		position++
 		if e.Type == sm.Born {
 			born[e.Kind]++
 			bornOn[group{e.Kind, e.Node}]++
@@ -171,7 +194,7 @@ func (p *pins) carried(window int, wanted func(*sm.Event) bool, do func(keyframe
 		if !wanted(e) {
 			return
 		}
-		c := keyframe.Carried{Event: *e, Position: int(e.Seq) - 1 - lost}
+		c := keyframe.Carried{Event: *e, Position: position}
 		if e.Type == sm.Born {
 			if c.Nth = before.Born[e.Kind][""] + born[e.Kind]; e.Node != "" {
 				c.NthOn = before.Born[e.Kind][e.Node] + bornOn[group{e.Kind, e.Node}]
@@ -432,12 +455,8 @@ func (p *pins) needs(e *sm.Event, has map[sm.ID]bool) bool {
 	return !p.bare && (pinned || causes) && has[e.Machine] && has[e.Other]
 }
 
-// inOrder sorts events, and drops the repeated ones. After lost events, a position is only a guess, and gives way to the next event.
+// inOrder sorts events, and drops the repeated ones.
 func inOrder(all []keyframe.Carried) []keyframe.Carried {
 	slices.SortStableFunc(all, func(a, b keyframe.Carried) int { return cmp.Compare(a.Seq, b.Seq) })
-	all = slices.CompactFunc(all, func(a, b keyframe.Carried) bool { return a.Seq == b.Seq })
-	for i := len(all) - 2; i >= 0; i-- {
-		all[i].Position = min(all[i].Position, all[i+1].Position-1)
-	}
-	return all
+	return slices.CompactFunc(all, func(a, b keyframe.Carried) bool { return a.Seq == b.Seq })
 }

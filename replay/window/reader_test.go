@@ -65,27 +65,21 @@ func wantRun(t *testing.T, path string, wantIndex bool) {
 		t.Errorf("it has an index: %v, want %v", indexed, wantIndex)
 	}
 	whole, d := timelinetest.Recorded(t, path), differences{t, map[string]int{}}
-	ask := ofMoment
 	if whole.View().Missing() > 0 { // lost events leave holes in the logs, and a window cannot tell which forgotten entry is compacted
 		d.seen["log"], d.seen["logs"], d.seen["views"] = 1, 1, 1
-		ask = func(v replay.View) map[string]any {
-			all := ofMoment(v)
-			delete(all, "count entry") // it differs for some lost frames, and real durations decide which one a test hits
-			return all
-		}
 	}
 	for _, at := range []sm.Time{whole.Now() / 3, whole.Now() * 3 / 4} {
 		v, err := r.Run().AtTime(t.Context(), at)
 		if err != nil {
 			t.Fatal(err)
 		}
-		d.compare(time.Duration(at).String(), ask(whole.AtTime(at)), ask(v))
+		d.compare(time.Duration(at).String(), ofMoment(whole.AtTime(at)), ofMoment(v))
 	}
 	end, err := r.Run().End(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	d.compare("the end", ask(whole.View()), ask(end))
+	d.compare("the end", ofMoment(whole.View()), ofMoment(end))
 }
 
 func contents(t *testing.T, path string) []byte {

@@ -227,8 +227,7 @@ func Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) er
 func (s state) locate(position int) (after uint64, skip int) {
 	w := &s.windows[s.windowAt(position)]
 	skip = position - w.From.Events
-	hasGaps := w.To.Seq-w.From.Seq != uint64(w.To.Events-w.From.Events)
-	if hasGaps {
+	if w.hasGaps() {
 		return w.From.Seq, skip
 	}
 	return w.From.Seq + uint64(skip), 0

@@ -104,6 +104,9 @@ func rangesOf(ids []sm.ID) (all []keyframe.IDs) {
 	}
 }
 
+// hasGaps reports whether some of the window's events are lost, or left out because they contradict others.
+func (s *Summary) hasGaps() bool { return s.To.Seq-s.From.Seq != uint64(s.To.Events-s.From.Events) }
+
 // IsAbout reports whether an event of the window may be about a machine.
 func (s *Summary) IsAbout(id sm.ID) bool {
 	if id > s.From.Machine {

@@ -49,6 +49,9 @@ func Machine(v replay.View, m replay.MachineView) Sheet {
 	}
 	in.hold()
 	in.others()
+	if m.MayBeOutdated() {
+		in.remark("Its state " + replay.OutdatedWords + ".")
+	}
 	in.snapshotSteps()
 	return in.Sheet
 }

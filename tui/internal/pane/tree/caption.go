@@ -86,6 +86,8 @@ func (t *Tree) captionOf(s *pane.Scene, r *row) caption {
 	switch {
 	case r.Parent < 0 && r.Machine == t.rows[0].Machine && t.walk.Partial() && !isNeverStored(t.v, r.MachineView):
 		c.remark = remark{long: "far parts are not loaded", brief: "partly loaded", matters: true}
+	case r.MayBeOutdated():
+		c.remark = remark{long: "may be outdated: events missing", brief: "may be outdated", matters: true}
 	case isLost:
 		c.remark = remark{long: string(loss.Cause), brief: string(loss.Cause), matters: true}
 		c.isMishap = true
