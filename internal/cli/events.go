@@ -3,6 +3,7 @@ package cli
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -51,21 +52,15 @@ func newEvents(s streams) *cobra.Command {
 			}
 			r.sayOmissions(r.omissions())
 			out, notable := bufio.NewWriter(s.out), false
-			undecided := 0
 			err = r.run.Scan(c.Context(), r.from, r.leave(), func(p window.Part) error {
 				if f.explain {
 					return writeExplained(out, p)
 				}
 				next := p.Timeline().NextNotable(p.From-1, 1)
 				notable = notable || next >= 0 && next < p.Events()
-				n, err := writeEvents(out, p, filter, f)
-				undecided += n
-				return err
+				return writeEvents(c.Context(), out, p, filter, f)
 			})
 			err = cmp.Or(out.Flush(), err)
-			if undecided > 0 {
-				fmt.Fprintf(s.err, "%s, which are not printed. A long run forgets their times and attributes.\n", narrate.UndecidedEvents(undecided))
-			}
 			if err == nil && f.notable && !notable {
 				fmt.Fprintln(s.err, "There are no important events here.")
 			}
@@ -102,22 +97,15 @@ func writeExplained(out *bufio.Writer, v window.Part) error {
 	return out.Flush()
 }
 
-// writeEvents prints the events that a filter selects, and counts those for which it has no answer.
-func writeEvents(w io.Writer, v window.Part, filter replay.Filter, f eventFlags) (undecided int, err error) {
+// writeEvents prints the events that a filter selects.
+func writeEvents(ctx context.Context, w io.Writer, v window.Part, filter replay.Filter, f eventFlags) error {
 	t := v.Timeline()
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
-	for i, e := range window.Loaded(v.View, v.From) {
-		is := window.Selects(filter, t, i)
-		if is == window.False || !f.real && !f.asJSON && e.Type == sm.Attributed && sm.IsReal(e.Key) {
-			continue
-		}
-		if f.notable && !t.IsNotable(i) {
-			continue
-		}
+	return window.Select(ctx, v, filter, func(i int, e sm.Event) (err error) {
+		isRealTime := e.Type == sm.Attributed && sm.IsReal(e.Key)
 		switch {
-		case is == window.Undecided:
-			undecided++
+		case isRealTime && !f.real && !f.asJSON, f.notable && !t.IsNotable(i):
 		case f.asJSON:
 			err = enc.Encode(t.EventJSON(i, f.real))
 		case f.notable:
@@ -125,9 +113,6 @@ func writeEvents(w io.Writer, v window.Part, filter replay.Filter, f eventFlags)
 		default:
 			_, err = fmt.Fprintf(w, "%8d  %s  %s\n", e.Seq, t.Stamp(e.At), t.Describe(i, f.real))
 		}
-		if err != nil {
-			return undecided, err
-		}
-	}
-	return undecided, nil
+		return err
+	})
 }

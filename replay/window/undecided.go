@@ -51,8 +51,8 @@ func Evaluate(c cond.Cond, simple func(cond.Cond) Truth) Truth {
 	return simple(c)
 }
 
-// Selects is replay.Filter.Event, but it does not guess about forgotten entries.
-func Selects(f replay.Filter, t *replay.Timeline, i int) Truth {
+// selects is replay.Filter.Event, but it does not guess about forgotten entries.
+func selects(f replay.Filter, t *replay.Timeline, i int) Truth {
 	return Evaluate(f.Cond, func(c cond.Cond) Truth { return EventFits(t, i, c) })
 }
 

@@ -3,6 +3,7 @@
 package window_test
 
 import (
+	"slices"
 	"testing"
 
 	"raftscope/internal/testing/scenariotest"
@@ -31,17 +32,27 @@ func TestFilterNeverGuessesAboutForgottenEntries(t *testing.T) {
 		}
 
 		undecided := 0
+		var got, want []int
 		err = long.Scan(t.Context(), 0, whole.Events(), func(p window.Part) error {
 			for i := p.From; i < p.Events(); i++ {
-				switch got := window.Selects(f, p.Timeline(), i); got {
+				if f.Event(whole, i) {
+					want = append(want, i)
+				}
+				switch window.Evaluate(f.Cond, func(c cond.Cond) window.Truth { return window.EventFits(p.Timeline(), i, c) }) {
 				case window.Undecided:
 					undecided++
 				case window.TruthOf(!f.Event(whole, i)):
 					t.Fatalf("%s: a window is wrong about %s", text, whole.Describe(i, false))
 				}
 			}
-			return nil
+			return window.Select(t.Context(), p, f, func(i int, _ sm.Event) error {
+				got = append(got, i)
+				return nil
+			})
 		})
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: Select finds %d events, want %d", text, len(got), len(want))
+		}
 		if err != nil || undecided > 0 != wantsUndecided {
 			t.Errorf("%s: %d events are not decided, error %v", text, undecided, err)
 		}
