@@ -49,6 +49,8 @@ type JoinedServer struct {
 	Received uint64 `json:"received"`
 	Unlinked uint64 `json:"unlinked"`
 	Lost     uint64 `json:"lost"`
+
+	NoticesPauses bool `json:"notices_pauses,omitempty"`
 }
 
 // Mark is a remark of an application or of its recorder, such as why the flight recorder wrote a file.
@@ -154,5 +156,7 @@ func (s *JoinedServer) take(e *sm.Event) {
 		s.Unlinked = count
 	case catalog.AttrLost:
 		s.Lost = count
+	case catalog.AttrNoticesPauses:
+		s.NoticesPauses = count > 0
 	}
 }

@@ -29,7 +29,7 @@ var kinds = sync.OnceValue(func() map[string]*sm.Kind {
 var (
 	numberKeys = clip.SetOf(`again ahead arrived attempt backup blocks bytes capture-due captured checked client cluster commit copy data
 		disk-full drift-ppb due entries exec failures fast file-size forged-entries forged-snapshot free-pages frozen
-		heartbeat-interval held index inferred last-index last-term loaded lost margin modeled moment new-entries new_entries_nr no-year
+		heartbeat-interval held index inferred last-index last-term loaded lost margin modeled moment new-entries new_entries_nr no-year notices-pauses
 		outlives paused pipelined prev-index prev-term process raft-last-index raft-last-term rank rate read reading real received
 		repeats resumed retransmit retry seconds sent-before served size sm_id stopping term thread timeout timeout-now transfer uncompared unlinked until
 		test test-ended test-since timed-out wire wrote`)

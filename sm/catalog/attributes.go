@@ -92,7 +92,7 @@ const (
 	AttrRetransmit = "retransmit" // when TCP next sends a message that a cut has lost; 0 once it no longer waits for that
 	AttrFault      = "fault"      // a Fault
 	AttrFrozen     = "frozen"     // flag of a node: everything on it is held
-	AttrPaused     = "paused"     // flag of a frozen node: raft does not react to its timers either
+	AttrPaused     = "paused"     // flag of a frozen node: raft does not react to its timers either. Of a real server: its process does not run
 	AttrStopping   = "stopping"   // flag of a node: Raft.Shutdown was called, and waits for raft's goroutines
 	AttrOutlives   = "outlives"   // flag of a request: it stays in the network, although its sender is down
 	AttrTimedOut   = "timed-out"  // of a node: a user makes its heartbeat or election timer expire at this instant

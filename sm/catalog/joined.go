@@ -14,6 +14,8 @@ const (
 	AttrUnlinked = "unlinked"  // how many of them are missing in the recordings of their senders
 	AttrLost     = "lost"      // how many of its operations are missing
 	Joins        = "joins"     // join; server
+
+	AttrNoticesPauses = "notices-pauses" // flag of a server: its recorder sets AttrPaused
 )
 
 // NoteMark is the key of a note that the application or its recorder made, such as why the flight recorder wrote a file.

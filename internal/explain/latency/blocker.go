@@ -154,16 +154,23 @@ const (
 	haltPaused haltCause = iota // by freeze NODE fully
 	haltStopped
 	haltCrashed
+	haltSuspended // a real server, by its operating system or its host
 )
 
 // Noun implements Blocker.
 func (h Halted) Noun() string {
+	if h.How == haltSuspended {
+		return h.cause().Awaited()
+	}
 	return [...]string{"the paused process of ", "the stopped node ", "the crashed node "}[h.How] + h.Node
 }
 
 func (h Halted) cause() Cause {
-	if h.How == haltPaused {
+	switch h.How {
+	case haltPaused:
 		return OnFreeze.at(h.Node)
+	case haltSuspended:
+		return OnPause.at(h.Node)
 	}
 	return OnDown.at(h.Node)
 }

@@ -48,6 +48,7 @@ const (
 	OnRetransmission                 // a cut has lost a request or its answer, and TCP has not sent it again yet
 	OnVariable                       // a user has set a variable of the leader to a value at which raft stops
 	OnReplay                         // the state machine of a leader that has restarted, while it applies its old entries again
+	OnPause                          // the process of a real server does not run
 	resources
 )
 
@@ -90,6 +91,7 @@ var resourceWords = [resources]struct {
 	OnRetransmission: {"TCP retransmission", "TCP's retransmission timer for @", Waiting},
 	OnVariable:       {"changed variable", "@'s changed variable", Waiting},
 	OnReplay:         {"FSM queue", "@'s log replay", Waiting}, // programs rely on that name
+	OnPause:          {"pause", "@'s paused process", Waiting},
 }
 
 // String returns the name of a resource in JSON.

@@ -9,14 +9,14 @@
 //	s.Operation() // append#9
 //
 // A write can meet one Cause in many stretches, so no stretch speaks for it. [Totals] adds them up, and every view words those sums.
-// Waits has them without words, and Parts adds up by Stage. A Survey adds up the finished writes of a run part by part, and only keeps values.
+// Waits has them without words. A Survey adds up the finished writes of a run part by part, and only keeps values.
 //
 // Every count of writes begins with their [Completions], and every percentile comes from a [Histogram].
 // An [Observer] gets the exact times of all waits, which package periods adds up. [CulpritsOf] names the causes of one write.
 // A [DiskOperation] looks the other way, from an operation to those that wait for it.
 //
 // A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
-// wait for a node's main goroutine, disk or state machine to its root. The files stall*.go add the other followers that would have done.
+// wait for a node's main goroutine, disk or state machine to its root, which can be a pause of its process. The files stall*.go add the other followers that would have done.
 // A [Memo] shares that work among many writes.
 //
 // bars.go cuts the life of a machine into the spans of a bar, and bars_waits.go picks the waits that get a row in a tree. The

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
+	"raftscope/replay"
 	"raftscope/sm"
 )
 
@@ -37,6 +38,28 @@ func TestPercentilesStayWithinTheirRoughness(t *testing.T) {
 			}
 			if got < exact || got > most {
 				t.Errorf("p%d of %d durations is %d, expected %d to %d", percent, n, got, exact, most)
+			}
+		}
+	}
+}
+
+func TestRoughPercentilesSaySo(t *testing.T) {
+	tier.OneShard(t)
+	for _, n := range []int{exactMax, exactMax + 1} {
+		var writes tally
+		calls := callTimes{took: map[callee]*durations{}}
+		for i := range n {
+			writes.ok.add(sm.Time(i))
+			calls.count(callTime{node: "n1", To: sm.Time(i)}, "")
+		}
+		ofDisks := Summary{joined: true}
+		ofDisks.measure(&calls, []string{"n1"})
+
+		for _, s := range []Summary{writes.summary(replay.NewTimeline().View()), ofDisks} {
+			inText := strings.Contains(strings.Join(s.Limits(), " "), "up to 1% too high")
+			inJSON := ToJSON(s, nil).PercentileError == 0.01
+			if want := n > exactMax; inText != want || inJSON != want {
+				t.Errorf("%d durations: the text says so: %t, and JSON: %t", n, inText, inJSON)
 			}
 		}
 	}

@@ -35,6 +35,7 @@ type JSON struct {
 	SlowestPending []WriteJSON `json:"slowest_pending,omitempty"`
 
 	PercentileError float64 `json:"percentile_error,omitempty"` // the share by which each median and p99 can be too high
+	MayBePauses     bool    `json:"may_be_pauses,omitempty"`    // the recordings would not show if the slow writes waited for a paused process
 }
 
 // WaitJSON is how long a write waited for a cause.
@@ -85,7 +86,7 @@ func ToJSON(s Summary, slowest []Listed) JSON {
 	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts, s.joined), Median: s.Median, P99: s.P99,
 		Histogram: append([]Bar{}, s.Histogram...), Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: WaitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
-		StateMachines: s.StateMachines, Failures: s.Failures, Pending: s.Pending}
+		StateMachines: s.StateMachines, Failures: s.Failures, Pending: s.Pending, MayBePauses: s.mayHavePauses()}
 	if s.Rough {
 		j.PercentileError = roughness
 	}

@@ -2,6 +2,7 @@ package latency_test
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,9 +44,21 @@ func TestParts(t *testing.T) {
 	}
 }
 
+// stagesOf adds up the path of a write by stage.
+func stagesOf(v replay.View, exec *replay.Machine) (all []latency.Part) {
+	for _, s := range latency.Path(v, exec) {
+		if i := slices.IndexFunc(all, func(p latency.Part) bool { return p.Stage == s.Stage }); i >= 0 {
+			all[i].Took += s.Took
+		} else {
+			all = append(all, latency.Part{Stage: s.Stage, Node: s.Node, Took: s.Took})
+		}
+	}
+	return all
+}
+
 func names(tl *replay.Timeline, exec sm.ID) string {
 	var all []string
-	for _, p := range latency.Parts(tl.View(), tl.Machine(exec)) {
+	for _, p := range stagesOf(tl.View(), tl.Machine(exec)) {
 		all = append(all, p.Name())
 	}
 	return strings.Join(all, ", ")

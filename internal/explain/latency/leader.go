@@ -23,7 +23,7 @@ func (t *tracer) leader(p Part) {
 	default:
 		t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 			if paused {
-				t.wait(OnFreeze.at(node), from, to, Halted{node, haltPaused})
+				t.paused(node, from, to, nil)
 			} else {
 				t.add(OnApplication.at(node), true, from, to, nil)
 			}

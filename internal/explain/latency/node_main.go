@@ -25,7 +25,10 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 	}
 	if t.ledgers != nil && len(stallsIn(t.stalls, from, to)) == 0 { // its ledger knows nothing of other followers
 		booked := len(t.pieces)
-		rest(t.fromLedger(node, from, to), to)
+		end := t.fromLedger(node, from, to)
+		t.hasBookedPauses = true
+		rest(end, to)
+		t.hasBookedPauses = false
 		t.logGaps(booked)
 		return
 	}
@@ -36,7 +39,7 @@ func (t *tracer) main(node string, from, to sm.Time, idle Resource, via ...Block
 func (t *tracer) mainWork(node string, from, to sm.Time, via []Blocker, rest func(from, to sm.Time)) {
 	t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 		if paused {
-			t.wait(OnFreeze.at(node), from, to, t.then(via, Halted{node, haltPaused})...)
+			t.paused(node, from, to, via)
 			return
 		}
 		facts.MainWork(t.v, node, from, to, func(m *replay.Machine, from, to sm.Time) {

@@ -54,11 +54,6 @@ func (p Part) Name() string {
 	return p.Stage.String()
 }
 
-// Parts returns where the time of a write went, in order. The parts add up to the time from the
-// request to the answer, or to now. Each stage occurs once: if the write was in two queues, their
-// times are added.
-func Parts(v replay.View, exec *replay.Machine) []Part { return byStage(inOrder(v, exec)) }
-
 // byStage adds up the parts of the same stage, in place.
 func byStage(all []Part) []Part {
 	parts := all[:0]
@@ -72,7 +67,7 @@ func byStage(all []Part) []Part {
 	return parts
 }
 
-// inOrder is Parts without adding anything, so each part begins where the last one ended.
+// inOrder returns the parts of a write, from the request to the answer or to now. Each begins where the last one ended.
 func inOrder(v replay.View, exec *replay.Machine) []Part { return appendInOrder(nil, v, exec) }
 
 // appendInOrder puts the parts into an empty slice.

@@ -133,7 +133,7 @@ func (t *tracer) opened(s Stretch) Stretch {
 	case Fault:
 		s.lifted = root.Held && !t.isStillHeld(s)
 	case Halted:
-		s.lifted = root.How == haltPaused && !t.v.Node(root.Node).Frozen
+		s.lifted = root.How == haltPaused && !t.v.Node(root.Node).Frozen || root.How == haltSuspended && !isSuspended(t.v, root.Node)
 	case Absent:
 		s.lifted = t.exec != nil && t.absent(link{leader: t.proposer(), peer: root.Node}, t.v.Now()) == Absent{}
 	}

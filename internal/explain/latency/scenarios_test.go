@@ -66,7 +66,7 @@ func sameFigures(t *testing.T, v replay.View) {
 		}
 		ok, total = append(ok, phases), total+phases
 		for i, attempt := range attempts {
-			for _, p := range latency.Parts(v, attempt.Machine) {
+			for _, p := range stagesOf(v, attempt.Machine) {
 				stages[p.Stage] += p.Took
 			}
 			if i > 0 {
@@ -146,7 +146,7 @@ run until answered
 func TestLostAnswer(t *testing.T) {
 	v := scenariotest.Run(t, "told-error-applied").View()
 	var parts []string
-	for _, p := range latency.Parts(v, v.Exec(1).Machine) {
+	for _, p := range stagesOf(v, v.Exec(1).Machine) {
 		parts = append(parts, p.Name()+" "+human.Duration(p.Took))
 	}
 	want := []string{"executing 174 µs", "n3's disk 2.26 ms", "waiting to send 7.56 µs", "to n1 1.31 ms", "n1's disk 1.35 ms", "waiting for an answer from n1 495 ms"}
@@ -183,7 +183,7 @@ write leader set x 0 wait
 stop n1
 drop append-rpc n3>n2 count=1
 write leader set x 1 wait`).View()
-	for i, p := range latency.Parts(v, v.Exec(2).Machine) {
+	for i, p := range stagesOf(v, v.Exec(2).Machine) {
 		if p.Took > 500e6 && p.Stage != latency.Majority || p.Stage == latency.ToSend {
 			t.Errorf("part %d is %s for %s", i, p.Name(), human.Duration(p.Took))
 		}
@@ -203,7 +203,7 @@ func TestSpent(t *testing.T) {
 			v := tl.At(r.IntN(tl.Events() + 1))
 			for _, exec := range v.ByKind(catalog.Exec) {
 				took := map[string]sm.Time{}
-				for _, p := range latency.Parts(v, exec) {
+				for _, p := range stagesOf(v, exec) {
 					part := cmp.Or(parts[p.Stage], cond.Quorum)
 					if p.Stage.Class() == latency.Network {
 						part = cond.Network

@@ -190,6 +190,9 @@ func (s *Summary) Limits() (all []string) {
 	if s.Inferred > 0 {
 		all = append(all, "A write is timed from when the leader stores it. To see the wait before that, write with Recorder.Apply.")
 	}
+	if limit := s.pauseLimit(); limit != "" {
+		all = append(all, limit)
+	}
 	for _, w := range s.Waits {
 		if s.joined && w.Resource == OnPeer && 20*w.Took >= s.Took {
 			all = append(all, w.Node+" did not record some requests. For these, its disk and the network cannot be told apart.")

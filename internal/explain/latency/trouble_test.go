@@ -178,7 +178,7 @@ func TestSlowSnapshot(t *testing.T) {
 	slowSays(t, run.View(), `\A.* Writes mostly waited for n1's FSM.Snapshot\.`, `n1's FSM.Snapshot (99|100) %`, `^n1's FSM.Snapshot +2 .* 1\.50 s$`)
 	waitsAddUp(t, run.View(), summaryOf(run.View()))
 	took := map[string]sm.Time{}
-	for _, p := range latency.Parts(run.View(), run.View().LastExec().Machine) {
+	for _, p := range stagesOf(run.View(), run.View().LastExec().Machine) {
 		took[p.Name()] = p.Took
 	}
 	if took["n1's FSM.Snapshot"] < 1400e6 || took["applying"] > 1e6 {

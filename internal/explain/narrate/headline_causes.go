@@ -63,7 +63,9 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 	if m.Inferred() {
 		f.Why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its response is derived."
 	}
-	return found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
+	f = found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
+	f.More = latency.PauseLimit(v, path)
+	return f
 }
 
 // mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".

@@ -31,6 +31,18 @@ func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
 	return rest
 }
 
+// describePauses describes real servers whose process stops or continues. A simulated pause is a part of a freeze.
+func (s *scene) describePauses() {
+	if !s.after.Timeline().Joined() {
+		return
+	}
+	for _, c := range s.changes {
+		if e, ok := c.attr(catalog.AttrPaused); ok && c.kind == catalog.Node {
+			s.say(rankUser, pauses(c.node, e.Num != 0))
+		}
+	}
+}
+
 // splitByFreeze separates the interventions that follow from freezing or thawing the node.
 func splitByFreeze(all []intervention, node string, held bool) (own, rest []intervention) {
 	for _, iv := range all {

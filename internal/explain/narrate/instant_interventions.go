@@ -21,6 +21,7 @@ type intervention struct {
 func (s *scene) describeInterventions() {
 	all := s.interventions()
 	all = s.describeFreezes(all)
+	s.describePauses()
 	var released []intervention
 	for _, iv := range all {
 		switch {

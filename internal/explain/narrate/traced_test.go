@@ -67,9 +67,9 @@ func TestTracedPaths(t *testing.T) {
 	} {
 		v := clusterTrace(t, c.without).View()
 		var parts []string
-		for _, p := range latency.Parts(v, v.Nth(catalog.Exec, c.write).Machine) {
+		for _, p := range latency.Path(v, v.Nth(catalog.Exec, c.write).Machine) {
 			if p.Stage >= latency.LeaderDisk && p.Stage < latency.ToCommit {
-				parts = append(parts, fmt.Sprintf("%s %d", p.Name(), p.Took/1000))
+				parts = append(parts, fmt.Sprintf("%s %d", p.Part.Name(), p.Took/1000))
 			}
 		}
 		if got := strings.Join(parts, ", "); got != c.want {

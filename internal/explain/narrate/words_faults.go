@@ -84,6 +84,13 @@ func freezes(node string, on bool) string {
 	return node + " is thawed"
 }
 
+func pauses(node string, on bool) string {
+	if on {
+		return node + "'s process is paused"
+	}
+	return node + "'s process runs again"
+}
+
 // IsAnswerInFlight reports whether the answer is in flight, or was when the sender gave up.
 func IsAnswerInFlight(m replay.MachineView) bool {
 	if m.Open() {

@@ -83,7 +83,7 @@ func (m *merger) load(l *lane) error {
 		l.life, l.next = life, 0
 		l.server.begun++
 	}
-	items := make([]item, 0, len(b.Records)+1)
+	items := make([]item, 0, len(b.Records)+2*len(b.Pauses)+1)
 	if l.stretch == nil {
 		l.stretch = &stretch{Node: l.server.Node, Head: b.Head, life: life, open: map[calls.Op]*message{}, advanced: map[*server]bool{}}
 		if l.next > 0 {
@@ -91,7 +91,16 @@ func (m *merger) load(l *lane) error {
 		}
 		items = append(items, item{at: life.clock.at(e.at), stretch: l.stretch, phase: Begins})
 	}
+	pauses := b.Pauses
+	addPauses := func(before time.Duration) {
+		for ; len(pauses) > 0 && pauses[0].From < before; pauses = pauses[1:] {
+			items = append(items,
+				item{at: life.clock.at(pauses[0].From), stretch: l.stretch, phase: Pauses},
+				item{at: life.clock.at(min(pauses[0].To, before)), stretch: l.stretch, phase: Resumes})
+		}
+	}
 	for _, record := range b.Records {
+		addPauses(record.At)
 		at, margin := life.clock.read(record.At)
 		if f, fails := record.Call.(calls.Fail); fails {
 			if isRecovered := f.How == calls.Unwinding && f.Line != life.panicLine; isRecovered {
@@ -102,6 +111,7 @@ func (m *merger) load(l *lane) error {
 		items = append(items, item{at: at, stretch: l.stretch, call: record.Call, phase: Calls})
 		m.matcher.note(&items[len(items)-1], margin)
 	}
+	addPauses(b.Until)
 	l.next++
 	l.stretch.until = life.clock.at(e.until)
 	m.push(l, items)

@@ -9,6 +9,7 @@ import (
 	"raftscope/engine/record/calls"
 	"raftscope/internal/explain/unjoined"
 	"raftscope/sm"
+	"raftscope/sm/catalog"
 )
 
 // Source is the joined recordings. The methods are those of Run.
@@ -122,6 +123,8 @@ func (r *run) take(step Step) (effort int, err error) {
 	case step.Phase == Ends:
 		n.life.end()
 		n.life, n.before = nil, n.life
+	case step.Phase == Pauses, step.Phase == Resumes:
+		n.life.probe.Machine().Attr(catalog.AttrPaused, flag(step.Phase == Pauses))
 	default:
 		return n.life.spend(step)
 	}

@@ -95,4 +95,13 @@ func (f *serverFacts) update(s Server) {
 	number(catalog.AttrReceived, int64(s.Received), int64(was.Received))
 	number(catalog.AttrUnlinked, int64(s.Unlinked), int64(was.Unlinked))
 	number(catalog.AttrLost, int64(s.Lost), int64(was.Lost))
+	number(catalog.AttrNoticesPauses, flag(s.NoticesPauses), flag(was.NoticesPauses))
+}
+
+// flag returns the value of an attribute that is a flag.
+func flag(on bool) int64 {
+	if on {
+		return 1
+	}
+	return 0
 }

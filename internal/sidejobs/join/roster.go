@@ -24,9 +24,10 @@ const (
 // server is a server that the files mention.
 type server struct {
 	Server
-	lives  []*life // in order, once the clocks are set
-	hidden bool    // only Run.Node has been asked for it
-	begun  int     // how many of them Steps has begun to read; these keep their places
+	lives        []*life // in order, once the clocks are set
+	hidden       bool    // only Run.Node has been asked for it
+	missesPauses bool    // some of its batches are from a recorder that does not notice them
+	begun        int     // how many of them Steps has begun to read; these keep their places
 }
 
 // roster knows the servers and their names. A name never changes.
@@ -47,6 +48,8 @@ func (r *roster) recorded(head calls.Server) (*server, error) {
 	if s == nil {
 		return nil, fmt.Errorf("%w: more than %d servers", frames.ErrTooLarge, serversMax)
 	}
+	s.missesPauses = s.missesPauses || !head.NoticesPauses
+	s.NoticesPauses = !s.missesPauses
 	return s, nil
 }
 

@@ -28,7 +28,9 @@ const (
 	Begins Phase = iota
 	Calls
 	Ends
-	Waits // Steps follows the files, and has no more for now; there is no Stretch
+	Pauses  // the server's process stands still
+	Resumes // it runs again
+	Waits   // Steps follows the files, and has no more for now; there is no Stretch
 )
 
 // Sender is the Send that a Receive belongs to. That step came earlier. Its stretch or its operation may have ended.
@@ -78,6 +80,8 @@ type Server struct {
 	// Margin is how far its times may be off from those of the leader, in either direction. It holds from its first message to its
 	// last, except around a pause of its machine.
 	Margin time.Duration
+
+	NoticesPauses bool // all of its files would have the steps Pauses and Resumes
 
 	// These are complete after the last step.
 	Received uint64 // requests with entries, snapshots or votes

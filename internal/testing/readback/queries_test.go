@@ -119,7 +119,7 @@ func slowRows(v replay.View) (rows []string) {
 	var parts []string
 	for _, m := range writes {
 		var before, disk, follower, busy, after sm.Time
-		for _, p := range latency.Parts(v, m) {
+		for _, p := range latency.Path(v, m) {
 			switch {
 			case p.Stage < latency.LeaderDisk:
 				before += p.Took

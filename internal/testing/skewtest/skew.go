@@ -1,4 +1,5 @@
 // Package skewtest gives a server's recording a wrong clock, so that tests on one machine can check how clocks are aligned.
+// It can also add a pause, which virtual time never has.
 package skewtest
 
 import (
@@ -29,11 +30,17 @@ func Skew(t testing.TB, path string, ahead time.Duration, ppm float64) string {
 		}
 		out = append(out, e.Finish(faster(b.Until))...)
 	}
-	skewed := filepath.Join(t.TempDir(), filepath.Base(path))
-	if err := os.WriteFile(skewed, out, 0o600); err != nil {
+	return writeCopy(t, path, out)
+}
+
+// writeCopy writes a temporary file with the name of another one, and returns its path.
+func writeCopy(t testing.TB, original string, data []byte) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), filepath.Base(original))
+	if err := os.WriteFile(path, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	return skewed
+	return path
 }
 
 func read(t testing.TB, path string) (batches []*calls.Batch) {
