@@ -10,6 +10,7 @@ import (
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/narrate"
+	"raftscope/internal/explain/periods"
 	"raftscope/internal/testing/servertest"
 	"raftscope/internal/testing/skewtest"
 	"raftscope/internal/testing/tier"
@@ -87,7 +88,12 @@ func TestPauseIsACauseOfItsOwn(t *testing.T) {
 			if slow := run.Writes.Slow; len(slow) == 0 || slow[0].Name() != c.want {
 				t.Errorf("the slow writes are %+v", slow)
 			}
-			slowSays(t, v, `\A.*`+c.want, `^[\d.]+–[\d.]+ .*  `+c.want+` 100 %$`, "!like a slow")
+			slowSays(t, v, `\A.*`+c.want, "!like a slow")
+			isStalled := func(p periods.Period) bool { return p.From <= write.Born()+150e6 && write.Born()+150e6 < p.To }
+			rows := run.Table(health.PeriodsMax).Periods
+			if row := rows[slices.IndexFunc(rows, isStalled)]; row.Waits[0].Name() != c.want {
+				t.Errorf("its period waits for %s", row.Waits[0].Name())
+			}
 			if !strings.Contains(c.want, "paused") {
 				slowSays(t, v, "!paused")
 				return
