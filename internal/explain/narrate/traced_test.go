@@ -53,7 +53,7 @@ func renumber(lines []string) {
 
 // The path of a write has the leader's disk or the follower, whichever the commit waited for.
 func TestTracedPaths(t *testing.T) {
-	const viaFollower = "waiting to send 50, to n2 150, n2's raft 40, n2's disk 500, reply from n2 150"
+	const viaFollower = "waiting to send 50, to n2 150, n2's raft 20, n2's disk 500, n2's raft 20, reply from n2 150"
 	for _, c := range []struct {
 		name, without string
 		write         int
