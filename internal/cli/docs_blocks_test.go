@@ -18,7 +18,7 @@ import (
 // The markers transcript and screen count too: TestDocsGenerated writes those blocks.
 const (
 	outputMarker = "<!-- output -->"
-	omission     = "…"
+	ellipsis     = "…"
 )
 
 var textMarker = regexp.MustCompile(`^( *<!-- (output|example|input) -->|<!-- (transcript|screen) .+ -->)$`)
@@ -59,7 +59,7 @@ func markerProblems(page string) (problems []string) {
 			problems = append(problems, fmt.Sprintf("%d: this block has no marker", b.line))
 		case b.isOutput() && !hasShell:
 			problems = append(problems, fmt.Sprintf("%d: this output has no shell block above it", b.line))
-		case b.isOutput() && strings.Trim(b.text, omission+" \n") == "":
+		case b.isOutput() && strings.Trim(b.text, ellipsis+" \n") == "":
 			problems = append(problems, fmt.Sprintf("%d: this output shows nothing", b.line))
 		}
 		hasShell = hasShell || b.language == "sh"
@@ -67,12 +67,12 @@ func markerProblems(page string) (problems []string) {
 	return problems
 }
 
-// isExcerpt reports whether shown consists of whole lines of printed, in their order. Only an omission can skip
+// isExcerpt reports whether shown consists of whole lines of printed, in their order. Only an ellipsis can skip
 // lines in between. Spaces at the end of a line do not count.
 func isExcerpt(shown, printed string) bool {
 	var pattern strings.Builder
 	for line := range strings.Lines(shown) {
-		if strings.TrimSpace(line) == omission {
+		if strings.TrimSpace(line) == ellipsis {
 			pattern.WriteString(`(.*\n)*`)
 		} else {
 			pattern.WriteString(regexp.QuoteMeta(strings.TrimRight(line, " \n")) + ` *\n`)

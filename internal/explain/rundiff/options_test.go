@@ -142,8 +142,8 @@ func compareInAllWays(t *testing.T, a, b replay.View, option string) {
 			t.Errorf("a run differs from its stripped copy:\n%s", d.Text(120, seeAll))
 		}
 	}
-	for _, x := range []Run{{"a", a}, {"stripped a", strippedA}} {
-		for _, y := range []Run{{"b", b}, {"stripped b", strippedB}} {
+	for _, x := range []Run{{Name: "a", View: a}, {Name: "stripped a", View: strippedA}} {
+		for _, y := range []Run{{Name: "b", View: b}, {Name: "stripped b", View: strippedB}} {
 			forth, back := reportOf(t, x, y, option), reportOf(t, y, x, option)
 			if !strings.Contains(strings.Join(forth.B.Options, " "), option) {
 				t.Errorf("%s has the options %q, want %s", y.Name, forth.B.Options, option)

@@ -28,7 +28,7 @@ func forked(t *testing.T, shared, a, b string) branches {
 }
 
 func (x branches) diff(t *testing.T) *Diff {
-	d, err := OfBranches(t.Context(), Run{"branch 1", x.a}, Run{"branch 2", x.b}, x.fork)
+	d, err := OfBranches(t.Context(), Run{Name: "branch 1", View: x.a}, Run{Name: "branch 2", View: x.b}, x.fork)
 	if err != nil {
 		t.Fatal(err)
 	}
