@@ -31,7 +31,9 @@ func TestCheckNamesTheRule(t *testing.T) {
 			tier.SlowAfterFirst(t)
 			broken, near := filepath.Join(violations, rule+".rsc"), filepath.Join(violations, rule+"-close.rsc")
 			status, out, errs := command(t, "check", broken)
-			if lines := strings.Split(out, "\n"); status != statusFailed || errs != "" || len(lines) != 3 ||
+			// These events are made up, so their writes have no commands that a history could use.
+			isAboutHistory := func(line string) bool { return strings.Contains(line, ": Linearizability is not checked: ") }
+			if lines := slices.DeleteFunc(strings.Split(out, "\n"), isAboutHistory); status != statusFailed || errs != "" || len(lines) != 3 ||
 				!strings.Contains(lines[0], rule+": ") || !strings.Contains(lines[0], "(event") || !strings.Contains(lines[1], ": 1 violation; ") {
 				t.Errorf("status %d, stderr %q, stdout:\n%s", status, errs, out)
 			}

@@ -25,7 +25,7 @@ func TestDiff(t *testing.T) {
 		{[]string{keptRecording, keptRecording}, statusOK, "Both runs are the same.\n", ""},
 		{[]string{"--json", trace, trace}, statusOK, `"same": true`, ""},
 		{[]string{"--json", keptRecording, trace}, statusFailed, `"same": false`, ""},
-		{[]string{keptRecording, cut}, statusFailed, "v1.rsc", "ends too early"},
+		{[]string{keptRecording, cut}, statusInput, "not decided whether the runs differ", "ends too early"},
 		{[]string{keptRecording, "none.rsc"}, statusInput, "", "none.rsc"},
 		{[]string{"diff.go", keptRecording}, statusInput, "", "diff.go"},
 		{[]string{keptRecording}, statusInput, "", "expected two recordings"},

@@ -73,7 +73,7 @@ func TestExportOddInput(t *testing.T) {
 			{"trace", " events", ""},
 		} {
 			status, says, warns := command(t, "export", in.path(c.file), "--to", f.name, "-o", out, "--force")
-			if status != statusOK || !strings.Contains(says, c.says) || !strings.Contains(warns, c.warns) || c.warns == "" && warns != "" || strings.Count(warns, "damaged line") > 1 {
+			if status != statusOK || !strings.Contains(says, c.says) || !strings.Contains(warns, c.warns) || c.warns == "" && warns != "" || strings.Count(warns, "1 damaged line") > 1 {
 				t.Errorf("%s to %s: status %d, output %q, errors %q", c.file, f.name, status, says, warns)
 			}
 		}
@@ -81,8 +81,8 @@ func TestExportOddInput(t *testing.T) {
 			t.Errorf("%s overwrites: status %d, errors %q", f.name, status, errs)
 		}
 		want := []string{f.example}
-		if f.name == "recording" { // the unclosed copy and the damaged one stay. The whole trace has all of the cut one
-			want = []string{"copy.old-2.rsc", "copy.old.rsc", f.example}
+		if f.name == "recording" { // the unclosed copy and the two damaged ones stay
+			want = []string{"copy.old-2.rsc", "copy.old-3.rsc", "copy.old.rsc", f.example}
 		}
 		if left := filesIn(filepath.Dir(out)); !slices.Equal(left, want) {
 			t.Errorf("%s leaves %v", f.name, left)

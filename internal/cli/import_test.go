@@ -36,11 +36,13 @@ SQL statement  t7530  done          +0  1.428ms  exec#2
 │  start +0  polled +175µs  done +1.428ms
 └─ proposal    t7530  complete  +204µs  1.206ms  apply-request#3  (inferred link) (1 below)
       start +0  complete +1.206ms
+The recording is damaged, so events can be missing.
 `
-	if _, out, errs = command(t, "tree", path, "exec@1", "--moves", "--depth", "1"); out != want || errs != "" {
+	const warning = "it was made from a damaged input"
+	if _, out, errs = command(t, "tree", path, "exec@1", "--moves", "--depth", "1"); out != want || !strings.Contains(errs, warning) {
 		t.Errorf("errors %q, output\n%s", errs, out)
 	}
-	if _, out, errs = command(t, "events", path, "--filter", "type:violation"); out != "" || errs != "" {
+	if _, out, errs = command(t, "events", path, "--filter", "type:violation"); out != "" || !strings.Contains(errs, warning) {
 		t.Errorf("errors %q, output\n%s", errs, out)
 	}
 }

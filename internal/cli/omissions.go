@@ -62,10 +62,12 @@ func writeOmissions(w io.Writer, all omission.List) error {
 	return emit(w, b.String())
 }
 
-// sayOmissions is writeOmissions for a result that is for programs, and has no place for them. w is standard error. When the run
-// was opened, that already got where it is cut.
+// sayOmissions is writeOmissions for a result that is for programs, and has no place for them. They go to standard error.
 func (r *recording) sayOmissions(all omission.List) {
-	for _, text := range all.Without(omission.Cut).Texts() {
+	if r.isOnlyUnclosed() { // opening it has said that
+		all = all.Without(omission.Cut)
+	}
+	for _, text := range all.Texts() {
 		say(r.warn, "%s: %s", r.in, text)
 	}
 }

@@ -192,7 +192,7 @@ func TestWrongReadFailsCheckAndLeadsTheOutcome(t *testing.T) {
 			}
 			for _, line := range []string{"slow", "slow --json", "report", "diff run.rsc", "export --to html -o -"} {
 				out := strings.Join(strings.Fields(succeeds(t, append(strings.Fields(line), "run.rsc")...)), " ")
-				if !strings.Contains(out, "is not linearizable") || strings.Contains(out, "all ok") {
+				if !strings.Contains(out, "not linearizable") || strings.Contains(out, "all ok") {
 					t.Errorf("%s:\n%.3000s", line, out)
 				}
 			}
@@ -217,7 +217,7 @@ func TestWrongReadFailsCheckAndLeadsTheOutcome(t *testing.T) {
 func TestCheckJudgesTheHistoryOfLongRuns(t *testing.T) {
 	tier.Slow(t)
 	windowtest.Tiny(t, 1000)
-	recordRun(t, calmStart+"corrupt fsm n1 count=1\nwrite n1 set x 1 wait\nread n1 get x wait\nclient rate=500\nadvance 1s\n")
+	recordRun(t, calmStart+"corrupt fsm n1 count=1\nwrite n1 set x 1 wait\nread n1 get x wait\nclient rate=30\nadvance 20s\n")
 	succeeds(t, "export", "run.rsc", "--to", "ndjson", "-o", "run.ndjson")
 
 	for _, file := range []string{"run.rsc", "run.ndjson"} {

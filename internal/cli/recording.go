@@ -70,11 +70,15 @@ func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Write
 	for _, reason := range p.Damage.Reasons() {
 		say(warn, "%s: %s", in, reason)
 	}
-	if !p.Complete && !p.Damage.Cut { // else the damage already says so
-		warnNotClosed(warn, in)
+	r := &recording{in: in, header: l.Header(), run: l.Run(), progress: p, warn: warn, isVerified: opt.Verify}
+	if r.isOnlyUnclosed() {
+		say(warn, "%s: the recording was not closed. Its end may be missing, or raftscope is still writing it", in)
 	}
-	return &recording{in: in, header: l.Header(), run: l.Run(), progress: p, warn: warn, isVerified: opt.Verify}, nil
+	return r, nil
 }
+
+// isOnlyUnclosed reports whether a recording lacks its end, but no damage says so.
+func (r *recording) isOnlyUnclosed() bool { return !r.progress.Complete && !r.progress.Damage.Cut }
 
 // seek goes to the moment of --at, or else to that of --to, or to the end.
 func (r *recording) seek(ctx context.Context) (err error) {
@@ -143,10 +147,6 @@ func (r *recording) ending(at sm.Time, do func(window.Part) error) func(window.P
 		}
 		return do(p)
 	}
-}
-
-func warnNotClosed(w io.Writer, in *runFiles) {
-	say(w, "%s: the recording was not closed. Its end may be missing, or raftscope is still writing it", in)
 }
 
 // errNoRoles: an imported trace cannot answer a question.

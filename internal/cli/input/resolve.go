@@ -32,6 +32,9 @@ type Resolver struct {
 	Terminal bool                           // a cockpit can open, so advice may name one
 	Busy     func(arg string) (done func()) // if it is set, it is called around work that can take long
 
+	// Altered has the copies that were made from exports with edited events. A second argument for such an export only finds its copy.
+	Altered []string
+
 	piped bool
 	read  []string // see NoteRead
 }

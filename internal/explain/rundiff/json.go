@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/health"
+	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/outcome"
 	"raftscope/replay"
@@ -56,7 +57,8 @@ type PairJSON struct {
 
 // JSON returns the diff with all of its differences, except for what the caveats say.
 func (d *Diff) JSON() JSON {
-	j := JSON{Verdict: d.Verdict(), Sentence: d.sentence(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
+	j := JSON{Verdict: d.Verdict(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
+	j.Sentence = narrate.JoinSentences(d.doubtSentence(), d.partingSentence())
 	j.Same = j.Verdict == Same
 	if !d.Same() && d.parting.shared {
 		j.SameUntil = new(d.parting.at())

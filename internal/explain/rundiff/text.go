@@ -19,7 +19,7 @@ import (
 func (d *Diff) Text(width int, seeAll string) string {
 	width = max(width, widthMin)
 	heading := ""
-	if sentence := d.span.sentence(d.runs); sentence != "" {
+	if sentence := narrate.JoinSentences(d.doubtSentence(), d.span.sentence(d.runs)); sentence != "" {
 		heading = human.Indent("", sentence, width)
 	}
 	if d.span.isEmpty() {
@@ -27,11 +27,8 @@ func (d *Diff) Text(width int, seeAll string) string {
 	}
 
 	outcomes, details := d.outcomes(width), d.details(width, seeAll)
-	switch {
-	case d.Same():
+	if d.Same() {
 		return heading + details + outcomes
-	case d.Verdict() == NotDecided: // the figures would compare what was lost, and not the runs
-		return details + "\n" + heading + outcomes
 	}
 	paragraphs := slices.Concat([]string{heading + outcomes}, d.overview(width), []string{details})
 	return strings.TrimPrefix(strings.Join(paragraphs, "\n"), "\n")
@@ -40,7 +37,7 @@ func (d *Diff) Text(width int, seeAll string) string {
 // details says where the runs part, and lists what differs from there on.
 func (d *Diff) details(width int, seeAll string) string {
 	var t table
-	t.say(d.sentence())
+	t.say(d.partingSentence())
 	if !d.Same() && d.effect.same() {
 		t.say("Only the commands differ. The cluster does the same in both.")
 	}

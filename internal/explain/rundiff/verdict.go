@@ -1,6 +1,11 @@
 package rundiff
 
-import "slices"
+import (
+	"slices"
+
+	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
+)
 
 // Verdict says whether two runs differ. The values are the words in JSON.
 type Verdict string
@@ -14,31 +19,40 @@ const (
 
 // Verdict returns whether the runs differ. Only a difference between events that are there is certain whatever else is missing.
 func (d *Diff) Verdict() Verdict {
-	p := &d.parting
-	for s, r := range d.runs {
-		mayLackEvents := r.Omissions.MayLackEvents() || r.View.Missing() > 0
-		if p.gap[s] || p.ended(s) && mayLackEvents {
-			return NotDecided
-		}
-	}
-	if p.same() {
+	switch {
+	case len(d.inDoubt()) > 0:
+		return NotDecided
+	case d.Same():
 		return Same
 	}
 	return Different
 }
 
-// sentence says where the runs part, and whether that is certain.
-func (d *Diff) sentence() string {
-	const undecided = "It is not decided whether the runs differ. "
-	switch {
-	case d.Verdict() != NotDecided:
-		return d.parting.sentence()
-	case !d.Same():
-		return undecided + d.parting.sentence()
-	case d.runs[0].View.Events() == 0:
-		return undecided + "No event can be read."
+// inDoubt returns the names of the runs that may lack events where the comparison ends.
+func (d *Diff) inDoubt() (names []string) {
+	for s, r := range d.runs {
+		mayLackEvents := r.Omissions.MayLackEvents() || r.View.Missing() > 0
+		if d.parting.gap[s] || d.parting.ended(s) && mayLackEvents {
+			names = append(names, r.Name)
+		}
 	}
-	return undecided + "The events that can be read are equal."
+	return slices.Compact(names)
+}
+
+// doubtSentence says why the verdict is NotDecided. It is empty for the others.
+func (d *Diff) doubtSentence() string {
+	return narrate.Around("It is not decided whether the runs differ, because ", human.JoinAnd(d.inDoubt()), " can lack events.")
+}
+
+// partingSentence says where the runs part. It only calls them the same if that is certain.
+func (d *Diff) partingSentence() string {
+	switch {
+	case !d.Same() || d.Verdict() == Same:
+		return d.parting.sentence()
+	case d.runs[0].View.Events() == 0:
+		return "No event can be read."
+	}
+	return "The events that can be read are equal."
 }
 
 // omissionTexts words the omissions of both runs, and those that they share only once.
