@@ -92,6 +92,7 @@ var hintCases = []hintCase{
 	{before: "disk n2 full", line: "disk n2 full only=growth"},
 	{before: "disk n2 nosync", line: "disk n2 nosync flush=5s"},
 	{open: finishOfAHeldTruncation},
+	{line: "notes 1 delete", open: func(t *testing.T) *cockpit { return openedAt(t, savedTalk, 1).reopened() }},
 	{before: "run 100ms ; disk n2 full ; set x 1 ; step 2", line: "truncate exec@1"},
 	{before: "load 5", line: "truncate n2 from=9"},
 	{before: "hold disk n1 ; set x 1 ; run 9ms ; pause n2 ; fill n3 ; kill n3 ; bandwidth n1 | n2 1Mbit", line: "reconnect all"},

@@ -80,5 +80,8 @@ func TestRightAfterStartingForgedNodes(t *testing.T) {
 	c.shows("n1 follower in term 6")
 
 	c.keys("esc").command("truncate n1 from=3 plan")
+	c.says("the log of n1 has entry 3 already")
+
+	c.command("truncate n1 plan")
 	c.shows("run until leader", "The rest is planned")
 }

@@ -108,7 +108,8 @@ func (t *trial) result() Trial {
 
 // scenario returns the script as text. It expects its violations.
 func (t *trial) scenario() string {
-	return grammar.TypedLines(slices.Concat(t.script, scenario.Expectations(t.view())))
+	afterCluster := slices.Concat(t.script[1:], scenario.Expectations(t.view()))
+	return scenario.ClusterLine(t.cluster) + "\n" + grammar.TypedLines(afterCluster)
 }
 
 // now returns the virtual time.
