@@ -47,8 +47,12 @@ func (j *exportJob) withStrippedRun(ctx context.Context, use func(*recording) er
 		if j.in.servers != nil {
 			r.header = recorder.Header{} // the cache has added one to their run, and the page must not depend on that
 		}
-		r.sayOmissions(r.omissions().Without(omission.Branches)) // r.notes names them, with their notes
-		return use(r)
+		unread := r.omissions().Without(omission.Branches) // r.notes names them, with their notes
+		if err := use(r); err != nil {
+			return err
+		}
+		r.sayOmissions(unread)
+		return nil
 	}
 
 	whole, stripped := *j, &runFiles{paths: j.in.paths, opened: new(openFiles)}

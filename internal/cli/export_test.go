@@ -67,10 +67,10 @@ func TestExportOddInput(t *testing.T) {
 	for _, f := range exportFormats() {
 		out := filepath.Join(t.TempDir(), f.example)
 		for _, c := range []struct{ file, says, warns string }{
+			{"trace", " events", ""},
 			{"unclosed.rsc", "2 events", "was not closed"},
 			{"damaged.rsc", "1 event", "damaged"},
 			{"cut.trace", " events", "1 damaged line"},
-			{"trace", " events", ""},
 		} {
 			status, says, warns := command(t, "export", in.path(c.file), "--to", f.name, "-o", out, "--force")
 			if status != statusOK || !strings.Contains(says, c.says) || !strings.Contains(warns, c.warns) || c.warns == "" && warns != "" || strings.Count(warns, "1 damaged line") > 1 {
@@ -81,7 +81,7 @@ func TestExportOddInput(t *testing.T) {
 			t.Errorf("%s overwrites: status %d, errors %q", f.name, status, errs)
 		}
 		want := []string{f.example}
-		if f.name == "recording" { // the unclosed copy and the two damaged ones stay
+		if f.name == "recording" { // each earlier copy has events that the next one lacks
 			want = []string{"copy.old-2.rsc", "copy.old-3.rsc", "copy.old.rsc", f.example}
 		}
 		if left := filesIn(filepath.Dir(out)); !slices.Equal(left, want) {

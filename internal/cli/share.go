@@ -40,11 +40,11 @@ func newShare(s streams) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				r.sayOmissions(r.omissions().Without(omission.Branches)) // r.notes names them, with their notes
 				line, err := debugger.Origin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
 				if err != nil {
 					return fmt.Errorf("%s: %w", r.in, debugger.WithEarlier(err, "To share the part before that, type: raftscope share "+r.in.words()+" --at"))
 				}
+				r.sayOmissions(r.omissions().Without(omission.Branches)) // r.notes has named them, with their notes
 				return emit(s.out, line+"\n")
 			})
 		},
