@@ -179,7 +179,7 @@ func TestHostile(t *testing.T) {
 }
 
 // TestHostileLog: trying the order of the log is limited, too. Here, each read has to pass all
-// writes to find its value.
+// writes to find its value, because its answer has no hash and counts as a beginning.
 func TestHostileLog(t *testing.T) {
 	tier.Slow(t)
 	s := newScript()
@@ -196,6 +196,7 @@ func TestHostileLog(t *testing.T) {
 	h := Of(s.view(t))
 	for i := range h.Calls {
 		h.Calls[i].index = uint64(i + 1)
+		h.Calls[i].saw.complete = false
 	}
 	for _, c := range []struct {
 		left int

@@ -57,6 +57,7 @@ func (c *checker) logOrder(all []operation) (order []*operation, ok bool) {
 	slices.SortFunc(reads, func(a, b *operation) int { return cmp.Compare(a.from, b.from) })
 	order = slices.Concat(writes, reads)
 	answered := slices.SortedFunc(slices.Values(order), func(a, b *operation) int { return cmp.Compare(a.deadline, b.deadline) })
+	values := valueIndex{held: held}
 	first := 0 // how many writes must come before the next read: those that earlier answers include
 	for _, r := range reads {
 		for ; len(answered) > 0 && answered[0].deadline < r.from; answered = answered[1:] {
@@ -64,7 +65,7 @@ func (c *checker) logOrder(all []operation) (order []*operation, ok bool) {
 		}
 		r.writes = first
 		for !r.saw.matches(held[r.writes]) {
-			r.writes++
+			r.writes = values.next(r.writes, &r.saw)
 			c.left--
 			if r.writes == len(held) || writes[r.writes-1].from > r.to || c.left < 0 {
 				return nil, false
@@ -74,4 +75,48 @@ func (c *checker) logOrder(all []operation) (order []*operation, ok bool) {
 	// The stable sort keeps each write before the reads of its value.
 	slices.SortStableFunc(order, func(a, b *operation) int { return cmp.Compare(a.writes, b.writes) })
 	return order, true
+}
+
+// valueIndex finds where a key has the value that a read saw. Most reads see one of the next few values. But in an overloaded
+// cluster, each waits while thousands of writes pass, and to step through those would use up the budget.
+type valueIndex struct {
+	held      []value
+	stepped   int
+	positions map[fingerprint][]int // in held; nil until stepping has cost more than to fill it
+}
+
+// fingerprint is equal for equal values.
+type fingerprint struct {
+	size int
+	sum  uint64
+}
+
+// next returns a position after n, or len(held). No value in between matches the observation. The value at n must be known, and
+// so all later ones are.
+func (x *valueIndex) next(n int, saw *observation) int {
+	wanted, isComparable := saw.fingerprint()
+	if x.stepped++; x.stepped <= len(x.held) || !isComparable {
+		return n + 1
+	}
+
+	if x.positions == nil {
+		x.positions = map[fingerprint][]int{}
+		for i, v := range x.held {
+			f := fingerprint{v.size, v.sum}
+			x.positions[f] = append(x.positions[f], i)
+		}
+	}
+	candidates := x.positions[wanted]
+	if i, _ := slices.BinarySearch(candidates, n+1); i < len(candidates) {
+		return candidates[i]
+	}
+	return len(x.held)
+}
+
+// fingerprint returns the observed value's. ok is false if the answer only shows its beginning.
+func (s *observation) fingerprint() (_ fingerprint, ok bool) {
+	if v, isKnown := s.value(); isKnown {
+		return fingerprint{v.size, v.sum}, true
+	}
+	return fingerprint{s.size, s.sum}, s.hashed
 }
