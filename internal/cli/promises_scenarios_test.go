@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/testing/tier"
 )
 
-// waitingCutDigest is that of a run of 2.0.0 with a long rpc-timeout. Its cut loses messages, although its scenario does not say so.
+// waitingCutDigest is the digest of a run of 2.0.0 with a long rpc-timeout. Its cut loses messages, although its scenario does not say so.
 const waitingCutDigest = "ca57ab3bebcf7c7c"
 
 // withoutRetransmission is the changelog's step for a scenario with a long rpc-timeout whose cuts have no fixed length.

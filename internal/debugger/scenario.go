@@ -32,7 +32,7 @@ type openedScenario struct {
 	branchesMax int // of a file that has room for it
 }
 
-// openScenario takes the scenario that the client has opened, or else that of a file.
+// openScenario takes the scenario that the client has opened, or else the one that a recording has stored.
 func (d *Debugger) openScenario(opened *grammar.File, saved save.Scenario) {
 	if opened != nil {
 		saved = save.Scenario{Name: filepath.Base(opened.Name), Text: opened.WithApp()}
@@ -104,7 +104,7 @@ type ScenarioSource struct {
 	notes notes.List // the user's own
 
 	opened  *grammar.File   // the scenario that it comes from, or nil
-	slides  notes.List      // those of opened that have a moment in the run
+	slides  notes.List      // the opened scenario's slides that have a moment in the run
 	earlier []savedScenario // that its branch was saved as
 }
 
@@ -232,7 +232,7 @@ func (s ScenarioSource) whyKeep(path string, w WrittenScenario) string {
 	return ""
 }
 
-// isOpened reports whether a text is that of the opened scenario, in whichever encoding.
+// isOpened reports whether a text is the opened scenario, in whichever encoding.
 func (s ScenarioSource) isOpened(text string) bool {
 	if s.opened == nil {
 		return false

@@ -21,7 +21,7 @@ func (t *tracer) paused(node string, from, to sm.Time, via []Blocker) {
 	t.addAsIs(halt.cause(), false, from, to, t.then(via, halt))
 }
 
-// aroundPauses adds the times in which a cause stands still because a real server is paused. It calls runs for the others.
+// aroundPauses adds the times in which a cause makes no progress because a real server is paused. It calls runs for the others.
 func (t *tracer) aroundPauses(c Cause, from, to sm.Time, runs func(from, to sm.Time)) {
 	if !c.Resource.needsLeader() || t.exec == nil {
 		t.whileRunning(c.Node, from, to, runs)

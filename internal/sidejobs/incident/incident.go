@@ -34,7 +34,7 @@ type Incident struct {
 	Cluster *evidence.Cluster `json:"files,omitempty"` // nil without data folders
 	Story   *serverlog.Story  `json:"logs,omitempty"`  // nil without server logs
 	Unused  []evidence.Unused `json:"unused,omitempty"`
-	Unread  []evidence.Unused `json:"unread,omitempty"` // the files of which all or a part could not be read
+	Unread  []evidence.Unused `json:"unread,omitempty"` // the files that could not be read in full
 }
 
 // NothingError says that the paths have neither a server's data nor its log.

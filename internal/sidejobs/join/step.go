@@ -28,7 +28,7 @@ const (
 	Begins Phase = iota
 	Calls
 	Ends
-	Pauses  // the server's process stands still
+	Pauses  // the server's process is paused
 	Resumes // it runs again
 	Waits   // Steps follows the files, and has no more for now; there is no Stretch
 )

@@ -73,7 +73,7 @@ type Cluster struct {
 	Findings []Finding // the most important one first; never empty
 	Peers    []Peers
 	Unused   []Unused
-	Unread   []Unused // the files of which all or a part could not be read
+	Unread   []Unused // the files that could not be read in full
 
 	cleanSnapshots map[string]bool // see Files
 

@@ -7,7 +7,7 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// Unread returns the files of which all or a part could not be read. A Cluster adds its damaged raft logs.
+// Unread returns the files that could not be read in full. A Cluster adds its damaged raft logs.
 func (f Files) Unread() []Unused {
 	return slices.Concat(skippedIn(f.Unused), f.FlawedLogs, f.Unreadable, f.BadPeers)
 }
