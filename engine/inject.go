@@ -10,8 +10,8 @@ import (
 	"raftscope/engine/internal/protocol"
 	"raftscope/engine/truncation"
 	"raftscope/internal/base/human"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/window"
 )
 

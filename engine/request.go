@@ -9,7 +9,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 )

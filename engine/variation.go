@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/replay/save"
 	"raftscope/sm"
 )

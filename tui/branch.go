@@ -5,8 +5,8 @@ import (
 	"raftscope/internal/debugger/stops"
 	"raftscope/internal/explain/health"
 	"raftscope/replay"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/breaks"
+	"raftscope/replay/notes"
 	"raftscope/tui/internal/walk"
 )
 

@@ -7,8 +7,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/pane"
 )

@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/explain/injected"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/replay"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/prompt"

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftscope/internal/testing/tier"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/scenario"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/breaks"
 )
 
 // usersBreaks are hit during all kinds of waits. The scenario "breakpoints" sets the last one too.

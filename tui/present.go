@@ -2,7 +2,7 @@ package tui
 
 import (
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/tui/internal/walk"
 )

@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/tui/internal/place"
 	"raftscope/tui/internal/walk"
 )

@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

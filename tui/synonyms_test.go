@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 )
 
 // synonymsFile has typed lines. Below each one, indented, is what it means or why it is refused.

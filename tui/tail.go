@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
 	"raftscope/internal/explain/narrate"
-	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/breaks"
 	"raftscope/sm"
 )
 

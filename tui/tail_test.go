@@ -6,7 +6,7 @@ import (
 
 	"raftscope/internal/testing/servertest"
 	"raftscope/replay"
-	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/breaks"
 	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 )
 
 // Cluster is the state of a cluster for which a plan is made.

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/replay/election"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 )
 
 // This file says in words why an entry cannot be truncated. The cluster refuses with these words, and the cockpit's menu shows them.

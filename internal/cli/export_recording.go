@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/sidejobs/export"
 	"raftscope/internal/sidejobs/join"
 	"raftscope/recorder/strip/clip"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

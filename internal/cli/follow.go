@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/cli/input"
 	"raftscope/internal/sidejobs/join"
 	"raftscope/replay"
-	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/breaks"
 	"raftscope/sm"
 )
 

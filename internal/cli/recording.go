@@ -15,8 +15,8 @@ import (
 	"raftscope/recorder"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/replay/grammar/notes"
 	"raftscope/replay/load"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftscope/internal/debugger"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/save/kept"
 )

@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"raftscope/internal/base/human"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/explain/omission"
 	"raftscope/internal/scenario"
 	"raftscope/recorder"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 )
 
 // A share token has commands and a digest, but no events. If the commands give another run here, nothing of the sender's run is

@@ -18,7 +18,7 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/testing/tier"
 	"raftscope/internal/testing/tuitest"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/tui"
 )
 

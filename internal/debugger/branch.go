@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/explain/rundiff"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 	"raftscope/replay/window/overview"

@@ -9,9 +9,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/window"
 )
 

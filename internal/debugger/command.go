@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 	"raftscope/sm"

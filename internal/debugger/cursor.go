@@ -7,7 +7,7 @@ import (
 	"raftscope/internal/debugger/stops"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"

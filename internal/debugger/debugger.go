@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

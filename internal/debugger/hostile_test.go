@@ -17,7 +17,7 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/replay"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/sm"
 )

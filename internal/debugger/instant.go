@@ -2,7 +2,7 @@ package debugger
 
 import (
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 )
 
 // ToInstant goes to an instant, but not beyond a number of events. Later commands can add events of the same time.

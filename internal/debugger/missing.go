@@ -3,7 +3,7 @@ package debugger
 import (
 	"slices"
 
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 )
 
 // Notes returns the notes of all branches. Their numbers are their positions, from 1.

@@ -13,7 +13,7 @@ import (
 	"raftscope/internal/source"
 	"raftscope/recorder"
 	"raftscope/replay"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 )
 
 // Origin is the header of the recording that a run comes from. It says whether the run's commands can run again.

@@ -1,7 +1,7 @@
 package debugger
 
 import (
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 )
 

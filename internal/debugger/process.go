@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

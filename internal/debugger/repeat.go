@@ -9,7 +9,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

@@ -11,7 +11,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/testing/race"
 	"raftscope/internal/testing/tier"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

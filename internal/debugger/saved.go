@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 )

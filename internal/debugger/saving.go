@@ -17,7 +17,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 )

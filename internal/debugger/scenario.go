@@ -17,7 +17,7 @@ import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/save/replace"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 )
 
 // A scenario must give the same events as a run of its file, and a command that has stopped halfway cannot continue. So only the

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/sm"
 )

@@ -8,8 +8,8 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/voters"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

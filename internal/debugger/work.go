@@ -6,7 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 )

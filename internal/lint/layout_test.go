@@ -55,6 +55,82 @@ func TestFoldersOnlyImportThoseAbove(t *testing.T) {
 	}
 }
 
+// siblingsOf returns the two folders that an import connects, directly below the folder that has both packages. That folder's own
+// package counts as one of them. A directory called internal is no level.
+func siblingsOf(from, to string) (_, _ string) {
+	a, b := strings.Split(from, "/"), strings.Split(to, "/")
+	shared := 0
+	for shared < min(len(a), len(b)) && a[shared] == b[shared] {
+		shared++
+	}
+	sibling := func(parts []string) string {
+		depth := min(shared+1, len(parts))
+		if parts[depth-1] == "internal" {
+			depth++
+		}
+		return path.Join(parts[:depth]...)
+	}
+	return sibling(a), sibling(b)
+}
+
+// circleFrom returns a chain of imports that begins with some folders and returns to the first one, or nil.
+func circleFrom(imports map[string][]string, chain ...string) []string {
+	for _, next := range imports[chain[len(chain)-1]] {
+		if next == chain[0] {
+			return append(chain, next)
+		}
+		if isLater := next > chain[0]; isLater && !slices.Contains(chain, next) { // so each circle is found once
+			if circle := circleFrom(imports, append(slices.Clip(chain), next)...); circle != nil {
+				return circle
+			}
+		}
+	}
+	return nil
+}
+
+// Go refuses a circle of packages, but not one of folders: a package may import a subfolder whose own subpackages import it.
+func TestFoldersFormNoCircle(t *testing.T) {
+	folders := layout(t)
+	within := map[int]map[string][]string{} // by the rank of a folder in the layout
+	for file, imports := range importsByFile(t) {
+		rank := rankIn(folders, path.Dir(file))
+		for _, imported := range imports {
+			pkg, ours := strings.CutPrefix(imported, "raftscope/")
+			if !ours || !isProduct(file) || rankIn(folders, pkg) != rank {
+				continue
+			}
+			if within[rank] == nil {
+				within[rank] = map[string][]string{}
+			}
+			if from, to := siblingsOf(path.Dir(file), pkg); !slices.Contains(within[rank][from], to) {
+				within[rank][from] = append(within[rank][from], to)
+			}
+		}
+	}
+
+	for _, imports := range within {
+		for folder := range imports {
+			if circle := circleFrom(imports, folder); circle != nil {
+				t.Errorf("these folders import each other: %s", strings.Join(circle, " > "))
+			}
+		}
+	}
+}
+
+func TestCircleOfFoldersIsFound(t *testing.T) {
+	imports := map[string][]string{}
+	for _, edge := range [][2]string{{"replay", "replay/grammar"}, {"replay/load", "replay"}, {"replay/grammar/notes", "replay/load"}} {
+		if circle := circleFrom(imports, "replay"); circle != nil {
+			t.Fatalf("%v is no circle", circle)
+		}
+		from, to := siblingsOf(edge[0], edge[1])
+		imports[from] = append(imports[from], to)
+	}
+	if got := strings.Join(circleFrom(imports, "replay"), " "); got != "replay replay/grammar replay/load replay" {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestRankIn(t *testing.T) {
 	folders := []string{".", "sm", "sim", "internal/cli", "sim/cli"}
 	for pkg, want := range map[string]int{".": 0, "sm/catalog": 1, "sim": 2, "sim/cli": 4, "internal/cli/input": 3, "internal/lint": -1, "new": -1} {

@@ -12,8 +12,8 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/notes"
+	"raftscope/replay/resolve"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

@@ -11,7 +11,7 @@ import (
 
 	"raftscope/internal/base/human"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 )
 

@@ -13,7 +13,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

@@ -15,7 +15,7 @@ import (
 	"raftscope/internal/base/progress"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

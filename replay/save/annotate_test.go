@@ -14,8 +14,8 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/recorder"
 	"raftscope/recorder/wire"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/breaks"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/recorder/strip"
 	"raftscope/recorder/strip/clip"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

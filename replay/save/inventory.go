@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftscope/internal/base/human"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 )
 
 // Inventory lists notes and branches for a message. None may disappear before the user has been shown its inventory.

@@ -9,9 +9,9 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/recorder/wire"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

@@ -9,7 +9,7 @@ import (
 
 	"raftscope/recorder/wire"
 	"raftscope/replay/frames"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

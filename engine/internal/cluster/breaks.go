@@ -2,9 +2,9 @@ package cluster
 
 import (
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/window"
 )
 

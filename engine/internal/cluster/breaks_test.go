@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/breaks"
 )
 
 // stopped checks why the last command stopped, and that the clock stopped at that instant.

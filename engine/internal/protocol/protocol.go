@@ -19,8 +19,8 @@ import (
 	"raftscope/engine/internal/cluster"
 	"raftscope/engine/internal/peek"
 	"raftscope/internal/source"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/sm"
 )
 

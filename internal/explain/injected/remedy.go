@@ -10,7 +10,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/faultlist"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/sm/catalog"
 	"raftscope/sm/raftvar"
 )

@@ -15,9 +15,9 @@ import (
 	"raftscope/internal/explain/winners"
 	"raftscope/internal/source"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/window"
 	"raftscope/sm"
 )

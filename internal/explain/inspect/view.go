@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/explain/sequence"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 )
 

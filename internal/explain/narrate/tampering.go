@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/election"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/replay/rules"
 	"raftscope/sm/catalog"
 	"raftscope/sm/raftvar"

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/plaintext"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )

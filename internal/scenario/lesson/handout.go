@@ -8,7 +8,7 @@ import (
 
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 )
 
 // Handout turns a lesson into Markdown. It needs a new cluster, because the run gives the answers.

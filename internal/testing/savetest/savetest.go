@@ -10,7 +10,7 @@ import (
 
 	"raftscope/internal/testing/recordertest"
 	"raftscope/replay"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/sm"
 )

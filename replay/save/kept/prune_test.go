@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/testing/savetest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/sm"
 )

@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/breaks"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/sm"
 )

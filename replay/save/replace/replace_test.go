@@ -18,8 +18,8 @@ import (
 	"raftscope/internal/testing/tier"
 	"raftscope/recorder"
 	"raftscope/recorder/wire"
-	"raftscope/replay/grammar/breaks"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/breaks"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 )
 

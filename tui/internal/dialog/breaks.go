@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"raftscope/internal/base/human"
+	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/pane"

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/tui/internal/pane"
 )
 

@@ -9,7 +9,7 @@ import (
 	"raftscope/engine"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/tui/internal/pane"
 )
 

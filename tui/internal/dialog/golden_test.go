@@ -7,7 +7,7 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/testing/golden"
-	"raftscope/replay/grammar/breaks"
+	"raftscope/replay/breaks"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/prompt"
 	"raftscope/tui/internal/theme"

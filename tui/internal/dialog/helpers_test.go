@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/replay/load"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"

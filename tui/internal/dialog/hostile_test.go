@@ -8,8 +8,8 @@ import (
 
 	"raftscope/internal/debugger"
 	"raftscope/internal/testing/tier"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
 	"raftscope/tui/internal/theme"

@@ -11,8 +11,8 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond/words"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
 	"raftscope/replay/grammar/synonym"
+	"raftscope/replay/resolve"
 	"raftscope/sm"
 )
 

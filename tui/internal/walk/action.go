@@ -3,7 +3,7 @@ package walk
 import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/place"

@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/explain/history"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"

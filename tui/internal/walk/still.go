@@ -7,7 +7,7 @@ import (
 	"raftscope/replay"
 	"raftscope/replay/cond"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/tui/internal/place"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 	"raftscope/tui/internal/place"
 )

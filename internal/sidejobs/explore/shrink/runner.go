@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/scenario"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )

@@ -11,7 +11,7 @@ import (
 	"raftscope/internal/explain/report"
 	"raftscope/recorder"
 	"raftscope/replay"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 )
 

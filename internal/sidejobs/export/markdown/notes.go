@@ -15,7 +15,7 @@ import (
 	"raftscope/internal/scenario/lesson"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/replay/save"
 	"raftscope/replay/window"
 	"raftscope/sm"

@@ -2,7 +2,7 @@ package election
 
 import (
 	"raftscope/internal/explain/facts"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/theme"

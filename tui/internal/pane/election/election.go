@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/voters"
 	"raftscope/replay"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"

@@ -2,7 +2,7 @@ package events
 
 import (
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/tui/internal/pane"
 )
 

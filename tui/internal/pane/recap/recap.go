@@ -12,7 +12,7 @@ import (
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/periods"
 	"raftscope/replay/grammar"
-	"raftscope/replay/grammar/notes"
+	"raftscope/replay/notes"
 	"raftscope/sm"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"

@@ -5,7 +5,7 @@ import (
 
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
-	"raftscope/replay/grammar/resolve"
+	"raftscope/replay/resolve"
 	"raftscope/sm/catalog"
 )
 

@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/testing/recordertest"
 	"raftscope/internal/testing/timelinetest"
 	"raftscope/replay"
+	"raftscope/replay/breaks"
 	"raftscope/replay/cond"
-	"raftscope/replay/grammar/breaks"
 	"raftscope/sm"
 )
 
