@@ -55,6 +55,35 @@ func TestFoldersOnlyImportThoseAbove(t *testing.T) {
 	}
 }
 
+// explainRow matches a row in the table of the packages below internal/explain.
+var explainRow = regexp.MustCompile("(?m)^\\| \\w+ \\| (`[^|]+`) \\| [^|]+\\? \\|$")
+
+func TestExplainOnlyImportsLowerRows(t *testing.T) {
+	const explain = "internal/explain/"
+	_, table, _ := strings.Cut(read(t, architecture), "## From events to an explanation")
+	rows := map[string]int{}
+	for i, row := range explainRow.FindAllStringSubmatch(table, -1) {
+		for name := range strings.SplitSeq(row[1], ", ") {
+			rows[explain+strings.Trim(name, "`")] = i + 1
+		}
+	}
+
+	for file, imports := range importsByFile(t) {
+		if !isProduct(file) || !under(file, explain) {
+			continue
+		}
+		own := rows[path.Dir(file)]
+		if own == 0 {
+			t.Errorf("%s is in no row of the table in %s", file, architecture)
+		}
+		for _, imported := range imports {
+			if pkg := strings.TrimPrefix(imported, "raftscope/"); under(pkg, explain) && rows[pkg] <= own {
+				t.Errorf("%s imports %s, which is in no lower row of the table in %s", file, pkg, architecture)
+			}
+		}
+	}
+}
+
 // siblingsOf returns the two folders that an import connects, directly below the folder that has both packages. That folder's own
 // package counts as one of them. A directory called internal is no level.
 func siblingsOf(from, to string) (_, _ string) {
