@@ -148,14 +148,14 @@ func TestFoldersFormNoCircle(t *testing.T) {
 
 func TestCircleOfFoldersIsFound(t *testing.T) {
 	imports := map[string][]string{}
-	for _, edge := range [][2]string{{"replay", "replay/grammar"}, {"replay/load", "replay"}, {"replay/grammar/notes", "replay/load"}} {
-		if circle := circleFrom(imports, "replay"); circle != nil {
+	for _, edge := range [][2]string{{"a", "a/b"}, {"a/c", "a"}, {"a/b/d", "a/c"}} {
+		if circle := circleFrom(imports, "a"); circle != nil {
 			t.Fatalf("%v is no circle", circle)
 		}
 		from, to := siblingsOf(edge[0], edge[1])
 		imports[from] = append(imports[from], to)
 	}
-	if got := strings.Join(circleFrom(imports, "replay"), " "); got != "replay replay/grammar replay/load replay" {
+	if got := strings.Join(circleFrom(imports, "a"), " "); got != "a a/b a/c a" {
 		t.Errorf("got %q", got)
 	}
 }
