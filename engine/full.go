@@ -28,7 +28,7 @@ func (s *Session) checkRoom() error {
 	}
 
 	err = fullError{err}
-	if s.Timeline().WallClock() {
+	if s.Timeline().Records().RunsBetweenCommands {
 		s.full = err
 		s.events.EndInstant()
 		return errors.Join(err, s.Close())

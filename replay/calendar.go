@@ -18,10 +18,7 @@ type Calendar struct {
 	zoned      bool // UTC is known to be their zone
 }
 
-// Dated reports whether the run has a calendar. It has one if it comes from real servers: from their logs or their recordings.
-func (t *Timeline) Dated() bool { return t.Derived() || t.Joined() }
-
-// Calendar returns the calendar of a run that is Dated.
+// Calendar returns the calendar of a run that has one, see Records.Dates.
 func (t *Timeline) Calendar() (c Calendar) {
 	if j := t.Join(); j != nil {
 		return j.Calendar(t.Now())
@@ -151,7 +148,7 @@ func (c Calendar) Find(d DayTime, near sm.Time) (at sm.Time, ok bool) {
 
 // Stamp returns a time for a column of printed text: Seconds, or the date and time if the run is derived from server logs.
 func (t *Timeline) Stamp(at sm.Time) string {
-	if t.Derived() {
+	if t.Records().TimesOfDay {
 		return t.Calendar().Full(at)
 	}
 	return human.Seconds(at)

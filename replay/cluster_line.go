@@ -30,6 +30,7 @@ func (t *Timeline) readClusterLine(e *sm.Event, at uint32) {
 		Cluster: *options, timed: exact, event: at, nodes: slices.Sorted(slices.Values(options.NodeNames())),
 		first: Members{Index: 1, Voters: slices.Clip(voters), Others: slices.Clip(others)}, // entry 1 holds the first configuration
 	})
+	t.noteSource()
 }
 
 // clusterLine returns what the cluster command said, or nil if there was none.
@@ -65,7 +66,7 @@ func (t *Timeline) isNode(name string) bool {
 // Roster returns the names of all nodes, sorted: those of Nodes, and those that have not started
 // yet or are not recorded. The caller must not change the slice.
 func (v View) Roster() []string {
-	if v.t.Traced() && v.t.HasRoles() {
+	if v.t.Traced() && v.t.Records().Roles {
 		return stepAt(&v.t.enrolled, v.n)
 	}
 	started := v.Nodes()

@@ -16,7 +16,7 @@ func (l *life) commit(event uint32, index uint64) {
 // recordCommit handles a commit index that a node reports. A simulated node only does so once the derived one is wrong, and then
 // at each change.
 func (t *Timeline) recordCommit(l *life, event uint32, index uint64) {
-	if t.Partial() {
+	if t.Records().ExternalNodes {
 		l.commit(event, index)
 		return
 	}
@@ -29,7 +29,7 @@ func (t *Timeline) recordCommit(l *life, event uint32, index uint64) {
 // nor while the index climbs back.
 func (t *Timeline) followCommit(request MachineView, event uint32) {
 	l := lifeView{request.life, request.n}
-	if l.end().Index >= l.commit() && l.commit() == l.highestCommit() || t.Partial() { // those may lack entries
+	if l.end().Index >= l.commit() && l.commit() == l.highestCommit() || t.Records().Gaps { // those may lack entries
 		return
 	}
 	if leaders := request.Number(catalog.AttrCommit); leaders > l.commit() && !l.commitRecorded {

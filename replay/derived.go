@@ -10,7 +10,7 @@ import (
 
 // This file answers questions about a run that is derived from server logs, see package serverlog/derive.
 
-// Derived reports whether the run is derived from server logs. Then HasRoles is false too, because logs do not show enough for the
+// Derived reports whether the run is derived from server logs. Then Records.Roles is false, because logs do not show enough for the
 // questions about nodes. Ask LoggedServer instead.
 func (t *Timeline) Derived() bool {
 	return t.Kind(catalog.LoggedStory.Name()).Model() == catalog.LoggedStory

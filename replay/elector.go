@@ -59,7 +59,7 @@ func (e elector) node() election.Node {
 	}
 
 	n.Written = n.Cached
-	mayFinish := e.Up || e.v.t.WallClock() // a real disk can finish a write after a crash
+	mayFinish := e.Up || e.v.t.Records().WritesOutliveCrash // a real disk can finish a write after a crash
 	if mayFinish && e.Last > n.Disk.End.Index {
 		n.Written = logTo(catalog.Position{Term: e.LastTerm, Index: e.Last})
 		n.Written.Config = e.configBetween(n.Disk.End.Index, e.Last, n.Written.Config)
@@ -200,7 +200,7 @@ func (e elector) isOverwritten() bool {
 
 // isKnown reports whether the events say if the node has the entry.
 func (e elector) isKnown() bool {
-	isUnread := e.v.t.Joined() && e.Up && e.Last == 0 && e.life.membersNow() == nil // a real server that is starting
+	isUnread := e.v.t.Records().LogsAsFound && e.Up && e.Last == 0 && e.life.membersNow() == nil // a real server that is starting
 	if e.Unseen || isUnread || e.first != nil && e.first.unknown {
 		return false
 	}

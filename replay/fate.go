@@ -202,7 +202,7 @@ func (m MachineView) reachedDisk() bool {
 		return false
 	}
 	disk := m.effect(catalog.Append, "")
-	return disk.Known() && (disk.DoneAnyway() || m.t().WallClock() && disk.State() == catalog.AppendWriting)
+	return disk.Known() && (disk.DoneAnyway() || m.t().Records().WritesOutliveCrash && disk.State() == catalog.AppendWriting)
 }
 
 // copies is what a node did with its copies of an entry since it last removed one.

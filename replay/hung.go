@@ -43,7 +43,7 @@ func (v View) HungLeader(m *Machine) string {
 // Hung returns a write that keeps a leader's disk busy for hungAfter or longer. It returns the
 // zero view if there is none.
 func (v View) Hung(node string) MachineView {
-	if v.t.Traced() || !v.life(node).leads() { // in a trace, the line of its end may be lost
+	if v.t.Records().MissingEnds || !v.life(node).leads() { // in a trace, the line of its end may be lost
 		return MachineView{}
 	}
 	for _, m := range v.Unfinished(catalog.Append) {

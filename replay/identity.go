@@ -43,7 +43,7 @@ func (m *Machine) sameContents(as *Machine) bool {
 	case m.model() == catalog.DqliteEntry:
 		return m.life.node.sameCluster(as.life.node) && (m.key.Term == as.key.Term || min(m.key.Term, as.key.Term) == 0)
 	}
-	return m.key.Term == as.key.Term && (rules.SameContents(m.label, as.label) || m.t().Joined())
+	return m.key.Term == as.key.Term && (rules.SameContents(m.label, as.label) || m.t().Records().SummaryLabels)
 }
 
 // SameEntry reports whether two machines are copies of the same log entry: equal index, term and

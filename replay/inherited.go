@@ -79,7 +79,7 @@ func (l lifeView) found() *Machine {
 		return nil
 	}
 	first := MachineView{cells[at].m, l.n}
-	if first.born >= l.n || !first.t().Joined() || !first.isLoaded() {
+	if first.born >= l.n || !first.t().Records().LogsAsFound || !first.isLoaded() {
 		return nil
 	}
 	return first.Machine
@@ -88,7 +88,7 @@ func (l lifeView) found() *Machine {
 // asWritten returns the older copy that says which write an entry comes from, if a real server has only found m on its disk.
 // Otherwise it returns m.
 func (m MachineView) asWritten() MachineView {
-	if !m.isRaftEntry() || !m.t().Joined() || !m.isLoaded() {
+	if !m.isRaftEntry() || !m.t().Records().LogsAsFound || !m.isLoaded() {
 		return m
 	}
 
@@ -141,7 +141,7 @@ func (l lifeView) inherited(r catalog.Range) iter.Seq[*Machine] {
 // unlinked returns the indexes that a real server's truncation removes without a link to their entries. It may be zero.
 func (m MachineView) unlinked() catalog.Range {
 	first, last, ok := m.Range()
-	if !ok || m.model() != catalog.Truncate || !m.t().Joined() {
+	if !ok || m.model() != catalog.Truncate || !m.t().Records().LogsAsFound {
 		return catalog.Range{}
 	}
 
@@ -170,7 +170,7 @@ func (m MachineView) inheritedRemovals() (links []Link) {
 // laterRemovals returns the attempts of later lives to truncate an inherited entry, the oldest first.
 func (m MachineView) laterRemovals() (all []MachineView) {
 	isOfEarlierLife := m.life != stepAt(&m.life.node.lives, m.n)
-	if !isOfEarlierLife || !m.isRaftEntry() || !m.t().Joined() {
+	if !isOfEarlierLife || !m.isRaftEntry() || !m.t().Records().LogsAsFound {
 		return nil
 	}
 

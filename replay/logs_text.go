@@ -172,7 +172,7 @@ func (v *logView) print() string {
 	if v.cached {
 		text += "  °1 only cached"
 	}
-	if v.t.Partial() {
+	if v.t.Records().Gaps {
 		text += "  ? not recorded"
 	}
 	return text + "\n"

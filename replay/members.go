@@ -140,7 +140,7 @@ func (v View) Voters(node string) []string {
 	if m := l.membersNow(); m != nil {
 		return m.Voters
 	}
-	if v.t.Partial() || l.life == nil {
+	if v.t.Records().Gaps || l.life == nil {
 		return v.Roster()
 	}
 	return v.Nodes()

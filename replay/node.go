@@ -137,7 +137,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 
 // keepsDisk reports whether the next life finds what this one has left. A real server can lose its files while it is down, and
 // records what it finds. A gap in its recording is no restart.
-func (t *Timeline) keepsDisk(old lifeView) bool { return !t.Joined() || old.unseen() }
+func (t *Timeline) keepsDisk(old lifeView) bool { return !t.Records().LogsAsFound || old.unseen() }
 
 // inherit takes over what the life before has left on the disk. Raft's start only reports the term after writing it again,
 // and the snapshot after restoring it.
@@ -313,11 +313,11 @@ type NodeState struct {
 func (v View) Node(name string) NodeState {
 	l := v.life(name)
 	if l.life == nil {
-		return NodeState{Name: name, Unseen: v.t.Partial()}
+		return NodeState{Name: name, Unseen: v.t.Records().Gaps}
 	}
 	s := NodeState{Name: name, Life: l.number, Up: l.up(), Role: l.role(), Leader: l.leader(), Term: l.termOnDisk(),
 		Commit: l.commit(), Applied: l.applied(), Hash: l.hash()}
-	s.Unseen = l.unseen() || v.t.Traced() && s.Role == ""
+	s.Unseen = l.unseen() || v.t.Records().InferredState && s.Role == ""
 	s.Frozen = s.Up && stepAt(&l.freezes, v.n).on
 	s.Paused = s.Frozen && stepAt(&l.pauses, v.n)
 	s.Stopping = s.Up && stepAt(&l.stops, v.n)

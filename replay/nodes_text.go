@@ -15,7 +15,7 @@ func (v View) NodesText(w io.Writer) error {
 	var tab human.Table
 	tab.Right = []bool{1: true, 4: true, 5: true, 6: true, 7: true}
 	head := []string{"node", "life", "role", "leader", "term", "last", "commit", "applied"}
-	hashes := !v.t.Partial()
+	hashes := !v.t.Records().ExternalNodes
 	if hashes {
 		head = append(head, "state hash")
 	}
@@ -62,7 +62,7 @@ func (v View) NodesText(w io.Writer) error {
 
 // numberText returns a node's term or index. In a trace, 0 only means that no line has revealed it.
 func (v View) numberText(n uint64) string {
-	if n == 0 && v.t.Traced() {
+	if n == 0 && v.t.Records().InferredState {
 		return "?"
 	}
 	return strconv.FormatUint(n, 10)

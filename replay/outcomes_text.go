@@ -63,7 +63,7 @@ func (v View) outcomeRow(m MachineView) CallRow {
 	switch {
 	case o.Told == catalog.ToldOK && (m.model() == catalog.Read || m.Number(catalog.AttrServed) > 0 && o.Result != ""):
 		told = "ok: " + human.Clip(o.Result, aboutMax)
-	case o.Result != "" && v.t.Joined(): // see catalog.NoteApplyError
+	case o.Result != "" && v.t.Records().FSMResults: // see catalog.NoteApplyError
 		told = "the FSM's error: " + human.Clip(o.Result, reasonMax)
 	case m.Text(catalog.AttrAnswer) != "":
 		told = "ok: " + human.Clip(m.Text(catalog.AttrAnswer), aboutMax)

@@ -53,7 +53,7 @@ func (v View) follow(m *Machine) (r route) {
 	}
 	_, lost := v.Lost(m)
 	switch {
-	case lost && r.stage == stageSent, v.t.Traced() && rpc.Abandoned():
+	case lost && r.stage == stageSent, v.t.Records().MissingEnds && rpc.Abandoned():
 		r.stage = stageFailed
 	case lost:
 		r.silent = true

@@ -55,7 +55,7 @@ func (t *Timeline) register(m *Machine, event uint32) {
 	case catalog.Entry, catalog.DqliteEntry:
 		if p, ok := catalog.ParsePosition(m.subject); ok {
 			m.key = t.newKey(p)
-			if t.Traced() && len(m.life.log.now) == 0 {
+			if t.Records().InferredState && len(m.life.log.now) == 0 {
 				m.life.beginsAt(p.Index, event)
 			}
 			m.life.entryBorn(m, event)

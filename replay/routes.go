@@ -43,7 +43,7 @@ func (l lifeView) address() string { return cmp.Or(stepAt(&l.listens, l.n), l.no
 // Detour returns where new connections from one running node to another lead. ok is false if they
 // lead to the right node, or if that is no member.
 func (v View) Detour(from, to string) (d Detour, ok bool) {
-	if !v.t.addressed.Load() || from == to || v.t.Joined() { // real servers can have proxies and address providers
+	if !v.t.addressed.Load() || from == to || v.t.Records().AppTransport { // real servers can have proxies and address providers
 		return d, false
 	}
 	l := v.life(from)

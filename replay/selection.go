@@ -322,7 +322,7 @@ func (s *selector) stepDown(l lifeView) {
 
 // pauses keeps the pauses of a real server that an open operation may have waited for.
 func (s *selector) pauses(l lifeView) {
-	if !s.t.Joined() {
+	if !s.t.Records().ProcessPauses {
 		return
 	}
 	for _, change := range tail(items(&l.pauses), 2*keyframe.RareKept) {

@@ -9,7 +9,7 @@ import (
 
 // inheritance keeps what a real server's truncation needs to name the entries of earlier lives: see inherited.go.
 func (s *selector) inheritance(l lifeView) {
-	if !s.t.Joined() {
+	if !s.t.Records().LogsAsFound {
 		return
 	}
 

@@ -11,9 +11,6 @@ import (
 // hashicorp/raft applies to it. An entry whose term the trace does not show has the term 0.
 func (t *Timeline) Traced() bool { return t.traced.Load() }
 
-// Partial reports whether the run is Joined or Traced. Then a node may have done more than the events show.
-func (t *Timeline) Partial() bool { return t.Joined() || t.Traced() }
-
 // Ordinary is Model, but for a kind of dqlite it returns raftscope's own kind with the same job. Use it for what is true of every
 // Raft, and Model for what is only true of one.
 func (k *Kind) Ordinary() *sm.Kind {

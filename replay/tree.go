@@ -133,7 +133,7 @@ func (m MachineView) outsideBatch() func(*TreeRow, *Machine) bool {
 		_, entry = m.entryOf()
 	}
 	return func(r *TreeRow, effect *Machine) bool {
-		return m.t().Joined() && entry != nil && r.model() == catalog.AppendFollower && effect.model() == catalog.Entry && !SameEntry(effect, entry)
+		return m.t().Records().BatchedWrites && entry != nil && r.model() == catalog.AppendFollower && effect.model() == catalog.Entry && !SameEntry(effect, entry)
 	}
 }
 

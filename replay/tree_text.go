@@ -244,7 +244,7 @@ func (b *branch) remark(blocker string) string {
 	if !failed || reason == "" {
 		reason = cmp.Or(b.storeFailure(), b.Text(catalog.AttrReason))
 	}
-	if b.Abandoned() && b.t().Traced() {
+	if b.Abandoned() && b.t().Records().MissingEnds {
 		reason = b.Reason()
 	}
 	if blocker != "" && catalog.ParseFailure(reason) == catalog.FailEnqueueTimeout {
@@ -301,7 +301,7 @@ func (m MachineView) fateRemark() string {
 		return ""
 	}
 	switch o := m.view().outcome(m); {
-	case o.Result != "" && m.t().Joined(): // see catalog.NoteApplyError
+	case o.Result != "" && m.t().Records().FSMResults: // see catalog.NoteApplyError
 		return "(the FSM returned an error: " + human.Clean(human.Clip(o.Result, reasonMax)) + ")"
 	case !o.Answered || o.Told == catalog.ToldOK || o.Entry == nil:
 		return ""

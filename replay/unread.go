@@ -31,7 +31,7 @@ func (t *Timeline) OnlyReadLogs(on bool) { t.onlyReadLogs.Store(on) }
 // leaveLog gives a new life the log on its disk. old is the life before, or nil.
 func (t *Timeline) leaveLog(l, old *life, event uint32) {
 	switch {
-	case t.Partial(): // anything can happen to the files of a real server
+	case t.Records().ExternalNodes: // anything can happen to the files of a real server
 	case old != nil && old.number > 0:
 		l.forgedTerm = old.forgedTerm
 		set(&l.unread, event, lifeView{old, event}.disk().life)

@@ -26,7 +26,7 @@ func (l lifeView) unseen() bool {
 
 // Unseen reports whether a node is a real server that is not recorded at this moment.
 func (v View) Unseen(node string) bool {
-	if !v.t.Partial() {
+	if !v.t.Records().Gaps {
 		return false
 	}
 	l := v.life(node)
@@ -61,7 +61,7 @@ func (v View) UnseenLeader() string {
 
 // Interrupted reports whether the recording of the machine's node ended before the machine had finished. The operation
 // may have continued. That is also true if the server was killed, because its last moments are not recorded.
-func (m MachineView) Interrupted() bool { return m.Abandoned() && m.t().Partial() }
+func (m MachineView) Interrupted() bool { return m.Abandoned() && m.t().Records().Gaps }
 
 // Resumed reports whether a node's machine begins while the real server is already running.
 func (m MachineView) Resumed() bool { return m.Number(catalog.AttrResumed) != 0 }
@@ -155,7 +155,7 @@ func (m *Machine) Command() string {
 
 // OnlySize reports whether a real server recorded nothing but the size of a write or an entry. Then its label is like "64 B".
 func (m *Machine) OnlySize() bool {
-	return m.t().Joined() && catalog.ParseLabel(m.label).Form == catalog.LabelSize
+	return m.t().Records().SummaryLabels && catalog.ParseLabel(m.label).Form == catalog.LabelSize
 }
 
 // followsUnrecorded reports whether a running server learns of a leader that has no file. No other event shows that election.

@@ -70,7 +70,7 @@ func (v View) LogViews() []LogViews {
 // compare finds the contradictions between the views of a log, and between its FSM and those of
 // earlier nodes.
 func (v View) compare(l *LogViews, before []LogViews) {
-	if v.t.Traced() { // a difference would only show that a line is missing
+	if v.t.Records().InferredState { // a difference would only show that a line is missing
 		return
 	}
 	n := &l.Node

@@ -125,7 +125,7 @@ func (d *display) fit(t *replay.Timeline) {
 	case d.derived():
 	case t.Derived():
 		d.showDerived()
-	case !t.HasRoles() && d.panes.withoutRoles():
+	case !t.Records().Roles && d.panes.withoutRoles():
 		d.scene.Touch()
 	}
 }

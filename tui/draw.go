@@ -68,7 +68,7 @@ func (d *display) picture(view, run string, seed uint64) (picture func(context.C
 	if v.Events() == 0 {
 		return nil, "", errors.New("nothing has happened yet: there is nothing to draw")
 	}
-	if view != draw.TreeView && !v.Timeline().HasRoles() {
+	if view != draw.TreeView && !v.Records().Roles {
 		return nil, "", errors.New("this recording has no logs and messages. To draw what is selected, type: draw tree")
 	}
 	opt := draw.Options{File: run}

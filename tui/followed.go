@@ -22,7 +22,7 @@ func (u *subjects) shownChoice(s *pane.Scene) (id sm.ID) {
 	}
 
 	comesLater := u.chosen > v.Point().Machine
-	if !comesLater || !s.Loaded || v.Timeline().Joined() {
+	if !comesLater || !s.Loaded || v.Records().UnseenClients {
 		return 0
 	}
 	for _, write := range v.Unfinished(catalog.Exec) {

@@ -58,7 +58,7 @@ func (d *display) drawnFrom(p pane.Pane, at grid.Rect, focused bool) drawnFrom {
 
 // shape returns everything that the layout depends on.
 func (d *display) shape(st *status, sheet walk.Sheet) shape {
-	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().HasRoles()}
+	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().Records().Roles}
 	s.shows = d.page()
 	s.files = d.onFiles()
 	s.presents = d.presents && !d.onFiles() && !d.derived()

@@ -111,7 +111,7 @@ func (d *display) sourceKeys(st *status) (all []hint) {
 	if d.view != viewSource {
 		return nil
 	}
-	if d.scene.Topic().Machine != 0 && !st.Part.Dated() && !st.Wall { // Delve repeats the run up to a move
+	if d.scene.Topic().Machine != 0 && !st.Part.Records().Dates && !st.Wall { // Delve repeats the run up to a move
 		all = append(all, hint{":debug", "locals"})
 	}
 	return append(all, hint{"h l", "nodes"})

@@ -169,7 +169,7 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 		return 0
 	}
 	if w := v.LastExec(); w.Known() {
-		if now := v.Machine(s.Subject); (v.Client(w.Machine) > 0 || v.Timeline().Joined() && wasOpenBeforeStep(v, now)) && now.Known() && catalog.IsCall(now.Kind().Model()) {
+		if now := v.Machine(s.Subject); (v.Client(w.Machine) > 0 || v.Records().UnseenClients && wasOpenBeforeStep(v, now)) && now.Known() && catalog.IsCall(now.Kind().Model()) {
 			return now.ID()
 		}
 		return w.ID()
@@ -247,7 +247,7 @@ func (m *Model) follow() {
 		return
 	}
 	defer m.display.placePage()
-	m.display.panes.voters.Offer(!guided && facts.Simulated(m.scene.View) && m.dbg.CanAct() == nil)
+	m.display.panes.voters.Offer(!guided && m.scene.View.Records().SimulatedNetwork && m.dbg.CanAct() == nil)
 	m.followAwaited()
 	m.subjects().follow(&m.scene, m.display.logged.story, m.causedSubject)
 	m.subjects().returnToRow(&m.scene)
@@ -304,7 +304,7 @@ func (m *Model) hasLoad() bool {
 	if m.branch().clients.Demand(m.scene.View).Exists() {
 		return true
 	}
-	return m.current().Run().Joined() && health.Steady(m.scene.View)
+	return m.current().Run().Records().UnseenClients && health.Steady(m.scene.View)
 }
 
 // followAwaited moves the cursor to what a command has caused, once that has begun.

@@ -65,7 +65,7 @@ func (r *timerReader) follow(s *pane.Scene, heartbeats bool) {
 func (r *timerReader) due(s *pane.Scene, runs bool) bool {
 	// A recording, a saved branch and a user's app only run again on request.
 	allowed := r.requested || !r.onlyRead && r.run.App() == ""
-	cheap := !s.Loaded && s.View.Events() <= timerEventsMax && facts.RecordsOf(r.run).Repeatable
+	cheap := !s.Loaded && s.View.Events() <= timerEventsMax && r.run.Records().Repeatable
 	if r.busy || r.asked == s.View || !allowed || !cheap {
 		return false
 	}

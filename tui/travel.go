@@ -105,7 +105,7 @@ func (m *Model) turn(dir int) {
 
 	// On real servers, ToWrite itself continues from the open write.
 	c, path := m.cursor(), m.scene.Origin()
-	if len(path) > 0 && isRequest(c.At.Of(path[0])) && !c.Part.Joined() {
+	if len(path) > 0 && isRequest(c.At.Of(path[0])) && !c.Part.Records().BatchedWrites {
 		m.take(c.ToNeighbor(path[0].BornEvent(), dir))
 		return
 	}

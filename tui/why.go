@@ -20,7 +20,7 @@ import (
 func whyCommand(m *Model, q prompt.Question) {
 	v := m.scene.View
 	node := nodeIn(q.Words, &m.scene)
-	hasElections := facts.RecordsOf(v.Timeline()).Raft
+	hasElections := v.Records().Raft
 
 	switch {
 	case q.Topic == prompt.Winners:

@@ -95,7 +95,7 @@ func (m *Model) timeOf(p prompt.Place) (sm.Time, error) {
 	if p.Form != prompt.AtDayTime {
 		return p.Time, nil
 	}
-	if !run.Dated() {
+	if !run.Records().Dates {
 		return 0, fmt.Errorf("zoom: got %s, but only real servers have times of day. Expected a time like 41.5s", p.Day)
 	}
 

@@ -31,7 +31,7 @@ func (p *Progress) hindrance(v replay.View) *Hindrance {
 	}
 
 	// The truncation's own cut ends in the instant that decides the fate.
-	staysCut := p.Stage == Healing && v.Timeline().IsSettled(v.Events()) && !v.Timeline().WallClock()
+	staysCut := p.Stage == Healing && v.Timeline().IsSettled(v.Events()) && !v.Records().RunsBetweenCommands
 	isHeld := p.Stage == Removing && slices.ContainsFunc(heldByUser(v), func(op replay.Held) bool {
 		return slices.Contains(p.Holders, op.Machine.Node()) && facts.IsDisk(v.Of(op.Machine))
 	})

@@ -142,7 +142,7 @@ func (p *planner) cutAndWrite(node, leader string) Plan {
 	}
 
 	pl := write(p.View)
-	if p.View.Timeline().WallClock() { // the log grows meanwhile, so the index is only known once the cut is in place
+	if p.View.Records().RunsBetweenCommands { // the log grows meanwhile, so the index is only known once the cut is in place
 		pl = Plan{Incomplete: true, Rest: func(v replay.View) (Plan, error) { return write(v), nil }}
 	}
 	pl.Commands = slices.Insert(pl.Commands, 0, grammar.Command(p.isolate(side, term)))

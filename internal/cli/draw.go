@@ -139,7 +139,7 @@ func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*draw.
 	if err := r.seek(ctx); err != nil {
 		return nil, err
 	}
-	if f.view != draw.TreeView && !r.timeline.HasRoles() {
+	if f.view != draw.TreeView && !r.timeline.Records().Roles {
 		return nil, r.noRoles()
 	}
 

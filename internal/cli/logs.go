@@ -79,7 +79,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 			if err != nil {
 				return err
 			}
-			if !r.timeline.HasRoles() {
+			if !r.timeline.Records().Roles {
 				return r.noRoles()
 			}
 			if !asJSON {

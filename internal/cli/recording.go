@@ -179,7 +179,7 @@ func (r *recording) viewAt(ctx context.Context, flag, at string) (replay.View, e
 		if err != nil {
 			return end, err
 		}
-		if end.Timeline().Dated() {
+		if end.Records().Dates {
 			return viewAtDayTime(ctx, end.Timeline(), flag, d)
 		}
 	}
@@ -258,7 +258,7 @@ func withCluster(r *recording, err error) (*recording, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case !r.timeline.HasRoles():
+	case !r.timeline.Records().Roles:
 		return nil, r.noRoles()
 	case r.timeline.Traced():
 		return nil, r.in.unfit(errTraced)

@@ -265,7 +265,7 @@ func (in *runFiles) openOnWorst(ctx context.Context, progress io.Writer, src *tu
 	var run health.Survey
 	_, err := in.index(ctx, verified.Options, progress, func(l *window.Reader, ctx context.Context) error {
 		return l.Scan(ctx, func(p window.Part) error {
-			if p.Timeline().Derived() { // server logs open at their findings anyway
+			if !p.Records().Writes { // server logs open at their findings anyway
 				return nil
 			}
 			return run.Add(ctx, p)

@@ -3,7 +3,6 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/latency"
 	"raftscope/internal/explain/omission"
@@ -70,7 +69,7 @@ func newSlow(s streams) *cobra.Command {
 				run.Top = slowestInText
 			}
 			r, err := s.scan(c.Context(), args, read, func(p window.Part) error {
-				if p.Timeline().Derived() {
+				if !p.Records().Writes {
 					return nil
 				}
 				return run.Add(c.Context(), p)
@@ -78,7 +77,7 @@ func newSlow(s streams) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if r.timeline.Derived() {
+			if !r.timeline.Records().Writes {
 				return r.noRoles()
 			}
 			run.Outcome.Omit(r.omissions())
@@ -124,7 +123,7 @@ func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 		}
 	}
 
-	if facts.RecordsOf(v.Timeline()).Raft { // a trace can mix several clusters
+	if v.Records().Raft { // a trace can mix several clusters
 		j.Incidents = health.IncidentsJSON(v, run.AllIncidents(&table))
 	}
 	if !v.Timeline().Traced() {

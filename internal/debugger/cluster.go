@@ -76,7 +76,7 @@ func (c *cluster) afterEnd(ctx context.Context) Report {
 // The session belongs to it until unfollow returns.
 func (c *cluster) follow() {
 	s := c.session
-	if !s.Timeline().WallClock() || c.dead != nil || c.ended || c.State().Full {
+	if !s.Timeline().Records().RunsBetweenCommands || c.dead != nil || c.ended || c.State().Full {
 		return
 	}
 	var refused error // the cockpit may not have seen it yet

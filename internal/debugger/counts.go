@@ -13,7 +13,7 @@ func (c *cluster) shareCounts(r Report) {
 	end := t.View()
 	end = end.Later(max(end.Now(), r.At))
 
-	if standsStill := !t.WallClock() && (r.Err == nil || r.Refused); standsStill {
+	if standsStill := !t.Records().RunsBetweenCommands && (r.Err == nil || r.Refused); standsStill {
 		window.RunOf(t).Reports().Add(end.Injected(), end.Now(), r.Rules)
 	} else {
 		shareOldCounts(end, r.Rules)

@@ -120,7 +120,7 @@ func (c Cursor) toLoadedTime(at sm.Time) Seek {
 
 // ToDayTime goes to a time of day.
 func (c Cursor) ToDayTime(d replay.DayTime) Seek {
-	if !c.Part.Dated() {
+	if !c.Part.Records().Dates {
 		return Seek{Err: fmt.Errorf("goto %s: only real servers have times of day. Expected a time since the start, like 1.5s", d)}
 	}
 	days := c.Run.Calendar()
@@ -172,7 +172,7 @@ func (c Cursor) noneYet(dir int, what string) Seek {
 // one on the screen.
 func (c Cursor) ToWrite(dir int) Seek {
 	t, from := c.Part, c.At.Events()
-	if on := c.At.Machine(c.Subject); t.Joined() && on.Known() && on.Kind().Model() == catalog.Exec {
+	if on := c.At.Machine(c.Subject); t.Records().BatchedWrites && on.Known() && on.Kind().Model() == catalog.Exec {
 		if end, ok := t.RestOf(on.Machine); !ok || from <= end {
 			from = on.BornEvent() + 1
 		}
@@ -191,7 +191,7 @@ func (c Cursor) ToWrite(dir int) Seek {
 		return c.noneYet(dir, "SQL statement")
 	case w == nil:
 		return c.noneYet(dir, "write or read")
-	case t.Joined():
+	case t.Records().BatchedWrites:
 		return c.toRest(w.ID())
 	}
 	return Seek{Moves: true, To: c.MomentAfter(w.BornEvent() + 1), Pick: w.ID()}

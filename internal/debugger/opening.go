@@ -22,7 +22,7 @@ func (c Cursor) Opening() (_ Seek, final bool) {
 	if c.Reading {
 		return Seek{}, false
 	}
-	if t.Traced() || !t.HasRoles() {
+	if !t.Records().Raft {
 		return c.Jump(t.Events()), true
 	}
 	to, ok := t.NextVisible(0, 1)

@@ -62,7 +62,7 @@ func (c Cursor) RunToNotable() Seek {
 
 // deadline returns when a wait that begins at a moment gives up.
 func (w Wait) deadline(from replay.View) sm.Time {
-	takesRealTime := from.Timeline().WallClock() && w.found == nil
+	takesRealTime := from.Records().RunsBetweenCommands && w.found == nil
 	if w.single || takesRealTime {
 		return from.Now()
 	}

@@ -22,7 +22,7 @@ func SetEnd(t *replay.Timeline, stated sm.Time) {
 // it returns 0. Earlier releases stored no end.
 func lastAdvance(v replay.View) sm.Time {
 	t, commands := v.Timeline(), v.Commands()
-	if len(commands) == 0 || t.WallClock() {
+	if len(commands) == 0 || t.Records().RunsBetweenCommands {
 		return 0
 	}
 	last := int(commands[len(commands)-1])

@@ -44,7 +44,7 @@ func (m Moment) Compare(other Moment) int {
 
 // Clock returns the moment as a time since the start, or as a time of day if the run has a calendar.
 func (m Moment) Clock(t *replay.Timeline) string {
-	if t.Dated() {
+	if t.Records().Dates {
 		return t.Calendar().Short(m.At)
 	}
 	return human.Rounded(m.At, 3)

@@ -169,7 +169,7 @@ func (r *Appender) turn() error {
 	if r.taken < r.due {
 		return nil
 	}
-	if r.now.Traced() || !r.now.HasRoles() { // their facts come from any earlier line
+	if !r.now.Records().Raft { // in a trace or in server logs, a fact can come from any earlier line
 		r.due = r.taken + int(r.run.size)
 		return nil
 	}

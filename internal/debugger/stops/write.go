@@ -56,7 +56,7 @@ func followable(v replay.View, subject sm.ID) replay.MachineView {
 
 // isUnderLoad reports whether writes that the user has not typed surround a write. Typed ones are meant to interleave.
 func isUnderLoad(v replay.View, write replay.MachineView) bool {
-	if v.Timeline().Joined() { // no command says that real servers have load
+	if v.Records().UnseenClients { // no command says that real servers have load
 		return len(facts.BornSince(v.ByKind(catalog.Exec), write.Born()-patience)) > 1
 	}
 	return v.RunningClients() > 0 || facts.Before(v, write).RunningClients() > 0

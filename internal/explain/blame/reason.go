@@ -130,7 +130,7 @@ func explainCall(v replay.View, attempt replay.MachineView, path []latency.Stret
 // Explains reports whether a machine can have a reason. It may be the zero view.
 func Explains(v replay.View, m replay.MachineView) bool {
 	isWrite := facts.Is(m, catalog.Exec) || facts.Is(m, catalog.ConfigChange)
-	if !isWrite || !facts.RecordsOf(v.Timeline()).Raft {
+	if !isWrite || !v.Records().Raft {
 		return false
 	}
 	return v.Outcome(m.Machine).Fate != "" && !facts.MayLackCopies(v, m)

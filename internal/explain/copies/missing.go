@@ -28,11 +28,11 @@ func (r *reader) missing() Cell {
 		return r.unlessOutdated(setback)
 	case !isUnderWay && r.isOutside():
 		return Cell{Status: Pending, Detail: NoMember}
-	case r.v.Unseen(r.Node), r.hasGap(), r.v.Timeline().Traced():
+	case r.v.Unseen(r.Node), r.hasGap(), r.v.Records().InferredState:
 		return Cell{Status: Unknown, Detail: NotRecorded}
 	case isUnderWay:
 		return underWay
-	case !facts.RecordsOf(r.v.Timeline()).Arrivals && len(r.Tries) > 0:
+	case !r.v.Records().Arrivals && len(r.Tries) > 0:
 		return Cell{Status: Stopped, Detail: RequestFailed, Op: r.Tries[0], Tries: len(r.Tries)}
 	}
 	return r.unsent()
@@ -216,7 +216,7 @@ func (r *reader) firstOfSeries(s facts.Setback) replay.MachineView {
 // unsent returns the cell of a node to which no request with the entry is on its way, or has failed in this term.
 func (r *reader) unsent() Cell {
 	origin := r.entry.Node()
-	hasAllRequests := facts.RecordsOf(r.v.Timeline()).Arrivals && !r.v.Timeline().LacksTree(r.entry.ID())
+	hasAllRequests := r.v.Records().Arrivals && !r.v.Timeline().LacksTree(r.entry.ID())
 	if !hasAllRequests || r.Node == origin {
 		return Cell{Status: Pending}
 	}

@@ -68,7 +68,7 @@ func (r *reader) unreached() Cell {
 
 // hasGap reports whether the node was not recorded at some time since the entry was made. A server's last moments never are.
 func (r *reader) hasGap() bool {
-	if !r.v.Timeline().Partial() {
+	if !r.v.Records().Gaps {
 		return false
 	}
 	life := r.v.Newest(catalog.Node, r.Node)
@@ -131,7 +131,7 @@ func (r *reader) confirmed() Cell {
 }
 
 func (r *reader) committed() Cell {
-	if r.Committed.Reached && !facts.RecordsOf(r.v.Timeline()).CommitIndexes { // only a later call reveals the commit
+	if r.Committed.Reached && !r.v.Records().CommitIndexes { // only a later call reveals the commit
 		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Committed.At}
 	}
 	if r.Committed.Reached {
@@ -143,7 +143,7 @@ func (r *reader) committed() Cell {
 
 	// dqlite only moves an entry when it applies it.
 	index := facts.IndexOf(r.entry.Machine)
-	if r.v.Timeline().Traced() && r.isCommitted && r.Holds() && index > 0 && r.v.Node(r.Node).Commit >= index {
+	if r.v.Records().InferredState && r.isCommitted && r.Holds() && index > 0 && r.v.Node(r.Node).Commit >= index {
 		return Cell{Status: Reached}
 	}
 
@@ -188,7 +188,7 @@ func (r *reader) applied() Cell {
 		return r.atWork(r.Newest, Applying)
 	case r.isInSnapshot():
 		return Cell{Status: Reached, Detail: InSnapshot}
-	case r.entry.Text(catalog.AttrType) == catalog.TypeConfiguration && r.v.Timeline().Partial(): // not every FSM gets these
+	case r.entry.Text(catalog.AttrType) == catalog.TypeConfiguration && r.v.Records().ExternalNodes: // not every FSM gets these
 		return Cell{}
 	}
 	return r.unreached()

@@ -175,7 +175,7 @@ func (c *Copy) addRequest(v replay.View, request replay.MachineView) {
 	isLost := hasFailed || TripOf(v, request).IsLost()
 	switch handler := EffectAs(v, request, catalog.ArrivesAs); {
 	case !handler.Known():
-		if isLost && RecordsOf(v.Timeline()).Arrivals {
+		if isLost && v.Records().Arrivals {
 			c.add(Undelivered, request, request.BornEvent())
 		}
 	case IsIn(handler, catalog.Done):
@@ -200,7 +200,7 @@ const sendsWithin = sm.Time(time.Millisecond)
 // addUnsent covers the time before the first request to each peer. first is the oldest copy.
 func (all Account) addUnsent(v replay.View, first replay.MachineView) {
 	event, stored, ok := first.Entered(catalog.EntryStored)
-	if !ok || !RecordsOf(v.Timeline()).Arrivals || !EffectAs(v, first, catalog.StoredBy).Known() {
+	if !ok || !v.Records().Arrivals || !EffectAs(v, first, catalog.StoredBy).Known() {
 		return
 	}
 

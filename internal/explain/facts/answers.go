@@ -21,7 +21,7 @@ type Response struct {
 // DifferentAnswers returns the answers for an entry so far, the most common first. It returns nil unless there are several.
 // entry is like that of replay.View.Applies.
 func DifferentAnswers(v replay.View, entry *replay.Machine) (all []Response) {
-	if !v.Timeline().Joined() {
+	if !v.Records().FSMResults {
 		return nil
 	}
 	applies := v.Applies(entry)

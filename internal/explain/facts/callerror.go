@@ -44,7 +44,7 @@ func ErrorOf(v replay.View, m replay.MachineView) CallError {
 			down = StepDown{}
 		}
 		return CallError{Cause: NotLeader, StepDown: down}
-	case !RecordsOf(v.Timeline()).Raft, then.Unseen(node), !life.Known() && !Simulated(v): // the node may run unrecorded
+	case !v.Records().Raft, then.Unseen(node), !life.Known() && !v.Records().SimulatedNetwork: // the node may run unrecorded
 	case !IsOpen(life) || then.Node(node).Stopping:
 		return CallError{Cause: NodeDown, By: life}
 	case down.Event > m.BornEvent():
@@ -61,7 +61,7 @@ func ErrorOf(v replay.View, m replay.MachineView) CallError {
 // A healthy cluster gives such errors too.
 func FailedByValue(v replay.View, m replay.MachineView) bool {
 	isRaftsError := catalog.ParseFailure(m.Text(catalog.AttrTold)) != ""
-	if isRaftsError || !Simulated(v) || InjectedApplyError(v, m) != "" {
+	if isRaftsError || !v.Records().SimulatedNetwork || InjectedApplyError(v, m) != "" {
 		return false
 	}
 	return m.Text(catalog.AttrStored) == catalog.StoredYes || ErrorOf(v, m).Cause == Rejected
@@ -104,7 +104,7 @@ func TimeoutStageOf(v replay.View, write replay.MachineView) TimeoutStage {
 	}
 	taken := Entered(v, apply.Machine, catalog.Appending)
 	switch queued := min(taken, EndOf(v, apply.Machine), v.Now()) - apply.Born(); {
-	case queued > timeout && ApplyBuffer(v) > 0, queued > 2*timeout && !Simulated(v): // a real server's timer can be late
+	case queued > timeout && ApplyBuffer(v) > 0, queued > 2*timeout && !v.Records().SimulatedNetwork: // a real server's timer can be late
 		return InBuffer
 	case taken < Forever:
 		return TakenInTime

@@ -78,7 +78,7 @@ func lastCutOrHeal(v replay.View) sm.Time {
 func sureHeartbeat(v replay.View, n replay.NodeState) sm.Time {
 	end := lastSend(v, n.Name, n.Leader) - 1
 	then := v.Timeline().AtTime(end).Later(end)
-	if !RecordsOf(v.Timeline()).Repeatable || !getsHeartbeats(then, n.Leader, n.Name) || then.IsCut(n.Name, n.Leader) {
+	if !v.Records().Repeatable || !getsHeartbeats(then, n.Leader, n.Name) || then.IsCut(n.Name, n.Leader) {
 		return 0
 	}
 	c := OptionsOf(v)
@@ -118,7 +118,7 @@ func RefusesAfterSilence(t *replay.Timeline, vote replay.MachineView) bool {
 
 	v := t.At(LastMove(vote) + 1)
 	n := v.Node(vote.Node())
-	showsContacts := RecordsOf(t).Repeatable && !MayLackAnswers(v)
+	showsContacts := t.Records().Repeatable && !MayLackAnswers(v)
 	if !showsContacts || n.Role != catalog.Follower || n.Leader == "" || vote.Number(catalog.AttrTerm) <= n.Term {
 		return false
 	}

@@ -14,7 +14,7 @@ import (
 // A real store does not say when an operation gets its turn. But bolt and raft-wal have one writer at a time.
 func DiskQueue(v replay.View, op *replay.Machine, from, to sm.Time, do func(ahead *replay.Machine, from, to sm.Time)) {
 	turn, began := Entered(v, op, catalog.Writing, catalog.Deleting), to
-	if RecordsOf(v.Timeline()).Arrivals {
+	if v.Records().Arrivals {
 		began = min(to, turn)
 	}
 	if began <= from && (from < to || turn <= from) || op.Kind().Model() == catalog.Restore { // a restore only reads

@@ -61,7 +61,7 @@ func appended(v replay.View, op replay.MachineView) (entries []*replay.Machine) 
 
 // CommittedWithout reports whether the leader had committed a write before a follower's disk write of it ended.
 func CommittedWithout(v replay.View, write *replay.Machine, op replay.MachineView) bool {
-	if !Is(op, catalog.Append) || !RecordsOf(v.Timeline()).Arrivals { // the clocks of real servers differ
+	if !Is(op, catalog.Append) || !v.Records().Arrivals { // the clocks of real servers differ
 		return false
 	}
 	entry := v.Outcome(write).Entry

@@ -106,7 +106,7 @@ func aheadOnDisk(v replay.View, op replay.MachineView, do func(ahead *replay.Mac
 	DiskQueue(v, op.Machine, op.Born(), end, do)
 
 	hasOwnFile := Is(op, catalog.Restore) || Is(op, catalog.Snapshot) && !OptionsOf(v).SharedDisk
-	if hasOwnFile || !RecordsOf(v.Timeline()).Arrivals {
+	if hasOwnFile || !v.Records().Arrivals {
 		return
 	}
 	turn := turnOf(v, op.Machine)

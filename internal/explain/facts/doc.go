@@ -4,7 +4,7 @@
 // The package has no sentences, so it must not import package human. Each file answers one question. Texts in the values come from
 // the recording, and are not yet safe to print.
 //
-// Simulations, real servers, logs and traces record different things. Ask [RecordsOf] what a run has, not where it came from.
+// Simulations, real servers, logs and traces record different things. Ask [replay.Records] what a run has, not where it came from.
 //
 // # Add a cause
 //

@@ -92,7 +92,7 @@ const FSMQueueSize = 128
 // be behind by enough disk writes, because each makes at most two batches.
 func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
 	const noticeable = 1e6 // on a real clock, every request waits a little
-	virtual := RecordsOf(v.Timeline()).Repeatable
+	virtual := v.Records().Repeatable
 	if !virtual && to-from < noticeable {
 		return false
 	}
@@ -122,7 +122,7 @@ func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
 
 // isAppliedUncommitted reports whether a real server has applied the entry of a write, although raft has only committed another one.
 func isAppliedUncommitted(v replay.View, o replay.Outcome) bool {
-	if o.Fate != replay.FateApplied || !v.Timeline().Joined() {
+	if o.Fate != replay.FateApplied || !v.Records().FSMResults {
 		return false
 	}
 	_, isCommitted := v.Decided(o)

@@ -25,7 +25,7 @@ func PanicOf(life replay.MachineView) (_ catalog.Panic, ok bool) {
 
 // ApplyError returns the error that a real server's state machine has returned for a write, or "".
 func ApplyError(v replay.View, write replay.MachineView) string {
-	if !v.Timeline().Joined() {
+	if !v.Records().FSMResults {
 		return ""
 	}
 	return write.Text(catalog.AttrResult)

@@ -30,7 +30,7 @@ func ShutdownWait(v replay.View, n replay.NodeState) (last replay.MachineView) {
 			continue
 		}
 		// Only a simulated disk says when an operation is due.
-		if hasTheDisk := m.IsHeld() || m.Due() != 0 || !RecordsOf(v.Timeline()).Repeatable; hasTheDisk {
+		if hasTheDisk := m.IsHeld() || m.Due() != 0 || !v.Records().Repeatable; hasTheDisk {
 			all = append(all, m)
 		}
 	}

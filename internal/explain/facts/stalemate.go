@@ -53,7 +53,7 @@ func StalemateOf(v replay.View) (s Stalemate, ok bool) {
 
 // IsLeaderless reports whether the events show that no node leads.
 func IsLeaderless(v replay.View) bool {
-	return v.NewestLeader() == "" && RecordsOf(v.Timeline()).Raft && v.UnseenLeader() == ""
+	return v.NewestLeader() == "" && v.Records().Raft && v.UnseenLeader() == ""
 }
 
 // mayChangeVoters reports whether the nodes disagree on the voters, while entries of a former leader can still arrive.

@@ -110,7 +110,7 @@ func stepDownAt(v replay.View, node string, event int, next string) (s StepDown,
 		s.Cause = RemovedItself
 	case next == catalog.Stopped:
 		s.Cause = NodeStopped
-	case s.Cause == 0 && s.Led && next == catalog.Candidate && RecordsOf(t).Faults:
+	case s.Cause == 0 && s.Led && next == catalog.Candidate && t.Records().Faults:
 		s.Cause = ToldToCampaign
 	case s.Cause == LeaseExpired:
 		s.Lease = TimeoutsOf(then, node).Lease
@@ -131,7 +131,7 @@ func isRemoved(v replay.View, node string) bool {
 func around(v replay.View, event int) (from, to int) {
 	const eventsMax = 2048 // on each side
 	t, slack := v.Timeline(), sm.Time(0)
-	if !RecordsOf(t).Repeatable {
+	if !t.Records().Repeatable {
 		slack = keyframe.StepSlack
 	}
 	at := t.Event(event).At

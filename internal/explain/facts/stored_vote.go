@@ -45,7 +45,7 @@ func StoredVoteOf(v replay.View, node string) StoredVote {
 	switch {
 	case forgedAt >= 0:
 		s.Before = VoteForged
-	case v.Timeline().Partial():
+	case v.Records().Gaps:
 		s.Before = VoteNotRecorded
 	}
 

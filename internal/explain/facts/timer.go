@@ -30,7 +30,7 @@ type Reading struct {
 // CanTimeOut reports whether a timer can make a node campaign, and the run records its timeouts.
 func CanTimeOut(v replay.View, n replay.NodeState) bool {
 	waits := n.Up && !n.Paused && !n.Stopping && (n.Role == catalog.Follower || n.Role == catalog.Candidate)
-	return Simulated(v) && waits && v.Quorum(n.Name).HasVote() && YieldsTo(v, n) == "" && !v.Restoring(n.Name).Known()
+	return v.Records().SimulatedNetwork && waits && v.Quorum(n.Name).HasVote() && YieldsTo(v, n) == "" && !v.Restoring(n.Name).Known()
 }
 
 // YieldsTo returns the node that must win before a follower may campaign, because of the cluster's option leader. It is "" otherwise.

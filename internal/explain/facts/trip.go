@@ -95,7 +95,7 @@ func answerLeg(v replay.View, m replay.MachineView) Leg {
 	}
 
 	handler := HandlerOf(v, m)
-	if !handler.Known() || handler.Open() || !RecordsOf(v.Timeline()).Arrivals {
+	if !handler.Known() || handler.Open() || !v.Records().Arrivals {
 		return Leg{}
 	}
 	switch end := EndOf(v, handler.Machine); {
@@ -135,7 +135,7 @@ func (f flight) leg() Leg {
 	if !isLate {
 		pending, _ = waiting.PendingOf(f.m.Machine)
 	}
-	if RecordsOf(f.v.Timeline()).Arrivals {
+	if f.v.Records().Arrivals {
 		if loss, at := f.drop(waiting, pending.Due); loss.Cause != replay.NotLost {
 			return Leg{Fate: LegDropped, From: f.left, To: max(at, f.left), Loss: loss}
 		}
@@ -223,7 +223,7 @@ func (f flight) refusalCause(at sm.Time) catalog.DisconnectCause {
 // isOverdue reports whether the message should have reached its receiver by now. On the wall clock, it may just be late.
 func (f flight) isOverdue(due sm.Time) bool {
 	_, isAstray := f.m.Detour()
-	return due != 0 && due <= f.v.Now() && !isAstray && RecordsOf(f.v.Timeline()).Repeatable
+	return due != 0 && due <= f.v.Now() && !isAstray && f.v.Records().Repeatable
 }
 
 // hasBroughtError reports whether the call has failed with its receiver's error. Only a failed install answers with one.

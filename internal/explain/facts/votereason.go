@@ -76,7 +76,7 @@ func LogEndOf(v replay.View, node string) (end catalog.Position, ok bool) {
 	if n.Up {
 		end.Term, end.Index = v.RaftEnd(node)
 	}
-	isEmpty := n.Life > 0 && Simulated(v) && !MayLackAnswers(v) // elsewhere, the entries may only be missing from the events
+	isEmpty := n.Life > 0 && v.Records().SimulatedNetwork && !MayLackAnswers(v) // elsewhere, the entries may only be missing from the events
 	return end, !n.Unseen && (end.Term > 0 || end.Index == 0 && isEmpty)
 }
 
@@ -150,7 +150,7 @@ func (b Ballot) whySilent(x Vote) VoteReason {
 	if r.Cause == 0 && !r.Response {
 		r = whyNotHandled(v, x.Voter, handler)
 	}
-	keepsItsTime := RecordsOf(v.Timeline()).Repeatable && request.Text(catalog.AttrFault) == "" && len(request.Holds()) == 0
+	keepsItsTime := v.Records().Repeatable && request.Text(catalog.AttrFault) == "" && len(request.Holds()) == 0
 	isOverdue := keepsItsTime && request.Due() > 0 && request.Due() < v.Now()
 	if r.Cause == 0 && !r.Response && isOverdue { // it may have arrived before a restart
 		r = downReason(At(v, request.Due()), x.Voter)
@@ -159,7 +159,7 @@ func (b Ballot) whySilent(x Vote) VoteReason {
 		return r
 	}
 
-	isOnItsWay := RecordsOf(v.Timeline()).Arrivals && request.StateName() != catalog.Delivered && !isOverdue && !MayLackAnswers(v)
+	isOnItsWay := v.Records().Arrivals && request.StateName() != catalog.Delivered && !isOverdue && !MayLackAnswers(v)
 	switch {
 	case isOnItsWay && Slowing(request).Slows():
 		return VoteReason{Cause: MessageFault, At: v, Op: request, Fault: Slowing(request), Response: request.StateName() == catalog.Answered}

@@ -121,10 +121,10 @@ func FiguresOf(v replay.View, all *Survey) RunFigures {
 		Installs: v.Count(catalog.Install, catalog.Done), Behind: behind(stuck.End(v)),
 		Outcome: all.Outcome.JSON(), Cause: causeOf(all),
 	}
-	if v.Timeline().Joined() { // their clients are not recorded, so a time without writes can be an outage
+	if v.Records().UnseenClients { // their clients are not recorded, so a time without writes can be an outage
 		r.Loaded = s.Covers.To - s.Covers.From
 	}
-	r.LeadersKnown = !v.Timeline().Traced() && !v.Timeline().Partial()
+	r.LeadersKnown = !v.Records().Gaps
 	if r.LeadersKnown {
 		r.Leaderless = all.log.LeaderlessUntil(all.At)
 	}
@@ -137,7 +137,7 @@ func FiguresOf(v replay.View, all *Survey) RunFigures {
 
 func behind(v replay.View) (most int) {
 	leader := v.NewestLeader()
-	if leader == "" || !facts.RecordsOf(v.Timeline()).Raft {
+	if leader == "" || !v.Records().Raft {
 		return 0
 	}
 	for _, node := range v.Roster() {

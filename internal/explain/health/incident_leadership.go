@@ -119,7 +119,7 @@ func (c LeaderChange) isForced() bool {
 // explain adds why a leader lost its role.
 func (k *Tracker) explain(v replay.View, c *LeaderChange) {
 	c.CutOff = k.past.wasCutOff(v, c)
-	if c.Ending != SteppedDown || !facts.RecordsOf(k.t).Raft {
+	if c.Ending != SteppedDown || !k.t.Records().Raft {
 		return
 	}
 	var known bool

@@ -28,7 +28,7 @@ func (k *Tracker) At(v replay.View) Incidents {
 	for _, d := range k.Downtimes(v) {
 		all = append(all, Incident{Kind: Down, Span: d.Span, Open: !d.Back, Node: d.Node, Downtime: d})
 	}
-	if from, to := k.leaders.Overlap(v); to-from >= Noticeable && to >= k.start && !k.t.Traced() { // a trace may have two tests, or lack a line
+	if from, to := k.leaders.Overlap(v); to-from >= Noticeable && to >= k.start && !k.t.Records().InferredState { // a trace may have two tests, or lack a line
 		all = append(all, Incident{Kind: TwoLeaders, From: from, To: to, Open: to == v.Now()})
 	}
 	return all

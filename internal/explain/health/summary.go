@@ -72,8 +72,8 @@ func IncidentsJSON(v replay.View, all Incidents) (list []IncidentJSON) {
 
 // moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
 func moment(v replay.View, at sm.Time) string {
-	if t := v.Timeline(); t.Derived() {
-		return t.Calendar().Short(at)
+	if v.Records().TimesOfDay {
+		return v.Timeline().Calendar().Short(at)
 	}
 	return human.Rounded(at, 3)
 }

@@ -217,7 +217,7 @@ func StateAt(v replay.View) State {
 	if len(s.Diverged) == 0 {
 		s.Split = splitAt(v, s.Violations)
 	}
-	if !facts.RecordsOf(v.Timeline()).Raft { // a trace may have lost the line of an answer
+	if !v.Records().Raft { // a trace may have lost the line of an answer
 		return s
 	}
 	if facts.MayLackAnswers(end) {

@@ -157,7 +157,7 @@ func (s *setting) update(v replay.View, calls []Call) {
 	}
 	// A gap in the event numbers is a lost event. It could have explained an answer.
 	switch t := v.Timeline(); {
-	case t.Partial():
+	case t.Records().ExternalNodes:
 		s.isUncheckable = true
 		s.problem = "real servers record neither their reads nor what their commands mean"
 	case t.Traced(), t.Derived():

@@ -27,7 +27,7 @@ func lasting(v replay.View, matchesOf counter) (active List) {
 
 	// A node also goes down by a rule or a panic, and it may never have started.
 	for _, node := range v.Roster() {
-		if target := (faultlist.Target{Node: node}); !v.Node(node).Up && facts.Simulated(v) && !active.Covers(faultlist.Down, target) {
+		if target := (faultlist.Target{Node: node}); !v.Node(node).Up && v.Records().SimulatedNetwork && !active.Covers(faultlist.Down, target) {
 			down := faultlist.Origin{Kind: faultlist.Down, Scope: []faultlist.Target{target}, End: grammar.Restart{Node: node}}
 			active = append(active, Fault{Origin: down, To: facts.Forever})
 		}

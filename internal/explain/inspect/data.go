@@ -50,7 +50,7 @@ func dataOf(v replay.View, node string, limit int) Data {
 func (h *lineage) data(v replay.View, node string) Data {
 	life := v.Newest(catalog.Node, node)
 	switch {
-	case v.Timeline().Dated() || v.Timeline().Traced() || !v.Timeline().HasRoles():
+	case v.Records().ExternalNodes || !v.Records().Raft:
 		return Data{Unknown: "not recorded: the FSM is the application's own"}
 	case !life.Known():
 		return Data{Unknown: "not known before the node starts"}

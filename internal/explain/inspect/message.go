@@ -61,7 +61,7 @@ func (in *inspector) answer() {
 	answer := answerOf(in.m)
 	switch answered := handling.Known() && answerOf(handling) != ""; {
 	case answer != "":
-	case in.m.Abandoned() && in.v.Timeline().Traced():
+	case in.m.Abandoned() && in.v.Records().MissingEnds:
 		answer = "not recorded"
 	case answered && in.m.Open():
 		answer = answerOf(handling) + ", in flight"

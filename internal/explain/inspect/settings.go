@@ -15,7 +15,7 @@ import (
 
 // printSettings prints the options that the nodes have at a moment. It fails if the run does not record them.
 func printSettings(w io.Writer, v replay.View) error {
-	if !facts.Simulated(v) {
+	if !v.Records().SimulatedNetwork {
 		return errors.New("only runs of the embedded cluster record their settings")
 	}
 	var tab human.Table

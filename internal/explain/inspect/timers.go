@@ -13,7 +13,7 @@ func (in *inspector) timers(n replay.NodeState) {
 	c, ok := in.v.Timeline().Options()
 	switch {
 	case n.Role == catalog.Alone, n.Stopping:
-	case !ok, in.v.Timeline().Dated():
+	case !ok, in.v.Records().Dates:
 		in.addText("timers", "not recorded")
 	case n.Paused:
 		in.addText("timers", "paused")

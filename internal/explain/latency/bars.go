@@ -161,7 +161,7 @@ func Unanswered(v replay.View, m replay.MachineView) bool {
 	if m.Open() {
 		return facts.TripOf(v, m).IsLost()
 	}
-	return m.StateName() == catalog.Failed || m.Abandoned() && !v.Timeline().Traced()
+	return m.StateName() == catalog.Failed || m.Abandoned() && !v.Records().MissingEnds
 }
 
 // holdOn returns the fault that holds an operation. A delay can have hit it later. It is zero for a freeze.

@@ -14,7 +14,7 @@ import (
 // paused adds a wait for a node whose whole process is paused.
 func (t *tracer) paused(node string, from, to sm.Time, via []Blocker) {
 	halt := Halted{node, haltPaused}
-	if t.v.Timeline().Joined() {
+	if t.v.Records().ProcessPauses {
 		halt.How = haltSuspended
 		via = nil // it does not matter which of its goroutines has the write
 	}
@@ -61,7 +61,7 @@ func isSuspended(v replay.View, node string) bool {
 
 // suspendedIn returns for how much of a span the process of a real server was paused.
 func suspendedIn(v replay.View, node string, in Span) (took sm.Time) {
-	if !v.Timeline().Joined() {
+	if !v.Records().ProcessPauses {
 		return 0
 	}
 	for _, pause := range v.Pauses(node, in.From, in.To) {

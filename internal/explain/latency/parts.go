@@ -97,7 +97,7 @@ func appendInOrder(parts []Part, v replay.View, exec *replay.Machine) []Part {
 // decidesAlone reports whether the leader is the only voter during a part.
 func decidesAlone(v replay.View, p Part) bool {
 	then := v.Timeline().AtTime(min(p.From, v.Now()))
-	if members, _ := then.Members(p.Node); members == nil && v.Timeline().Traced() {
+	if members, _ := then.Members(p.Node); members == nil && v.Records().InferredState {
 		return false
 	}
 	q := then.Quorum(p.Node)

@@ -51,7 +51,7 @@ func nextPeer(parts []Part) string {
 func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 	rpc := p.Machine
 	switch {
-	case p.Stage == FollowerQueue && !facts.RecordsOf(t.v.Timeline()).Arrivals:
+	case p.Stage == FollowerQueue && !t.v.Records().Arrivals:
 		// The transport reads a request after it has answered the one before, so both queues wait for the same goroutine.
 		t.main(p.Node, from, to, OnRaft)
 		return
@@ -65,7 +65,7 @@ func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 	}
 	r := t.request(rpc)
 	delivered := p.Stage == ToFollower && r.arrived(to) || p.Stage == Reply && r.returned(to)
-	answeredUnseen := r.state == catalog.Done && !facts.RecordsOf(t.v.Timeline()).Arrivals // the answer proves that it arrived
+	answeredUnseen := r.state == catalog.Done && !t.v.Records().Arrivals // the answer proves that it arrived
 	if delivered || answeredUnseen {
 		t.onNetwork(r, p.Stage == Reply, true, from, to, nil)
 		return

@@ -136,7 +136,7 @@ func (t *tracer) handlingOf(there *replay.Machine) handling {
 
 // leg adds a time in which a request is between the two nodes, or its answer if back is set.
 func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker) {
-	if !facts.RecordsOf(t.v.Timeline()).Arrivals {
+	if !t.v.Records().Arrivals {
 		t.realLeg(r, back, own, from, to, via)
 		return
 	}

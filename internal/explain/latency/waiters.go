@@ -52,7 +52,7 @@ func (d *DiskOperation) Read(v replay.View, op replay.MachineView) {
 	*d = DiskOperation{op: op.Machine, v: v, earlier: d.earlier, isSettled: !op.Open()}
 	d.Entries, d.EntryCount = facts.DiskEntries(v, op, tracedMax)
 	d.Unloaded = !v.Timeline().IsLoaded(op.BornEvent())
-	if !facts.RecordsOf(v.Timeline()).Raft { // a trace does not say what blocks anything
+	if !v.Records().Raft { // a trace does not say what blocks anything
 		return
 	}
 
@@ -111,7 +111,7 @@ func (d *DiskOperation) readWrites(op replay.MachineView) {
 		}
 	}
 	d.Writes = append(d.Writes, behind...)
-	d.OnlyCritical = !facts.RecordsOf(d.v.Timeline()).Faults && 0 < len(d.Writes) && len(d.Writes) < len(candidates)
+	d.OnlyCritical = !d.v.Records().Faults && 0 < len(d.Writes) && len(d.Writes) < len(candidates)
 }
 
 // candidates returns the writes to trace, the oldest first, and counts the others that were in flight during an operation.
@@ -237,7 +237,7 @@ func blockedVoterOf(v replay.View, op replay.MachineView) blockedVoter {
 	}
 	b := facts.BlockerOf(v, op.Node())
 	blocks := b.Disk.Machine == op.Machine || b.Root.Machine == op.Machine
-	if !blocks || !facts.RecordsOf(v.Timeline()).Faults { // nobody knows which real servers can answer
+	if !blocks || !v.Records().Faults { // nobody knows which real servers can answer
 		return blockedVoter{}
 	}
 	return blockedVoter{op, v}

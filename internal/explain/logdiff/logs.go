@@ -37,7 +37,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	if !v.AllVote() {
 		config = v.Configuration()
 	}
-	mayHaveHoles := facts.Simulated(v) && v.Missing() == 0 && (facts.IsTampered(v) || v.CountBroken(rules.DurableLog) > 0)
+	mayHaveHoles := v.Records().SimulatedNetwork && v.Missing() == 0 && (facts.IsTampered(v) || v.CountBroken(rules.DurableLog) > 0)
 	for i, name := range names {
 		n := &l.Nodes[i]
 		*n = Node{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0], Faults: n.Faults[:0]}

@@ -128,7 +128,7 @@ func (n *Node) holeAtFront() catalog.Range {
 
 	// The events only show a forged snapshot once its node has restored it.
 	knowsSnapshot := n.Span.Snapshot > 0 && n.Forged.Last() == 0 || n.hasLostSnapshots()
-	if !knowsSnapshot || !facts.Simulated(n.view) || n.view.Missing() > 0 {
+	if !knowsSnapshot || !n.view.Records().SimulatedNetwork || n.view.Missing() > 0 {
 		return catalog.Range{}
 	}
 	return gap

@@ -72,7 +72,7 @@ func excerpts(all []facts.Response) (texts []string) {
 
 // withAnswers puts different answers into the headlines of their write and its applies.
 func withAnswers(v replay.View, f finding, m replay.MachineView) finding {
-	if !v.Timeline().Joined() {
+	if !v.Records().FSMResults {
 		return f
 	}
 

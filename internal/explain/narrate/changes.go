@@ -40,7 +40,7 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	switch move, isEntry := entryMoves[m.StateName()], facts.Is(m, catalog.Entry); {
 	case e.Type == sm.Abandoned && t.Traced():
 		text = tracedMove(m)
-	case e.Machine != m.ID() && t.Partial():
+	case e.Machine != m.ID() && t.Records().Gaps:
 		text = m.Node() + "'s recording begins again, and does not show " + entry
 	case isEntry && facts.IsAmidPowerCut(v, m.Node()) && facts.IsForgotten(v, c.Of):
 		text = m.Node() + " lost " + entry + " in a power cut"

@@ -25,7 +25,7 @@ func Coming(v replay.View, n int) []Next {
 	if n <= 0 {
 		return nil
 	}
-	if v.Timeline().Partial() {
+	if v.Records().ExternalNodes {
 		return recordedNext(v, n)
 	}
 	c := coming{v: v, most: n, flushes: facts.Flushes(v)}

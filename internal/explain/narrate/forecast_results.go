@@ -65,7 +65,7 @@ func stored(m replay.MachineView, to medium) result {
 // known. In a simulated network, others do not arrive.
 func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	_, to := endsOf(m)
-	if m.StateName() == catalog.Delivered || !isDue && facts.Simulated(c.v) || c.getsNoAnswer(m) || followsUnanswered(c.v, m) {
+	if m.StateName() == catalog.Delivered || !isDue && c.v.Records().SimulatedNetwork || c.getsNoAnswer(m) || followsUnanswered(c.v, m) {
 		return result{}
 	}
 	if m.StateName() == catalog.Answered {
@@ -110,7 +110,7 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 		return true
 	} else if m.StateName() == catalog.Answered {
 		from, to = to, from
-	} else if !receiver.Up && (receiver.Life > 0 || facts.Simulated(c.v)) || c.isOnOldPipeline(m, to) {
+	} else if !receiver.Up && (receiver.Life > 0 || c.v.Records().SimulatedNetwork) || c.isOnOldPipeline(m, to) {
 		return true
 	}
 	_, lost := c.v.Lost(m.Machine)

@@ -17,7 +17,7 @@ import (
 
 // waits says what raft is waiting for while no operation is pending that would be worth a line.
 func (c *coming) waits(pending []replay.Pending, held bool) {
-	if !c.v.Timeline().HasRoles() {
+	if !c.v.Records().Roles {
 		return
 	}
 	before := len(c.out)

@@ -15,7 +15,7 @@ func clusterFinding(v replay.View) finding {
 	if v.Timeline().Derived() {
 		return loggedLeaders(v)
 	}
-	if !v.Timeline().HasRoles() {
+	if !v.Records().Roles {
 		return found("This recording does not say which node leads")
 	}
 	if v.Timeline().Traced() {

@@ -66,7 +66,7 @@ func becauseOf(down facts.StepDown) string {
 func leaderNow(v replay.View, m replay.MachineView) string {
 	if leader := v.NewestLeader(); leader != "" {
 		return leader + " is the leader now."
-	} else if v.Timeline().Partial() {
+	} else if v.Records().Gaps {
 		return ""
 	}
 	return JoinSentences("There is no leader now.", unelectableSince(v, m))

@@ -33,7 +33,7 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 		return found("A partition has dropped "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
 	case state == catalog.Sent && v.Unseen(to):
 		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
-	case state == catalog.Sent && !facts.RecordsOf(v.Timeline()).Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
+	case state == catalog.Sent && !v.Records().Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
 		return found(to+" has not read "+what+" yet", to+" is still "+working(v, facts.BlockerOf(v, to).Disk)+".")
 	case state == catalog.Sent:
 		return found(what + " " + is + " on the way to " + to + ByUser(m))
@@ -78,7 +78,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 	reason, _, _ := m.Failure()
 	if why := brokenConnection(v, m, reason, inPast); why != "" {
 		f.Why = Sentence(v, why)
-	} else if reason != "" && v.Timeline().Joined() {
+	} else if reason != "" && v.Records().AppTransport {
 		f.Why = "Its transport says: " + human.Sentence(clipReason(reason))
 	}
 	if r := newestEffect(v, m, catalog.AppendFollower, ""); r.Known() && !r.Open() {

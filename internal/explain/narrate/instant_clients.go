@@ -250,7 +250,7 @@ func (s *scene) describeProposal(c *change) {
 		rank = rankDetail // its effect is the news
 	}
 	switch {
-	case s.t.Joined():
+	case s.t.Records().UnseenClients:
 		if !c.m.Inferred() { // otherwise it only shows as its entry
 			s.say(rankClient, c.node, "'s application passes ", call, " to raft", waits)
 		}

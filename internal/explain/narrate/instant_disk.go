@@ -129,7 +129,7 @@ func (s *scene) describeDispatch(c *change) {
 			indexes = append(indexes, index)
 		}
 		label := e.m.Label()
-		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Joined() {
+		if write := s.after.Writer(e.m.Machine); write.Known() && s.t.Records().SummaryLabels {
 			label = write.Command()
 		}
 		if label = clipLabel(label); label != "" {

@@ -33,7 +33,7 @@ func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
 
 // describePauses describes real servers whose process stops or continues. A simulated pause is a part of a freeze.
 func (s *scene) describePauses() {
-	if !s.after.Timeline().Joined() {
+	if !s.after.Records().ProcessPauses {
 		return
 	}
 	for _, c := range s.changes {

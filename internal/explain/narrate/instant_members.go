@@ -34,7 +34,7 @@ func (s *scene) describeMembers() {
 			return
 		}
 		rollsBack := func(o *change) bool { return o.node == c.node && o.got(catalog.AttrRollsBack) }
-		if newest.Index < before.Index && (s.t.Traced() || slices.ContainsFunc(s.changes, rollsBack)) {
+		if newest.Index < before.Index && (s.t.Records().InferredState || slices.ContainsFunc(s.changes, rollsBack)) {
 			s.say(rankTruncation, c.node, " goes back from configuration ", itoa(before.Index), " to ", members(newest), ": what was truncated no longer counts")
 			return
 		}

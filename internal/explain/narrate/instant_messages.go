@@ -173,7 +173,7 @@ const transportErrorMax = 48
 func (s *scene) unanswered(c *change, what string) string {
 	from, to := c.from, c.to
 	reason := clipReason(c.failure())
-	if s.before.Timeline().Joined() && len(reason) > transportErrorMax {
+	if s.before.Records().AppTransport && len(reason) > transportErrorMax {
 		reason = human.ErrorCause(reason)
 	}
 	text := from + " gets no response from " + to + " to " + what
@@ -187,7 +187,7 @@ func (s *scene) unanswered(c *change, what string) string {
 	text += Around(" (", reason, ")")
 	switch was {
 	case "sent":
-		if facts.Simulated(s.after) {
+		if s.after.Records().SimulatedNetwork {
 			return text + ": " + s.whyMissing(c, "the message", false)
 		}
 	case "delivered":

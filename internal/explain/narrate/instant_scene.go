@@ -259,7 +259,9 @@ func countedVoters(v replay.View, leader string, peers []string) (who []string) 
 }
 
 // simulatedDisks reports whether a crash leaves nothing of an unfinished disk operation.
-func simulatedDisks(v replay.View) bool { return facts.Simulated(v) && !v.Timeline().WallClock() }
+func simulatedDisks(v replay.View) bool {
+	return v.Records().SimulatedNetwork && !v.Records().WritesOutliveCrash
+}
 
 // markRequest returns the sender's side of a request that a node handles. It marks its change, unless it is done or failed.
 func (s *scene) markRequest(handling *change) replay.MachineView {

@@ -40,7 +40,7 @@ func (t *teller) tellHolders(then replay.View) {
 	}
 
 	// A real server that is not recorded may have it too.
-	isAll := facts.RecordsOf(t.v.Timeline()).Faults && t.v.Missing() == 0
+	isAll := t.v.Records().Faults && t.v.Missing() == 0
 	if isAll && len(holders) < then.Quorum(t.Entry.Node()).Needs() {
 		text = t.only(holders) + text
 	}

@@ -52,10 +52,10 @@ func brokenConnection(v replay.View, request replay.MachineView, reason string, 
 	case catalog.PeerDown:
 		// A node only listens once it has opened its files. A real server may have other reasons to refuse.
 		peer := v.Timeline().At(facts.LastMove(request)).Node(to)
-		if d.Peer == to && peer.Up && !peer.Stopping && facts.Simulated(v) {
+		if d.Peer == to && peer.Up && !peer.Stopping && v.Records().SimulatedNetwork {
 			return to + " had not finished starting, and refused the connection"
 		}
-		if mayRun := peer.Up && !peer.Stopping || peer.Unseen || peer.Life == 0; mayRun && v.Timeline().Joined() {
+		if mayRun := peer.Up && !peer.Stopping || peer.Unseen || peer.Life == 0; mayRun && v.Records().AppTransport {
 			return "the address that " + from + tense(" has for it refuses", " had for it refused") + " the connection"
 		}
 		return to + tense(" is down and refuses", " was down and refused") + " the connection"

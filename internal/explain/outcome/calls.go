@@ -125,7 +125,7 @@ func (c *Calls) note(first *replay.Machine) {
 func (c *Calls) finish(ctx context.Context, end replay.View, onLoss func(periods.Sample)) error {
 	c.end = end.Now()
 	c.events = end.Events()
-	c.isPartial = end.Missing() > 0 || end.Timeline().Partial()
+	c.isPartial = end.Missing() > 0 || end.Records().Gaps
 	c.isTrace = end.Timeline().Traced()
 
 	for _, first := range latency.OpenCalls(end) {

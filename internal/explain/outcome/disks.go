@@ -13,7 +13,7 @@ import (
 
 // readDiskErrors is readStoreErrors for a run that is no test. Raft often gets over such errors without any harm to a client.
 func (g *program) readDiskErrors(p window.Part) {
-	if facts.IsTest(p.View) || !facts.RecordsOf(p.Timeline()).Raft {
+	if facts.IsTest(p.View) || !p.Records().Raft {
 		return
 	}
 

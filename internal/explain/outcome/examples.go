@@ -62,7 +62,7 @@ const examplesMax = 1 << 16
 
 // read reads the next part of a run. events are those of its table so far.
 func (all *examples) read(p window.Part, events []periods.Event, memo *latency.Memo) {
-	if !facts.RecordsOf(p.Timeline()).Raft {
+	if !p.Records().Raft {
 		return
 	}
 	all.all = slices.Clip(all.all)

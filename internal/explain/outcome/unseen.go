@@ -18,7 +18,7 @@ type unseenWrites struct {
 }
 
 func (u *unseenWrites) read(p window.Part) {
-	if !p.Timeline().Partial() {
+	if !p.Records().Gaps {
 		return
 	}
 

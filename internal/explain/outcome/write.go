@@ -83,7 +83,7 @@ func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write
 // it returns none. The examples still explain the error then.
 func causesOfFailure(ctx context.Context, v replay.View, attempt replay.MachineView) (blame.Causes, error) {
 	entry := v.Outcome(attempt.Machine).Entry
-	if entry == nil || !facts.RecordsOf(v.Timeline()).Raft {
+	if entry == nil || !v.Records().Raft {
 		return nil, nil
 	}
 	end := max(facts.Decision(v, entry).Events(), facts.AfterInstant(v, facts.LastMove(attempt)).Events())

@@ -56,7 +56,7 @@ func (r *Repeater) Obstacle(v replay.View, op replay.MachineView) Obstacle {
 	switch {
 	case t.Traced():
 		return Dqlite
-	case !facts.Simulated(v):
+	case !v.Records().SimulatedNetwork:
 		return NotSimulated
 	}
 

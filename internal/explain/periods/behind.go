@@ -60,7 +60,7 @@ func (p *pen) addLags(v replay.View, leader string) {
 	}
 	for _, node := range v.Nodes() {
 		n := v.Node(node)
-		isUnknown := n.Unseen || n.Last == 0 && v.Timeline().Joined()
+		isUnknown := n.Unseen || n.Last == 0 && v.Records().LogsAsFound
 		if node == leader || isUnknown || v.Suffrage(node) == replay.Outside {
 			continue
 		}

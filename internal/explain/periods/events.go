@@ -167,7 +167,7 @@ func (l *Log) begin(p window.Part) {
 	t := p.Timeline()
 	before := t.At(p.From)
 	l.isBegun = true
-	l.HasCauses = facts.RecordsOf(t).Raft
+	l.HasCauses = t.Records().Raft
 	if p.From > 0 {
 		l.Since = max(p.Since, before.Now())
 		l.earlier = faultsIn(before)
@@ -405,7 +405,7 @@ func undone(v replay.View, backup uint64, began sm.Time) (writes int, atLeast bo
 // leaderOf returns the event for the leader in the highest term. Its Node is empty if there is none.
 func leaderOf(v replay.View) Event {
 	e := Event{At: v.Now(), Kind: Leader}
-	if v.Timeline().Partial() {
+	if v.Records().Gaps {
 		e.Node, e.Term = v.PresumedLeader()
 	}
 	if n := v.Node(v.NewestLeader()); n.Name != "" && n.Term >= e.Term {

@@ -272,7 +272,7 @@ func (s *Sheet) ReadOthers(ctx context.Context, v replay.View, from int, log *Lo
 		}
 	}
 
-	if !facts.RecordsOf(v.Timeline()).Raft {
+	if !v.Records().Raft {
 		return
 	}
 	active, isInUse := s.active, s.isInUse

@@ -115,7 +115,7 @@ func subjects(v replay.View, m *replay.Machine) (all []subject, first, last int)
 // The story of a removal begins when a node first had the entry.
 func beginning(v replay.View, m *replay.Machine) (entry *replay.Machine, event int) {
 	w := v.Of(m)
-	if !facts.Is(w, catalog.Truncate) || !v.Timeline().HasRoles() {
+	if !facts.Is(w, catalog.Truncate) || !v.Records().Roles {
 		return v.Outcome(m).Entry, m.BornEvent()
 	}
 	if removed := facts.FirstRemoved(v, w); removed.Known() {

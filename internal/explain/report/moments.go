@@ -53,7 +53,7 @@ func beforeAndAfter(v replay.View, m *replay.Machine) []replay.View {
 	t := v.Timeline()
 	after := func(event int) replay.View { return t.At(min(t.EndOfInstant(event), v.Events())) }
 	w := v.Of(m)
-	if !t.HasRoles() { // a trace without logs
+	if !t.Records().Roles { // a trace without logs
 		return nil
 	}
 	if event, at, _ := w.Entered(w.State()); w.Removed() || facts.Is(w, catalog.Truncate) && w.StateName() == catalog.Done {

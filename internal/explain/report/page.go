@@ -146,7 +146,7 @@ func Origin(v replay.View, src Source) string {
 		return "This is derived from the logs of servers by raftscope, a debugger for raft."
 	case t.Traced():
 		return "This is a trace of dqlite, in raftscope, a debugger for raft."
-	case !t.HasRoles():
+	case !t.Records().Roles:
 		return "This is a trace, in raftscope, a debugger for raft."
 	case t.Joined():
 		return "This is joined from the recordings of real servers by raftscope, a debugger for raft."

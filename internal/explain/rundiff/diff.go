@@ -171,5 +171,5 @@ func (d *Diff) Same() bool { return d.parting.same() }
 
 // haveRoles reports whether both runs say who led and what the logs held.
 func (d *Diff) haveRoles() bool {
-	return d.runs[0].View.Timeline().HasRoles() && d.runs[1].View.Timeline().HasRoles()
+	return d.runs[0].View.Records().Roles && d.runs[1].View.Records().Roles
 }

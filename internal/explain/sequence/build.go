@@ -191,7 +191,7 @@ func (b *builder) call(e *sm.Event, m *replay.Machine, sign Sign, answer string)
 		n.Text = narrate.LabelOf(b.v, m).What + answer
 	}
 	b.endCommits()
-	if b.v.Timeline().Joined() && m.Kind().Ordinary() == catalog.Exec {
+	if b.v.Records().BatchedWrites && m.Kind().Ordinary() == catalog.Exec {
 		n.writes = 1
 		n.answer = answer
 		for i := len(b.Notes) - 1; i >= max(0, len(b.Notes)-2) && b.Notes[i].writes > 0; i-- { // questions and answers alternate

@@ -39,7 +39,7 @@ func Headline(v replay.View) narrate.Headline {
 	switch text := replicates(v, leader, answering); {
 	case len(asking) > 0:
 		h.Text = areAll(asking) + " asking the others for their votes."
-	case leader == "" && v.Timeline().Partial(), text == "" && v.Timeline().Traced():
+	case leader == "" && v.Records().Gaps, text == "" && v.Timeline().Traced():
 		h.Text = narrate.HeadlineOf(v, nil).Text
 	case leader == "":
 		h.Text = "There is no leader."

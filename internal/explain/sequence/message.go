@@ -91,7 +91,7 @@ func (b *builder) fate(w replay.MachineView, leg facts.Leg, receiver string) (Fa
 	case facts.LegUnrecorded:
 		return Unseen, 0
 	case facts.LegMissing:
-		if _, to, _ := w.Ends(); to == receiver && facts.Simulated(b.v) { // it may still wait behind another request
+		if _, to, _ := w.Ends(); to == receiver && b.v.Records().SimulatedNetwork { // it may still wait behind another request
 			return Unseen, 0
 		}
 	case facts.LegHeld:

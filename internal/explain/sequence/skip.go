@@ -15,7 +15,7 @@ const skipMax = 4096
 func Skip(t *replay.Timeline, event, n int) int {
 	event = max(0, min(event, t.Events()))
 	most := skipMax
-	if t.Joined() { // each entry of a batch has its own events
+	if t.Records().BatchedWrites { // each entry of a batch has its own events
 		most *= 8
 	}
 	for range most {
@@ -51,7 +51,7 @@ func matters(t *replay.Timeline, i int) bool {
 	case catalog.Node:
 		return true
 	case catalog.Exec, catalog.Read:
-		if t.Joined() { // a whole batch shares one note
+		if t.Records().BatchedWrites { // a whole batch shares one note
 			return false
 		}
 		return e.Type == sm.Born || m.Kind().Is(e.State, sm.Final)

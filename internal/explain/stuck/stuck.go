@@ -137,7 +137,7 @@ func On(v replay.View, node string) (worst Item, ok bool) {
 // moment is a view with what all questions about it need.
 type moment struct {
 	replay.View
-	records facts.Records
+	records replay.Records
 	then    replay.View // what was not done by then is overdue
 	due     sm.Time     // the time of then
 	leader  string      // empty if no recorded node leads
@@ -147,7 +147,7 @@ type moment struct {
 
 // momentOf returns the moment of a view. ok is false if its events cannot show what is stuck.
 func momentOf(v replay.View) (m moment, ok bool) {
-	records := facts.RecordsOf(v.Timeline())
+	records := v.Records()
 	if !records.Raft || facts.MayLackAnswers(v) {
 		return m, false
 	}

@@ -15,7 +15,7 @@ func IsStalled(v replay.View) bool {
 	}
 	campaigns := Campaign(v).Known()
 	if s, ok := facts.StalemateOf(v); ok {
-		nobodyWill := facts.Simulated(v) && len(s.Out) >= len(withoutCandidate(v).Rows) // the recordings of real servers often end so
+		nobodyWill := v.Records().SimulatedNetwork && len(s.Out) >= len(withoutCandidate(v).Rows) // the recordings of real servers often end so
 		return campaigns || nobodyWill
 	}
 	_, keepsFailing := stuck.FailedElections(v)

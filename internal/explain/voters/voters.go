@@ -30,7 +30,7 @@ type Row struct {
 
 // CanShow reports whether a machine is an election whose voters a run records.
 func CanShow(v replay.View, m replay.MachineView) bool {
-	return facts.Is(m, catalog.Election) && facts.RecordsOf(v.Timeline()).Raft && facts.HasAllRequests(v, m)
+	return facts.Is(m, catalog.Election) && v.Records().Raft && facts.HasAllRequests(v, m)
 }
 
 // Of returns the table of an election. For the zero view, it returns what keeps each voter from campaigning.

@@ -43,7 +43,7 @@ type Candidate struct {
 // At returns the outlook at a moment.
 func At(v replay.View) *Outlook {
 	o := &Outlook{View: v}
-	if !facts.RecordsOf(v.Timeline()).Raft {
+	if !v.Records().Raft {
 		return o
 	}
 	all := v.Electorate(nil)

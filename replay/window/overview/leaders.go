@@ -47,7 +47,7 @@ func leaderOf(v replay.View) (l Leader, elected bool) {
 	if logged := v.LoggedLeaders(); len(logged) > 0 {
 		return Leader{logged[0].Node(), logged[0].Number(catalog.AttrTerm)}, logged[0].Since() == v.Now()
 	}
-	if v.Timeline().Partial() {
+	if v.Records().Gaps {
 		l.Node, l.Term = v.PresumedLeader()
 	}
 	if n := v.Node(v.NewestLeader()); n.Name != "" && n.Term >= l.Term {

@@ -213,7 +213,7 @@ func (s *Scene) Suspect() (t Topic, ok bool) {
 // SourceIsCurrent reports whether Source is about this moment and this selection. The wall clock's present
 // always moves on, so there the newest answer counts.
 func (s *Scene) SourceIsCurrent() bool {
-	return s.Source != nil && s.Source.Topic == s.Topic() && (s.Source.At == s.View || s.Mode == Live && s.View.Timeline().WallClock())
+	return s.Source != nil && s.Source.Topic == s.Topic() && (s.Source.At == s.View || s.Mode == Live && s.View.Records().RunsBetweenCommands)
 }
 
 // Timer is a node's election timer on the screen.

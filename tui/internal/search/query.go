@@ -92,7 +92,7 @@ func (q Query) meanings(end replay.View) []Meaning {
 		}
 		all = append(all, Meaning{Name, replay.Filter{Cond: event}})
 	}
-	if !end.Timeline().Derived() { // server logs have no outcome
+	if end.Records().Writes { // server logs have no outcome
 		all = append(all, Meaning{Kind: Outcome})
 	}
 	return append(all, Meaning{Skimmed, q.Filter})

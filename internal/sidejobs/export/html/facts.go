@@ -51,7 +51,7 @@ func (b *builder) facts(n *run, src Source) []pair {
 		nodes = human.Thousands(len(b.v.Roster()))
 	}
 	length := human.Duration(b.v.Now())
-	if b.t.HasRoles() && !b.t.Derived() {
+	if b.t.Records().Roles {
 		length = b.moment(b.v.Now()) // as at the end of the overview
 	}
 	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", human.Thousands(b.v.Events())}}
@@ -61,9 +61,9 @@ func (b *builder) facts(n *run, src Source) []pair {
 	if reads := n.census.count(isLastRead); reads > 0 {
 		all = append(all, pair{"reads", human.Thousands(reads)})
 	}
-	if b.t.Dated() {
+	if b.t.Records().Dates {
 		all = append(all, pair{"began", sentences(b.t.Calendar().Full(0), b.t.Calendar().Zone())})
-	} else if b.t.HasRoles() && len(b.v.Commands()) > 0 {
+	} else if b.t.Records().Roles && len(b.v.Commands()) > 0 {
 		all = append(all, pair{"seed", strconv.FormatUint(src.Header.Seed, 10)})
 	}
 	if j := b.t.Join(); j != nil {

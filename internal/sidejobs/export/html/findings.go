@@ -25,7 +25,7 @@ const examplesMax = 4
 // findings lists what matters, the worst first.
 func (b *builder) findings(n *run) []finding {
 	all := b.logged()
-	if !b.t.Derived() {
+	if b.t.Records().Writes {
 		all = b.outcome(n)
 	}
 	if unrecorded := health.Unrecorded(b.v, n.Writes.OK); unrecorded.Line != "" {

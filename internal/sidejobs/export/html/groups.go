@@ -96,7 +96,7 @@ func (b *builder) group(ctx context.Context, n *run, linked map[sm.ID]bool) (*gr
 	add("Requests of administrators", "request", false, with(isRequest))
 	add("Installs of snapshots", "install", false, with(isInstalled))
 	add("Snapshots", "snapshot operation", false, with(isSnapshot))
-	if b.t.HasRoles() && len(s.groups) > 0 {
+	if b.t.Records().Roles && len(s.groups) > 0 {
 		return s, nil
 	}
 

@@ -37,7 +37,7 @@ func (b *builder) soleHeadline(n *run) string {
 		return ""
 	case unrecorded != "":
 		return narrate.Sentence(b.v, unrecorded)
-	case !b.t.HasRoles() && n.Outcome.Counts.All() == 0:
+	case !b.t.Records().Roles && n.Outcome.Counts.All() == 0:
 		return "This trace has " + human.Count(n.machines, "operation") + "."
 	}
 	return ""

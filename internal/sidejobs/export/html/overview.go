@@ -115,7 +115,7 @@ func (b *builder) ticks(scale *overview.Ruler) []tick {
 	end := b.v.Now()
 	step := human.Step(min(end/timesMax+1, math.MaxInt64/100))
 	text := b.moment
-	if !b.t.Derived() {
+	if !b.t.Records().TimesOfDay {
 		text = func(at sm.Time) string { return human.UnitOf(end).Tick(at, step) }
 	}
 	room := func(text string) int { return 2*len(text) + 3 } // in columns

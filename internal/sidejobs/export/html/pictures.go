@@ -120,4 +120,4 @@ func (b *builder) messagesBetween(from, to sm.Time, opt draw.Options) picture {
 	return inline(s)
 }
 
-func (b *builder) hasCluster() bool { return b.t.HasRoles() && len(b.v.Nodes()) > 0 }
+func (b *builder) hasCluster() bool { return b.t.Records().Roles && len(b.v.Nodes()) > 0 }

@@ -53,7 +53,7 @@ func (b *builder) readRun(ctx context.Context, src Source) (*run, error) {
 	}
 
 	n.broken = b.brokenRules(n.Violations)
-	if b.t.Derived() { // logs have no writes, and their times are times of day
+	if !b.t.Records().Writes { // logs have no writes, and their times are times of day
 		if found := b.v.Findings(); len(found) > 0 {
 			n.pick = report.Choice{Operation: rootOf(found[0]).ref(), Why: "the most important finding"}
 		}

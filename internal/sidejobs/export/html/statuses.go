@@ -36,7 +36,7 @@ type status struct {
 
 // newStatuses returns nil if the run has no time or no roles.
 func newStatuses(end replay.View) *statuses {
-	if t := end.Timeline(); end.Now() <= 0 || !t.HasRoles() && !t.Derived() {
+	if t := end.Timeline(); end.Now() <= 0 || !t.Records().Roles && !t.Derived() {
 		return nil
 	}
 	return &statuses{nodes: atMost(lanesMax, end.Roster()), ruler: overview.NewRuler(end, columns)}

@@ -36,7 +36,7 @@ func sentences(texts ...string) string {
 
 // moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
 func (b *builder) moment(at sm.Time) string {
-	if b.t.Derived() {
+	if b.t.Records().TimesOfDay {
 		return b.t.Calendar().Short(at)
 	}
 	return human.NoBreak(human.Rounded(at, 3))

@@ -205,7 +205,7 @@ func treeOf(ctx context.Context, v replay.View, at grammar.Place, opt draw.Optio
 }
 
 func logsOf(ctx context.Context, v replay.View, _ grammar.Place, opt draw.Options) (p picture, err error) {
-	if !v.Timeline().HasRoles() {
+	if !v.Records().Roles {
 		return p, nil
 	}
 
@@ -217,7 +217,7 @@ func logsOf(ctx context.Context, v replay.View, _ grammar.Place, opt draw.Option
 }
 
 func messagesOf(ctx context.Context, v replay.View, at grammar.Place, opt draw.Options) (p picture, err error) {
-	if !v.Timeline().HasRoles() {
+	if !v.Records().Roles {
 		return p, nil
 	}
 

@@ -124,7 +124,7 @@ func (p *Pane) difference(s *pane.Scene) (first uint64, onlyLags bool) {
 }
 
 // hasTraffic reports whether other writes keep coming. Real servers do not wait for the user.
-func hasTraffic(s *pane.Scene) bool { return s.Loaded || s.View.Timeline().Partial() }
+func hasTraffic(s *pane.Scene) bool { return s.Loaded || s.View.Records().ExternalNodes }
 
 // usual returns the layout with room for what the nodes are doing, and how many cells it has. That is never more than on a
 // wider screen, although the columns are wider there.

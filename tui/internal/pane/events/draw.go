@@ -78,7 +78,7 @@ func columnsOf(s *pane.Scene) columns {
 		}
 	}
 	c := columns{time: human.Micros, unit: "s"}
-	if t := s.Last.Timeline(); t.Derived() {
+	if t := s.Last.Timeline(); t.Records().TimesOfDay {
 		c.time, c.unit = t.Calendar().Short, "time"
 	}
 	c.node = 3 + len(c.time(s.End.Now())) + 2

@@ -187,7 +187,7 @@ func (p *page) states(m replay.MachineView) {
 	}
 
 	began := human.Micros(m.Born()) + " s"
-	if p.v.Timeline().Derived() {
+	if p.v.Records().TimesOfDay {
 		began = m.Calendar().Short(m.Born())
 	}
 	p.pair(theme.Soft, "began at", theme.Soft, began)

@@ -41,7 +41,7 @@ func (p *View) readFacts(s *pane.Scene) {
 	p.addRoles(s)
 	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
 		number: func(n *logdiff.Node) uint64 { return n.State.Term }})
-	knowsZeros := !s.View.Timeline().Traced() // in a trace, no line may have revealed the index
+	knowsZeros := !s.View.Records().InferredState // in a trace, no line may have revealed the index
 	p.addFact(fact{label: "committed", zeros: knowsZeros, number: func(n *logdiff.Node) uint64 { return n.Committed }})
 	applied := "to the FSM, except no-ops"
 	if s.View.Timeline().Traced() {

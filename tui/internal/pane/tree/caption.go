@@ -191,7 +191,7 @@ func stateOf(v replay.View, m replay.MachineView) string {
 
 // wasCutShort reports whether a machine ended with its node. A stored entry survives that, and a trace may only lack the end.
 func wasCutShort(v replay.View, m replay.MachineView) bool {
-	if !m.Abandoned() || m.Interrupted() || v.Timeline().Traced() || m.Kind().Is(m.State(), sm.Final) {
+	if !m.Abandoned() || m.Interrupted() || v.Records().MissingEnds || m.Kind().Is(m.State(), sm.Final) {
 		return false
 	}
 	return !facts.Is(m, catalog.Entry) || m.StateName() == catalog.Created
@@ -213,7 +213,7 @@ func reasonRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 	brief := long
 	if err, _, failed := m.Failure(); failed && replay.Refusal(err) != "" {
 		brief = s.Shown(human.Clip(err, copyWidth)) // an error is shorter than its explanation
-	} else if isForeign := failed && s.View.Timeline().Joined() && catalog.ParseFailure(err) == ""; isForeign {
+	} else if isForeign := failed && s.View.Records().AppTransport && catalog.ParseFailure(err) == ""; isForeign {
 		if cause := human.ErrorCause(err); cause != err { // a real transport or store wraps it
 			return remark{long: long, brief: s.Shown(human.Clip(cause, copyWidth)), matters: true, mayBeCut: true}
 		}

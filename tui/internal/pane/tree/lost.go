@@ -68,7 +68,7 @@ func holdersOf(v replay.View, entry replay.MachineView) string {
 	switch {
 	case len(now) > 0:
 		return entry.Node() + "; still on " + human.JoinAnd(now)
-	case len(ever) == 1 && facts.RecordsOf(v.Timeline()).Faults: // a real server that is not recorded may have had it too
+	case len(ever) == 1 && v.Records().Faults: // a real server that is not recorded may have had it too
 		return ever[0] + " only"
 	}
 	return human.JoinAnd(ever)

@@ -115,7 +115,7 @@ func (r *roots) size() int {
 	return r.kinds.size()
 }
 
-func isTrace(v replay.View) bool { return v.Timeline().Traced() || !v.Timeline().HasRoles() }
+func isTrace(v replay.View) bool { return !v.Records().Raft }
 
 // kindsAt returns the kinds of the group, or nil for all.
 func (r *roots) kindsAt(v replay.View) []*sm.Kind {
