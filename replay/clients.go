@@ -25,7 +25,7 @@ func (v View) RunningClients() int { return stepAt(&v.t.running, v.n) }
 func (v View) Clients() []ClientTally { return v.tally().Clients }
 
 func (v View) tally() (t CallTally) {
-	for _, kind := range clientKinds {
+	for _, kind := range catalog.CallKinds() {
 		for _, m := range v.ByKind(kind) {
 			if !v.RetryOf(m).Known() {
 				t.Add(v.call(v.Of(m)))

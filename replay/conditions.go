@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftscope/replay/cond"
-	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
@@ -119,9 +118,9 @@ func (v View) Saw(c cond.Cond) string {
 		}
 		return "the states are equal"
 	case cond.Answered:
-		return v.sawOpen("every request has its response", requestKinds)
+		return v.sawOpen("every request has its response", catalog.UserRequestKinds())
 	case cond.Idle:
-		return v.sawOpen("nothing is in flight", slices.Concat(requestKinds, busyKinds))
+		return v.sawOpen("nothing is in flight", slices.Concat(catalog.UserRequestKinds(), busyKinds))
 	case cond.Violation:
 		return v.sawBroken(c.Rule)
 	case cond.Violations:
@@ -189,8 +188,5 @@ var markWords = map[cond.Mark]string{
 	cond.Config: "configuration", cond.Voters: "voters:",
 }
 
-var (
-	clientKinds  = []*sm.Kind{catalog.Exec, catalog.Read}
-	requestKinds = []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore}
-	busyKinds    = append(catalog.DiskKinds(), catalog.AppendRPC, catalog.InstallRPC)
-)
+// busyKinds are the operations that keep a cluster from being idle, besides the requests of users.
+var busyKinds = slices.Concat(catalog.DiskKinds(), catalog.ReplicatingKinds())

@@ -25,7 +25,9 @@ func (t *Timeline) retried(cause *Machine, role string, event uint32) {
 }
 
 // unanswered returns how many calls have no answer or will be retried.
-func (v View) unanswered() int { return v.open(requestKinds) + int(stepAt(&v.t.retrying, v.n)) }
+func (v View) unanswered() int {
+	return v.open(catalog.UserRequestKinds()) + int(stepAt(&v.t.retrying, v.n))
+}
 
 // RetryOf returns the failed call that this one retries, or the zero view.
 func (v View) RetryOf(call *Machine) MachineView { return v.Of(call).retried(false) }

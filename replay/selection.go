@@ -144,20 +144,11 @@ func (s *selector) index(from, to uint64) {
 	}
 }
 
-func isBusy(k *Kind) bool {
-	switch k.model {
-	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Entry, catalog.Append, catalog.AppendRPC, catalog.AppendFollower, catalog.Heartbeat,
-		catalog.FSMApply:
-		return true
-	}
-	return false
-}
-
 // operations keeps the machines that may still move, and the newest ones of each kind.
 func (s *selector) operations() {
 	for _, k := range items(&s.t.kindList) {
 		far := toAll
-		if k.model == catalog.Node || k.model == catalog.Replication { // all that happens on a node is their effect
+		if catalog.IsLongLived(k.model) { // all that happens on a node is their effect
 			far = 0
 		}
 		for _, m := range k.openings.open {
@@ -168,7 +159,7 @@ func (s *selector) operations() {
 				s.keep(m, 0)
 			}
 		}
-		if far != 0 && !isBusy(k) {
+		if far != 0 && !catalog.IsFrequent(k.model) {
 			far = toCauses
 		}
 		for _, g := range items(&k.groups) {
@@ -196,7 +187,7 @@ func (s *selector) queues() {
 
 // newest keeps the newest machines of a group, and the late messages in it.
 func (s *selector) newest(g *group, far reach) {
-	all, busy := items(&g.machines), isBusy(g.kind)
+	all, busy := items(&g.machines), catalog.IsFrequent(g.kind.model)
 	count := busyKept
 	if !busy {
 		awaited := len(all) - len(born(all, s.waitsSince)) // an open write may have waited for these

@@ -39,6 +39,7 @@ type Kind struct {
 	allowed [StatesMax]uint64 // allowed[from] has bit to set if the move is allowed
 	flags   [StatesMax]Flags
 	byName  map[string]State
+	traits  uint32
 }
 
 // Build checks a spec and makes a kind from a copy of it. If the spec contradicts
@@ -78,6 +79,18 @@ func (k *Kind) Name() string { return k.spec.Name }
 
 // Doc returns what an instance of the kind stands for.
 func (k *Kind) Doc() string { return k.spec.Doc }
+
+// SetTraits stores bits whose meaning is up to the package that declares the kind. They are no part of the spec, so
+// they are never recorded. Only that package may call it, and only while it is initialized.
+func (k *Kind) SetTraits(bits uint32) { k.traits = bits }
+
+// Traits returns the bits of SetTraits, or 0 for nil.
+func (k *Kind) Traits() uint32 {
+	if k == nil {
+		return 0
+	}
+	return k.traits
+}
 
 // Len returns the number of states.
 func (k *Kind) Len() int { return len(k.spec.States) }

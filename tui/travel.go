@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"raftscope/internal/debugger"
-	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/voters"
 	"raftscope/replay"
 	"raftscope/replay/grammar"
@@ -113,7 +112,7 @@ func (m *Model) turn(dir int) {
 }
 
 func isRequest(m replay.MachineView) bool {
-	return facts.Is(m, catalog.Exec) || facts.Is(m, catalog.Read)
+	return m.Known() && catalog.IsCall(m.Kind().Model())
 }
 
 // runToNotable runs the cluster until something happens that matters.

@@ -164,7 +164,7 @@ func (m *Model) explainFailure(node string) {
 
 // newestFailedCall returns the call to a node, or to any, that began last among those that have failed. It may be the zero view.
 func newestFailedCall(v replay.View, node string) (newest replay.MachineView) {
-	for _, kind := range []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore} {
+	for _, kind := range catalog.UserRequestKinds() {
 		for call := range v.Recent(kind, node, searchedMax) {
 			if !call.Failed() {
 				continue

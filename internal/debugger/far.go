@@ -144,7 +144,7 @@ func lacks(t *replay.Timeline, id sm.ID) bool {
 		return t.LacksTree(id) // a new copy of an old entry
 	}
 	m := t.Machine(id)
-	return m == nil || m.Kind().Model() != catalog.Node && m.Kind().Model() != catalog.Replication
+	return m == nil || !catalog.IsLongLived(m.Kind().Model())
 }
 
 // ToMachine finds a machine anywhere in the run, and then calls show. If the machine is born later, it goes to when it had ended.

@@ -11,10 +11,7 @@ import (
 )
 
 // headKinds are the operations whose trees explain a hit below them.
-var headKinds = []*sm.Kind{
-	catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore,
-	catalog.Election, catalog.Truncate, catalog.Snapshot, catalog.InstallRPC,
-}
+var headKinds = append(catalog.UserRequestKinds(), catalog.Election, catalog.Truncate, catalog.Snapshot, catalog.InstallRPC)
 
 // FocusOfHit returns what to show for a breakpoint's hit at position i. It only depends on the events, so a hit looks the same
 // however the user gets there. Both are 0 if the event has no machine.

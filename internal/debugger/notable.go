@@ -128,7 +128,7 @@ func isProgress(t *replay.Timeline, i int) bool {
 	switch m := t.Machine(e.Machine); {
 	case m == nil || e.Type != sm.Born && e.Type != sm.Moved || len(t.BrokenAt(i)) > 0:
 		return false
-	case isAdmin(m):
+	case catalog.IsAdminRequest(m.Kind().Model()):
 		return !m.Kind().Is(e.State, sm.Final)
 	case m.Kind().Model() == catalog.Node && (e.Type == sm.Born || m.Kind().Is(e.State, sm.Final)):
 		return false
@@ -140,11 +140,6 @@ func isProgress(t *replay.Timeline, i int) bool {
 	return false
 }
 
-func isAdmin(m *replay.Machine) bool {
-	kind := m.Kind().Model()
-	return kind == catalog.ConfigChange || kind == catalog.Transfer || kind == catalog.UserRestore
-}
-
 // SubjectAt returns the machine to show for the notable event at position i. If an administrator's request moves in the
 // same instant, it is that request: a leader that steps down, or a write that fails, is only its effect. For a new leader, it is the
 // election that made it one.
@@ -152,7 +147,7 @@ func SubjectAt(t *replay.Timeline, i int) sm.ID {
 	from, to := narrate.Bounds(t, i)
 	for k := t.NextNotable(from-1, 1); k >= 0 && k < to && len(t.BrokenAt(i)) == 0; k = t.NextNotable(k, 1) {
 		e := t.Event(k)
-		if m := t.Machine(e.Machine); m != nil && isAdmin(m) && e.Type != sm.Born {
+		if m := t.Machine(e.Machine); m != nil && catalog.IsAdminRequest(m.Kind().Model()) && e.Type != sm.Born {
 			return m.ID()
 		}
 	}

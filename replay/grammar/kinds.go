@@ -26,14 +26,7 @@ var kinds = sync.OnceValue(func() []cond.Kind {
 })
 
 // MessageKinds returns the kinds of messages that rules can select.
-func MessageKinds() []string {
-	return []string{"append-rpc", "heartbeat", "vote-rpc", "prevote-rpc", "install-rpc", "timeout-now"}
-}
+func MessageKinds() []string { return catalog.KindNames(catalog.MessageKinds()) }
 
 // DiskKinds returns the kinds of disk operations that rules can select.
-func DiskKinds() (names []string) {
-	for _, k := range catalog.DiskKinds() {
-		names = append(names, k.Name())
-	}
-	return names
-}
+func DiskKinds() []string { return catalog.KindNames(catalog.DiskKinds()) }

@@ -57,7 +57,7 @@ func (p *pins) lifetimeSpans(k keyframe.Keyframe) (all []span, err error) {
 		}
 
 		from, to := p.spanOf(v, root)
-		isOnlyItsStart := isLongLived(root) && to-from >= lifetimeMax // the start of a node's life explains little of it
+		isOnlyItsStart := catalog.IsLongLived(root.Kind().Model()) && to-from >= lifetimeMax // the start of a node's life explains little of it
 		if from < k.Events && !isOnlyItsStart {
 			all = append(all, span{from, to})
 		}
@@ -105,11 +105,6 @@ func (p *pins) withoutBacklog(k keyframe.Keyframe) keyframe.Keyframe {
 	return k
 }
 
-// isLongLived reports whether a machine has events for as long as a node runs or leads.
-func isLongLived(m replay.MachineView) bool {
-	return m.Kind().Model() == catalog.Node || m.Kind().Model() == catalog.Replication
-}
-
 // firstAttempt returns the oldest attempt of a call. For other machines, it returns the same one.
 func firstAttempt(v replay.View, id sm.ID) sm.ID {
 	for m := v.Machine(id); m.Known(); m = v.RetryOf(m.Machine) {
@@ -140,7 +135,7 @@ func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
 	to = decided
 	then := v.Timeline().At(limit)
 	for id := range p.links {
-		if m := then.Machine(id); m.Known() && !isLongLived(m) {
+		if m := then.Machine(id); m.Known() && !catalog.IsLongLived(m.Kind().Model()) {
 			synced := then.Caching(m.Machine).Event // a cached copy has no event for that
 			to = max(to, afterLastEvent(m), synced)
 		}

@@ -204,6 +204,7 @@ func (p *pins) carried(window int, wanted func(*sm.Event) bool, do func(keyframe
 	})
 }
 
+// isCall goes by the name of a kind. So unlike catalog.IsCall, it includes the statements of dqlite.
 func isCall(kind string) bool { return kind == catalog.Exec.Name() || kind == catalog.Read.Name() }
 
 func entryOf(e *sm.Event) (at catalog.Position, ok bool) {

@@ -89,9 +89,6 @@ var Read = sm.MustBuild(sm.KindSpec{
 	},
 })
 
-// IsCall reports whether a kind stands for clients' writes or reads.
-func IsCall(k *sm.Kind) bool { return k == Exec || k == Read }
-
 // The states of Apply.
 const (
 	ApplyQueued sm.State = iota

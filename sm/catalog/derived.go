@@ -1,10 +1,6 @@
 package catalog
 
-import (
-	"slices"
-
-	"raftscope/sm"
-)
+import "raftscope/sm"
 
 // This file has the kinds of a run that is derived from server logs. Logs show much less than probes do: no messages, no entries
 // and no commit index. So these kinds only have the states that lines can prove.
@@ -150,8 +146,6 @@ var LoggedFinding = sm.MustBuild(sm.KindSpec{
 	},
 })
 
-var derived = [...]*sm.Kind{LoggedStory, LoggedServer, LoggedLine, LoggedElection, LoggedSilence, LoggedFinding}
-
 // DerivedSpecs returns the descriptions of the kinds of a run that is derived from server logs.
 func DerivedSpecs() (specs []sm.KindSpec) {
 	for _, k := range derived {
@@ -159,6 +153,3 @@ func DerivedSpecs() (specs []sm.KindSpec) {
 	}
 	return specs
 }
-
-// IsDerived reports whether a kind is one of those.
-func IsDerived(k *sm.Kind) bool { return slices.Contains(derived[:], k) }

@@ -18,7 +18,9 @@
 // Dqlite returns those of another program, whose traces can be imported. DerivedSpecs returns those of a run that is derived from
 // server logs, and JoinedSpecs those of a run that is joined from the recordings of real servers.
 //
-// It also has the texts that events carry, like Label, Rejection and Hold. Writers call String and
+// kind_traits.go has a row for each kind, with the traits that it shares with others. kind_recipe.go says how to add a kind.
+//
+// The package also has the texts that events carry, like Label, Rejection and Hold. Writers call String and
 // readers call the type's parser. These texts are file format, so no other package spells them out.
 //
 // The kinds are only data: the states, the moves between them, and what they mean. The docs
@@ -32,17 +34,8 @@ import (
 	"raftscope/sm"
 )
 
-var all = [...]*sm.Kind{
-	Exec, Read, Apply, ConfigChange, Transfer, UserRestore,
-	Entry,
-	Append, Truncate, DiskBarrier, Compact, Meta,
-	Snapshot, Restore,
-	AppendRPC, Heartbeat, VoteRPC, PreVoteRPC, InstallRPC, TimeoutNow, AppendFollower, Vote, Install,
-	Replication, Election, Node,
-}
-
 // All returns the kinds, in the order in which a write reaches them.
-func All() []*sm.Kind { return append([]*sm.Kind(nil), all[:]...) }
+func All() []*sm.Kind { return slices.Clone(all) }
 
 // Specs returns the descriptions of the kinds that recordings contain, in the same order.
 func Specs() []sm.KindSpec {
@@ -56,8 +49,8 @@ func Specs() []sm.KindSpec {
 // Of returns the kind that a recording describes, or nil. Recordings of other versions may have some states more or less, and
 // dqlite gives other states to kinds of the same name. So the name and the first state count.
 func Of(spec sm.KindSpec) *sm.Kind {
-	for _, k := range slices.Concat(all[:], dqlite[:], derived[:], joined[:]) {
-		if k.Name() == spec.Name && len(spec.States) > 0 && k.StateName(0) == spec.States[0].Name {
+	for _, row := range kindTable {
+		if k := row.kind; k.Name() == spec.Name && len(spec.States) > 0 && k.StateName(0) == spec.States[0].Name {
 			return k
 		}
 	}

@@ -1,16 +1,17 @@
 package catalog
 
-import "raftscope/sm"
+import (
+	"slices"
 
-// dqlite are the kinds of machines in the traces of dqlite, a C database with a raft of its own. Their states have the
+	"raftscope/sm"
+)
+
+// This file has the kinds of machines in the traces of dqlite, a C database with a raft of its own. Their states have the
 // names that dqlite prints, so most are in capitals.
-var dqlite = [...]*sm.Kind{
-	DqliteExec, DqliteNewExec, DqliteApply, DqliteEntry, DqliteAppendFollower, DqliteAppend, DqliteTrunc, DqliteFixtureAppend, DqliteFixtureTrunc,
-}
 
 // Dqlite returns the kinds of machines in the traces of dqlite, in the order in which a write reaches them. Two are named
 // exec: dqlite has changed its states.
-func Dqlite() []*sm.Kind { return append([]*sm.Kind(nil), dqlite[:]...) }
+func Dqlite() []*sm.Kind { return slices.Clone(dqlite) }
 
 // DqliteExec is an SQL statement in the dqlite of 2024.
 var DqliteExec = sm.MustBuild(sm.KindSpec{

@@ -26,9 +26,6 @@ var counterparts = map[*sm.Kind]counterpart{
 	DqliteFixtureTrunc:   {Truncate, map[string]string{"START": Deleting, "END": Done, "FAIL": Failed}},
 }
 
-// IsDqlite reports whether a kind is one of Dqlite.
-func IsDqlite(k *sm.Kind) bool { return slices.Contains(dqlite[:], k) }
-
 // Ordinary returns the kind of All that does the job of a kind of dqlite. It returns other kinds as they are.
 func Ordinary(k *sm.Kind) *sm.Kind {
 	if c, ok := counterparts[k]; ok {

@@ -1,10 +1,6 @@
 package catalog
 
-import (
-	"strings"
-
-	"raftscope/sm"
-)
+import "strings"
 
 // Verbs of a Fault.
 const (
@@ -76,13 +72,4 @@ func ParseFault(text string) (f Fault, ok bool) {
 // Over reports whether the operation has ended.
 func (f Fault) Over() bool {
 	return f.Verb == FaultFailed || f.Verb == FaultCrashed || f.Verb == FaultDropped
-}
-
-// IsMessage reports whether a kind stands for messages, as the sender sees them.
-func IsMessage(k *sm.Kind) bool {
-	switch k {
-	case AppendRPC, Heartbeat, VoteRPC, PreVoteRPC, InstallRPC, TimeoutNow:
-		return true
-	}
-	return false
 }

@@ -68,8 +68,6 @@ var FSMApply = sm.MustBuild(sm.KindSpec{
 	},
 })
 
-var joined = [...]*sm.Kind{Join, JoinedServer, FSMApply}
-
 // JoinedSpecs returns the descriptions of the kinds of a joined run: those of Specs, and those above. No doc speaks of a simulation.
 func JoinedSpecs() []sm.KindSpec {
 	specs := Specs()

@@ -67,14 +67,11 @@ func (t *Tree) isOthers(m replay.MachineView) bool {
 		return true
 	}
 
-	switch m.Kind().Model() {
-	case catalog.Entry:
+	kind := m.Kind().Model()
+	if kind == catalog.Entry {
 		return !t.Has(m) && !t.isRival(m.Machine)
-	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Append,
-		catalog.AppendRPC, catalog.AppendFollower, catalog.Heartbeat, catalog.FSMApply:
-		return !t.Has(m)
 	}
-	return false
+	return catalog.IsFrequent(kind) && !t.Has(m)
 }
 
 // isRival reports whether no log can have both an entry and one of the write, or whether it may be another copy.

@@ -129,7 +129,7 @@ func explainCall(v replay.View, attempt replay.MachineView, path []latency.Stret
 
 // Explains reports whether a machine can have a reason. It may be the zero view.
 func Explains(v replay.View, m replay.MachineView) bool {
-	isWrite := facts.Is(m, catalog.Exec) || facts.Is(m, catalog.ConfigChange)
+	isWrite := m.Known() && catalog.IsProposing(m.Kind().Model())
 	if !isWrite || !v.Records().Raft {
 		return false
 	}

@@ -92,7 +92,7 @@ type Table struct {
 
 // CanShow reports whether a machine is a request that has an entry, or is about to get one. It may be the zero view.
 func CanShow(v replay.View, m replay.MachineView) bool {
-	if !m.Known() || m.Kind().Ordinary() != catalog.Exec && !facts.Is(m, catalog.ConfigChange) {
+	if !m.Known() || !catalog.IsProposing(m.Kind().Ordinary()) {
 		return false
 	}
 

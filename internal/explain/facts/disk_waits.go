@@ -167,7 +167,7 @@ func DiskBehind(v replay.View, op replay.MachineView, limit int) (_ []DiskWait, 
 		blocksRaft = append(blocksRaft, wait.Machine)
 	}
 
-	for _, kind := range [...]*sm.Kind{catalog.AppendFollower, catalog.Vote, catalog.Install} {
+	for _, kind := range catalog.HandlingKinds() {
 		for _, request := range meanwhile(kind) {
 			from := max(request.Born(), op.Born())
 			to := min(Entered(v, request, catalog.Processing), lifeEnd(v, request), end)

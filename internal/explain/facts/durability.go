@@ -32,7 +32,7 @@ const (
 
 // DurabilityOf returns that of any machine.
 func DurabilityOf(v replay.View, op replay.MachineView) Durability {
-	if !Is(op, catalog.Append) && !Is(op, catalog.Meta) && !Is(op, catalog.Truncate) && !Is(op, catalog.Compact) {
+	if !op.Known() || !catalog.IsStoreWrite(op.Kind().Model()) {
 		return Synced
 	}
 	node := op.Node()

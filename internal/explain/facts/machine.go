@@ -97,7 +97,7 @@ func IndexOf(entry *replay.Machine) uint64 {
 
 // IsHandling reports whether m is what the receiver of a request does with it.
 func IsHandling(m replay.MachineView) bool {
-	return Is(m, catalog.AppendFollower) || Is(m, catalog.Vote) || Is(m, catalog.Install)
+	return m.Known() && catalog.IsHandling(m.Kind().Model())
 }
 
 // LastIndexOf returns the index up to which the logs match if an AppendEntries succeeds.

@@ -25,8 +25,6 @@ import (
 // orphansMax is how many of a life's last requests of a kind can still get a response. A pipeline has at most 130 in flight.
 const orphansMax = 256
 
-var requestKinds = []*sm.Kind{catalog.AppendRPC, catalog.Heartbeat, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow}
-
 // unseenCount adds up the matches of a rule for responses that have no event.
 type unseenCount struct {
 	faultlist.Unseen
@@ -104,7 +102,7 @@ func (c *unseenCount) addLife(life replay.MachineView, ended sm.Time) {
 		c.doubt()
 	}
 
-	for _, kind := range requestKinds {
+	for _, kind := range catalog.MessageKinds() {
 		if !selectsKind(c.rule, kind) {
 			continue
 		}

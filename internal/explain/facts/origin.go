@@ -44,7 +44,7 @@ func removalOf(v replay.View, m replay.MachineView) replay.MachineView {
 	switch {
 	case Is(m, catalog.AppendFollower):
 		return Truncation(v, m)
-	case (Is(m, catalog.Truncate) || Is(m, catalog.Compact)) && !Is(CauseAs(v, m, catalog.TruncatesBy), catalog.AppendFollower):
+	case m.Known() && catalog.IsRemoval(m.Kind().Model()) && !Is(CauseAs(v, m, catalog.TruncatesBy), catalog.AppendFollower):
 		return m
 	}
 	return replay.MachineView{}

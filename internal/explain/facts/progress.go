@@ -49,7 +49,7 @@ type Progress struct {
 
 // ProgressOf returns the progress of a write or a configuration change. ok is false for other machines.
 func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
-	isWrite := Is(call, catalog.Exec) || Is(call, catalog.ConfigChange)
+	isWrite := call.Known() && catalog.IsProposing(call.Kind().Model())
 	if !isWrite || !v.Records().Raft {
 		return p, false
 	}

@@ -69,7 +69,7 @@ func follows(v replay.View, request replay.MachineView, since, until int, test f
 
 // IsReplication reports whether a machine is a leader's request with entries or with a snapshot. It may be the zero view.
 func IsReplication(m replay.MachineView) bool {
-	return Is(m, catalog.AppendRPC) || Is(m, catalog.InstallRPC)
+	return m.Known() && catalog.IsReplicating(m.Kind().Model())
 }
 
 // EndsAlike reports whether a finished request has ended like an earlier one since an event.

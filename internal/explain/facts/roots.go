@@ -27,7 +27,7 @@ func ZeroOf(v replay.View, m replay.MachineView, preferred sm.ID) replay.Machine
 	zero := m
 	for _, cause := range slices.Backward(Origin(v, m, preferred)) {
 		c := v.Of(cause)
-		lastsForMostOfRun := Is(c, catalog.Node) || Is(c, catalog.Replication)
+		lastsForMostOfRun := c.Known() && catalog.IsLongLived(c.Kind().Model())
 		if lastsForMostOfRun || c.Born() > zero.Born() { // the clocks of real servers can differ
 			break
 		}

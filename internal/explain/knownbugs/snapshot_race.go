@@ -68,7 +68,7 @@ func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
 // endOfWrites returns the end of the writes that a node makes from a moment on, without a pause. Raft's main goroutine
 // picks its next job at random, so a snapshot may have to wait for all of them.
 func (s *scene) endOfWrites(node string, from sm.Time) sm.Time {
-	for _, kind := range []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Compact, catalog.Meta} {
+	for _, kind := range catalog.StoreWriteKinds() {
 		for write := range newestFirst(s.View, kind, node) {
 			if write.Born() == from && write.Since() > from {
 				return s.endOfWrites(node, write.Since())

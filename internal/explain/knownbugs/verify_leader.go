@@ -47,7 +47,7 @@ func (s *scene) confirmations() (c confirmations) {
 		return c
 	}
 	read := s.Machine(s.Violation.Machines[0])
-	if !facts.Is(read, catalog.Read) && !facts.Is(read, catalog.Exec) || read.Text(catalog.AttrPath) != catalog.PathVerify {
+	if !read.Known() || !catalog.IsCall(read.Kind().Model()) || read.Text(catalog.AttrPath) != catalog.PathVerify {
 		return c
 	}
 	before, wait := s.before(read), s.waitOf(read)

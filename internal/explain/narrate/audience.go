@@ -61,7 +61,7 @@ func (a audience) listsViolation(t *replay.Timeline, i int) bool {
 func plainName(v replay.View, m replay.MachineView) string {
 	kind := m.Kind().Model()
 	switch {
-	case isCall(kind):
+	case catalog.IsUserRequest(kind):
 		return called(m)
 	case catalog.IsDisk(kind), catalog.IsMessage(kind):
 		return OperationWords(v, m, false)

@@ -8,6 +8,7 @@ import (
 	"raftscope/internal/base/human"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/sm/catalog"
 )
 
 // Condition words a condition as a clause that can follow "until".
@@ -150,7 +151,7 @@ func refWords(v replay.View, ref cond.Ref) string {
 		return "the newest " + ref.Kind + on
 	case ref.Form == cond.EntryAt:
 		return entryOf(ref.Term, ref.Index) + on
-	case m.Known() && isCall(m.Kind().Model()):
+	case m.Known() && catalog.IsUserRequest(m.Kind().Model()):
 		return called(m)
 	case m.Known() && ref.Form == cond.ByID:
 		return plainName(v, m)

@@ -122,7 +122,7 @@ func (c *coming) retries(pending []replay.Pending) {
 	}
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)
-		if kind := m.Kind().Model(); (kind == catalog.AppendRPC || kind == catalog.InstallRPC) && c.getsNoAnswer(m) {
+		if catalog.IsReplicating(m.Kind().Model()) && c.getsNoAnswer(m) {
 			leader, peer := endsOf(m)
 			c.add(0, p.Machine, result{leader + " gets no response from", []string{peer}, ""})
 		}

@@ -152,7 +152,7 @@ func withViolation(v replay.View, f finding, w replay.MachineView) finding {
 
 // BrokenBy returns the newest violation that involves a machine, or the entry of a request.
 func BrokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) {
-	if b, ok = v.BrokenBy(m.Machine); ok || !isCall(m.Kind().Model()) {
+	if b, ok = v.BrokenBy(m.Machine); ok || !catalog.IsUserRequest(m.Kind().Model()) {
 		return b, ok
 	}
 	return v.BrokenBy(v.Outcome(m.Machine).Entry)
@@ -194,7 +194,7 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 		return nodeFinding(v, m)
 	}
 	switch kind := m.Kind().Model(); {
-	case isCall(kind):
+	case catalog.IsUserRequest(kind):
 		return callFinding(v, m, path)
 	case catalog.IsMessage(kind):
 		return messageFinding(v, m)

@@ -38,7 +38,7 @@ func violationSeenFrom(v replay.View, b rules.Violation) (text, more string) {
 // that matters more.
 func hasOutlivedStall(v replay.View, m replay.MachineView, b rules.Violation) bool {
 	stall, ok := facts.HeldStallOf(b)
-	if !ok || !isCall(m.Kind().Model()) {
+	if !ok || !catalog.IsUserRequest(m.Kind().Model()) {
 		return false
 	}
 

@@ -172,7 +172,7 @@ func changeWaits(v replay.View, m replay.MachineView, what string) finding {
 // applyFinding describes a request to raft like the call that made it.
 func applyFinding(v replay.View, m replay.MachineView) finding {
 	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
-		if call := facts.CauseAs(v, m, role); call.Known() && isCall(call.Kind().Model()) {
+		if call := facts.CauseAs(v, m, role); call.Known() && catalog.IsUserRequest(call.Kind().Model()) {
 			return callFinding(v, call, nil)
 		}
 	}

@@ -272,7 +272,7 @@ func (s *scene) crashAt(c *change) string {
 func afterRestart(op *change) string {
 	done := op.m.DoneAnyway()
 	first, last, _ := op.m.Range()
-	switch removes := op.kind == catalog.Truncate || op.kind == catalog.Compact; {
+	switch removes := catalog.IsRemoval(op.kind); {
 	case op.kind == catalog.Restore: // it only reads
 		return ""
 	case removes && done:
@@ -293,7 +293,7 @@ func (s *scene) describeShutdowns() {
 			c.described = true
 			s.say(rankLife, beginsShutdown(s.after, c.node))
 		}
-		if c.abandoned && isCall(c.kind) && s.after.Outcome(c.m.Machine).Never {
+		if c.abandoned && catalog.IsUserRequest(c.kind) && s.after.Outcome(c.m.Machine).Never {
 			c.described = true
 			names = append(names, called(c.m))
 		}

@@ -26,15 +26,6 @@ func quoted(result string) string {
 	return `"` + result + `"`
 }
 
-// isCall reports whether a kind stands for requests of clients or users.
-func isCall(kind *sm.Kind) bool {
-	switch kind {
-	case catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
-		return true
-	}
-	return false
-}
-
 // longestPart names the parts that took most of the time of a write: "half of it was n1's disk".
 func longestPart(path []latency.Stretch, took sm.Time) string {
 	most, spent := latency.Most(path)

@@ -4,7 +4,6 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/replay/cond"
-	"raftscope/sm/catalog"
 )
 
 // MissingForScreen is Missing for the learner. A teacher's report keeps where logs or data differ, which has hashes, and terms and
@@ -15,7 +14,8 @@ func (task *Task) MissingForScreen(v replay.View, from int) string {
 		if words := stillDiffers(c); words != "" && !v.Holds(c) && missing == v.Saw(c) {
 			return words
 		}
-		if m := v.Find(machineOf(c)); isHandler(m) && missing == instead(v, c, m) {
+		// The label of a node's work on a request says what the node does, so no sentence can begin with it.
+		if m := v.Find(machineOf(c)); facts.IsHandling(m) && missing == instead(v, c, m) {
 			return ""
 		}
 	}
@@ -31,9 +31,4 @@ func stillDiffers(c cond.Cond) string {
 		return "the nodes do not have the same data"
 	}
 	return ""
-}
-
-// isHandler reports whether a machine is a node's work on a request. Its label says what the node does, so no sentence can begin with it.
-func isHandler(m replay.MachineView) bool {
-	return facts.Is(m, catalog.AppendFollower) || facts.Is(m, catalog.Vote) || facts.Is(m, catalog.Install)
 }

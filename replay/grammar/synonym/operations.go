@@ -18,13 +18,13 @@ import (
 
 // Operations are the names that break and run until know besides Events. As with hold, the clock stops where the operation begins.
 var Operations = []Event{
-	{"disk", "a node begins a disk operation", begins(diskKinds()...), "disks|io|storage, disk operation|operations"},
+	{"disk", "a node begins a disk operation", begins(catalog.KindNames(catalog.DiskKinds())...), "disks|io|storage, disk operation|operations"},
 	{"meta", "a node begins to write its term or vote", begins("meta"), ""},
 	{"current-term", "a node begins to write its term", begins("meta") + " text:CurrentTerm", ""},
 	{"last-vote-term", "a node begins to write the term of its vote", begins("meta") + " text:LastVoteTerm", ""},
 	{"last-vote-cand", "a node begins to write the candidate of its vote", begins("meta") + " text:LastVoteCand", ""},
 	{"compact", "a node begins to compact its log", begins("compact"), "compaction|compacts, compacts entry|entries"},
-	{"message", "a node sends a request", begins("append-rpc", "heartbeat", "vote-rpc", "prevote-rpc", "install-rpc", "timeout-now"), "messages|rpc|rpcs"},
+	{"message", "a node sends a request", begins(catalog.KindNames(catalog.MessageKinds())...), "messages|rpc|rpcs"},
 	{"heartbeat", "a leader sends a recorded heartbeat", begins("heartbeat"), "heartbeats"},
 	{"prevote-rpc", "a candidate sends a pre-vote request", begins("prevote-rpc"), "prevote|prevotes|pre-vote, pre-vote|prevote request"},
 	{"install-rpc", "a leader sends a snapshot", begins("install-rpc"), "snapshot|install|installsnapshot"},
@@ -61,13 +61,6 @@ var operationNames = func() table {
 	}
 	return newTable(append(rows, row{begins("entry"), "entry?"}, row{begins("restore"), "loads snapshot?"}))
 }()
-
-func diskKinds() (names []string) {
-	for _, k := range catalog.DiskKinds() {
-		names = append(names, k.Name())
-	}
-	return names
-}
 
 // begins returns the condition for the birth of an operation of some kinds.
 func begins(kinds ...string) string { return join(anyOf("kind:", kinds), born) }

@@ -58,7 +58,7 @@ func (m *matcher) repeats(i int) bool {
 	}
 
 	kind := before.Kind().Model()
-	isLasting := kind == catalog.Node || kind == catalog.Replication
+	isLasting := catalog.IsLongLived(kind)
 	isKept := before.Open() && kind != catalog.Entry
 	for _, position := range slices.Backward(before.Events()) {
 		k := int(position)

@@ -52,7 +52,7 @@ var plainKinds = map[traits][]*sm.Kind{
 	isRead:     {catalog.Read},
 	isElection: {catalog.Election, catalog.LoggedElection},
 	isRemoval:  catalog.WithAliases(catalog.Truncate),
-	isRequest:  {catalog.ConfigChange, catalog.Transfer, catalog.UserRestore},
+	isRequest:  catalog.AdminRequestKinds(),
 	isSnapshot: {catalog.Snapshot, catalog.Restore, catalog.InstallRPC},
 }
 

@@ -132,7 +132,7 @@ func kindOf(k *sm.Kind) spanKind {
 	switch own := catalog.ByName(k.Name()); {
 	case catalog.IsMessage(own):
 		return client
-	case own == catalog.AppendFollower || own == catalog.Vote || own == catalog.Install:
+	case catalog.IsHandling(own):
 		return server
 	}
 	return internal

@@ -41,24 +41,21 @@ func stepOf(kind *sm.Kind) string {
 	case catalog.DqliteTrunc.Name():
 		return stepDisk
 	}
-	switch k := catalog.ByName(kind.Name()); k {
-	case catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore:
+	switch k := catalog.ByName(kind.Name()); {
+	case catalog.IsUserRequest(k):
 		return stepRequest
-	case catalog.Apply:
+	case k == catalog.Apply:
 		return stepApply
-	case catalog.Entry:
+	case k == catalog.Entry:
 		return stepEntry
-	case catalog.AppendFollower, catalog.Vote, catalog.Install:
+	case catalog.IsHandling(k):
 		return stepReceived
-	default:
-		if catalog.IsMessage(k) {
-			return stepSent
-		}
-		if catalog.IsDisk(k) || k == catalog.DiskBarrier {
-			return stepDisk
-		}
-		return stepOther
+	case catalog.IsMessage(k):
+		return stepSent
+	case catalog.IsDisk(k), k == catalog.DiskBarrier:
+		return stepDisk
 	}
+	return stepOther
 }
 
 // group is a node or the cluster.

@@ -16,10 +16,12 @@ import (
 // A node causes nothing by itself. So its tree lists what it has done lately, below a lane for its disk.
 
 // work are the kinds of machines that such a tree lists.
-var work = append([]*sm.Kind{
-	catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election,
-	catalog.AppendRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.AppendFollower, catalog.Vote, catalog.Install,
-}, disks...)
+var work = slices.Concat(
+	catalog.UserRequestKinds(),
+	[]*sm.Kind{catalog.Election, catalog.AppendRPC, catalog.InstallRPC, catalog.TimeoutNow},
+	catalog.HandlingKinds(),
+	disks,
+)
 
 var disks = catalog.WithAliases(catalog.DiskKinds()...)
 

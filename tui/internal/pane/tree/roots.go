@@ -23,11 +23,13 @@ type group struct {
 	kinds []*sm.Kind // nil: all
 }
 
-// groups are the choices. The first one has what people ask about.
+// mainKinds are what people ask about.
+var mainKinds = append(catalog.UserRequestKinds(), catalog.Election, catalog.Truncate, catalog.Snapshot, catalog.Restore, catalog.InstallRPC)
+
+// groups are the choices.
 var groups = [...]group{
-	{"main", "", catalog.WithAliases(catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.Election, catalog.Truncate,
-		catalog.Snapshot, catalog.Restore, catalog.InstallRPC)},
-	{"requests", "All requests", []*sm.Kind{catalog.Exec, catalog.Read, catalog.ConfigChange, catalog.Transfer, catalog.UserRestore}},
+	{"main", "", catalog.WithAliases(mainKinds...)},
+	{"requests", "All requests", catalog.UserRequestKinds()},
 	{"entries", "All entries on all nodes", []*sm.Kind{catalog.Entry}},
 	{"disk", "All disk operations", slices.Concat(disks, catalog.WithAliases(catalog.DiskBarrier))},
 	{"messages", "All messages", []*sm.Kind{catalog.AppendRPC, catalog.VoteRPC, catalog.PreVoteRPC, catalog.InstallRPC, catalog.TimeoutNow, catalog.Heartbeat,
