@@ -16,6 +16,9 @@ type use struct {
 }
 
 // noteDisk counts a machine that begins (1) or ends (-1), if it is an operation of a real disk that blocks raft's main goroutine.
+//
+//raftscope:covers storeWriteKind
+//raftscope:except Compact: raft has another goroutine for it
 func (t *Timeline) noteDisk(m *Machine, event uint32, change int32) {
 	if k := m.model(); k != catalog.Append && k != catalog.Truncate && k != catalog.Meta || !t.Joined() {
 		return

@@ -45,6 +45,7 @@ const LevelPanic = "PANIC"
 // isNotable reports whether a move is notable because of its kind and state.
 func isNotable(k *Kind, e *sm.Event) bool {
 	state := k.StateName(e.State)
+	//raftscope:covers userRequestKind
 	switch k.model {
 	case catalog.Node:
 		return e.Type == sm.Born || state == catalog.Leader || k.StateName(e.From) == catalog.Leader || k.Is(e.State, sm.Final)

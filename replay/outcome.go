@@ -103,6 +103,8 @@ func (v View) outcome(exec MachineView) Outcome {
 	o := Outcome{Told: exec.Text(catalog.AttrTold), Result: exec.Text(catalog.AttrResult), Stored: exec.Text(catalog.AttrStored)}
 	o.Answered = o.Told != "" || exec.final(exec.State())
 	o.Never = exec.Abandoned() && exec.Life() == 0 && !v.t.Records().UnseenClients // a crash answers the embedded cluster's clients
+	//raftscope:covers userRequestKind
+	//raftscope:except proposingKind: their entries have a fate
 	if kind := exec.model(); kind == catalog.Read || kind == catalog.Transfer || kind == catalog.UserRestore {
 		return o
 	}

@@ -42,6 +42,8 @@ func (t *Timeline) proveCommand(next *sm.Event) {
 
 // showsAtOnce reports whether a command always has an event before the next command, unless it is refused.
 func (v View) showsAtOnce(c grammar.Command) bool {
+	//raftscope:covers faultCommand
+	//raftscope:except Cut Bandwidth Freeze Stop Crash Truncate: a missing event is not taken as a refusal of these
 	switch c := c.(type) {
 	case grammar.Write, grammar.Read, grammar.Start, grammar.Restart, grammar.Forge, grammar.Recover, grammar.Change, grammar.Transfer, grammar.Restore:
 		return true

@@ -29,6 +29,7 @@ func (t *Timeline) register(m *Machine, event uint32) {
 	if t.Traced() {
 		t.enroll(m, event)
 	}
+	//raftscope:covers clientCallKind replicatingKind
 	switch m.model() {
 	case catalog.Exec:
 		t.registerClient(m, event, &t.lastExecs)

@@ -142,6 +142,8 @@ func (p *treePrinter) nounOf(m *Machine, name string) string {
 		return name
 	}
 
+	//raftscope:covers diskKind
+	//raftscope:except Append Meta: their names are nouns already
 	switch m.model() {
 	case catalog.Truncate, catalog.Compact, catalog.Snapshot, catalog.Restore:
 		return diskNoun(m)

@@ -46,6 +46,8 @@ func (m *Model) openCreated(id sm.ID) {
 
 // callsForElection reports whether a command has asked for an election, or is a fault that has removed the leader.
 func callsForElection(cmd grammar.Command, before, after replay.View) bool {
+	//raftscope:covers faultCommand
+	//raftscope:except Bandwidth Fault Disk Timeouts CorruptRaft Truncate: they do not remove a leader at once
 	switch cmd.(type) {
 	case grammar.Elect, grammar.Timeout:
 		return true

@@ -63,7 +63,11 @@ func (a awaited) in(v replay.View) (_ replay.MachineView, isFinal bool) {
 }
 
 // causes returns what a command has caused or will cause, nil if that is a request or nothing.
+//
+//raftscope:covers adminRequestKind
 func causes(cmd grammar.Command, v replay.View) *sm.Kind {
+	//raftscope:covers faultCommand
+	//raftscope:except Bandwidth Fault Disk Timeouts CorruptRaft Truncate: they do not remove a leader at once
 	switch cmd.(type) {
 	case grammar.Crash, grammar.Stop, grammar.Freeze, grammar.Cut:
 		if name := v.NewestLeader(); name == "" || v.CutOff(name) || v.Node(name).Frozen {

@@ -21,6 +21,9 @@ import (
 // A held message stays held. The cut stops it, and after the heal its term is too old.
 
 // blocks reports whether a fault stops operations, and does not only slow them down.
+//
+//raftscope:covers faultVerb
+//raftscope:except Delay Duplicate Reorder Corrupt: the operation still completes
 func blocks(f injected.Fault) bool {
 	c, isFault := f.Command.(grammar.Fault)
 	canHitMore := f.Kind == faultlist.Rule && f.End != nil

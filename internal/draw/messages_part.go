@@ -37,6 +37,8 @@ func MessagesAround(ctx context.Context, v replay.View, at sm.Time, opt Options)
 	}
 
 	var sent []sm.Time
+	//raftscope:covers messageKind
+	//raftscope:except Heartbeat: they are sent all the time
 	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.PreVoteRPC, catalog.VoteRPC, catalog.InstallRPC, catalog.TimeoutNow} {
 		for m := range then.Recent(kind, "", messagesBefore) {
 			sent = append(sent, m.Born())

@@ -133,6 +133,7 @@ func (s *Stripper) follow(command string) {
 
 // birth returns the subject and the label of a new machine.
 func (s *Stripper) birth(e *sm.Event) (subject, label string) {
+	//raftscope:covers clientCallKind
 	switch kind := kinds()[e.Kind]; kind {
 	case nil:
 		s.foreign.add(e.Machine)

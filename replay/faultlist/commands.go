@@ -18,6 +18,8 @@ func begin(by Command) (o Origin, ok bool) {
 	}
 
 	o = Origin{Kind: Once, Command: by.Typed, Event: by.Event, From: by.At}
+	//raftscope:covers faultCommand
+	//raftscope:except Truncate Timeout: they do not last
 	switch c := by.Typed.(type) {
 	case grammar.Cut:
 		o.lastsOn(Cut, grammar.Heal(c), linksOf(c)...)
@@ -65,6 +67,8 @@ func (o *Origin) aimsAt(kind Kind, ops grammar.Ops, op sm.ID) {
 
 // endBy ends the faults that a command ends or replaces.
 func (h *History) endBy(by Command) {
+	//raftscope:covers repairCommand
+	//raftscope:except Release: package injected ends a hold with its operation
 	switch c := by.Typed.(type) {
 	case grammar.Heal:
 		links := linksOf(grammar.Cut(c))

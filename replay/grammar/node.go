@@ -59,6 +59,8 @@ func (n Node) Refuses(c Command) error {
 	queue := reason{n.Queue && !n.Stopping, "the queue of NODE is open", "Close it first: disk-queue NODE close"}
 	running := reason{n.Up && !n.Stopping, "NODE is running", "Stop or crash it first"}
 	outside := reason{n.Suffrage == "", "NODE is not a member", "The members are " + n.Members}
+	//raftscope:covers faultCommand repairCommand
+	//raftscope:except Cut Bandwidth Fault Timeouts Heal Release Clear: the state of no node makes them impossible
 	switch c := c.(type) {
 	case Stop:
 		all = []reason{{c.Abrupt && n.Held != "", n.Held + " is held, so NODE cannot stop", "Release it first, or crash the node"},

@@ -119,6 +119,8 @@ func (f Fault) kind() string {
 func (r *Reader) faultOptions(f *Fault) (all []option) {
 	kind := f.kind()
 	after := func(words.Word) { f.After = true }
+	//raftscope:covers faultVerb
+	//raftscope:except Hold Drop Reorder Corrupt: they have no options of their own
 	switch f.Verb {
 	case Delay, Duplicate:
 		all = append(all, option{name: byPrefix, doc: "how long: 200ms, or LO..HI", set: func(v words.Word) { f.By = r.delay(v) }})

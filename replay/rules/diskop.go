@@ -27,6 +27,7 @@ func (w *Watcher) bornDiskOp(e *sm.Event, kind *sm.Kind) {
 	if e.Life != n.life {
 		return
 	}
+	//raftscope:covers removalKind
 	switch kind {
 	case catalog.Truncate, catalog.Compact:
 		if r, ok := catalog.ParseRange(e.Key); ok {
@@ -58,6 +59,7 @@ func (s *diskOp) entered(w *Watcher, e *sm.Event, to state) {
 	if s.n.life != s.life || to != stateDone {
 		return
 	}
+	//raftscope:covers removalKind
 	switch s.kind {
 	case catalog.Truncate, catalog.Compact:
 		s.n.log.endRemoval(s.id)

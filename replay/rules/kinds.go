@@ -75,6 +75,7 @@ func (w *Watcher) stateOf(kind *sm.Kind, at sm.State) state {
 
 // born adds a new machine, if a rule uses its kind.
 func (w *Watcher) born(e *sm.Event) {
+	//raftscope:covers diskKind
 	switch kind := w.kinds[e.Kind]; kind {
 	case catalog.Join:
 		w.joined = true

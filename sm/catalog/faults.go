@@ -62,6 +62,7 @@ func ParseFault(text string) (f Fault, ok bool) {
 	if f.Verb == FaultDelayed && f.How == "" {
 		f.By, f.How = "", f.By
 	}
+	//raftscope:covers recordedFault
 	switch f.Verb {
 	case FaultHeld, FaultFails, FaultFailed, FaultCrashes, FaultCrashed, FaultDropped, FaultDelayed, FaultDuplicated, FaultReordered, FaultCorrupted, FaultLost:
 		return f, true
@@ -70,6 +71,9 @@ func ParseFault(text string) (f Fault, ok bool) {
 }
 
 // Over reports whether the operation has ended.
+//
+//raftscope:covers recordedFault
+//raftscope:except FaultHeld FaultFails FaultCrashes FaultDelayed FaultDuplicated FaultReordered FaultCorrupted FaultLost: the operation ends later
 func (f Fault) Over() bool {
 	return f.Verb == FaultFailed || f.Verb == FaultCrashed || f.Verb == FaultDropped
 }

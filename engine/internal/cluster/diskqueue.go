@@ -80,6 +80,7 @@ func (p *place) isSnapshot() bool { return p.kind == catalog.Snapshot.Name() }
 
 func (p *place) isRestore() bool { return p.kind == catalog.Restore.Name() }
 
+//raftscope:covers removalKind
 func (p *place) isRemoval() bool {
 	return p.kind == catalog.Truncate.Name() || p.kind == catalog.Compact.Name()
 }

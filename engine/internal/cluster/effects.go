@@ -25,6 +25,7 @@ func undoneBy(undo grammar.Command, already bool, lasts func() bool) effect {
 // effectsOf returns the effects that a command is about to have. Each verb that takes for= needs a case.
 func (w *World) effectsOf(cmd grammar.Command) (all []effect) {
 	add := func(undo grammar.Command, lasts func() bool) { all = append(all, undoneBy(undo, lasts(), lasts)) }
+	//raftscope:covers lastingFault
 	switch c := cmd.(type) {
 	case grammar.Cut:
 		for _, l := range linksOf(c) {

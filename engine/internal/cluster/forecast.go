@@ -17,6 +17,8 @@ func (w *World) earliestEnd(m replay.MachineView) (end sm.Time) {
 	if !m.Known() || !m.Open() {
 		return 0
 	}
+	//raftscope:covers diskKind userRequestKind
+	//raftscope:except removalKind Meta Transfer: no estimate is made for them
 	switch m.Kind().Model() {
 	case catalog.Restore:
 		return m.Due()

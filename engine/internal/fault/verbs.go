@@ -13,6 +13,7 @@ import (
 func (o *Op) Do(r Rule) error {
 	o.board.mu.Lock()
 	defer o.board.mu.Unlock()
+	//raftscope:covers faultVerb
 	switch r.Verb {
 	case grammar.Hold:
 		byHand := catalog.Hold{Cause: catalog.HoldByHand}
@@ -54,6 +55,7 @@ func (o *Op) Do(r Rule) error {
 func (o *Op) apply(r *rule) {
 	seed, hold := o.board.opt.Seed, catalog.Hold{Cause: catalog.HoldByRule, Rule: r.n}
 	shown := catalog.Fault{By: hold.String()}
+	//raftscope:covers faultVerb
 	switch r.Verb {
 	case grammar.Hold:
 		o.addReason(hold)

@@ -65,6 +65,9 @@ func runsOn(v replay.View, m replay.MachineView, job source.Job) bool {
 }
 
 // kindsAwaited returns the kinds of machines that a goroutine can be waiting for, the likeliest first.
+//
+//raftscope:covers diskKind messageKind
+//raftscope:except Heartbeat TimeoutNow: no goroutine is matched with them
 func kindsAwaited(g source.Goroutine) []*sm.Kind {
 	if g.Job == source.JobPipeline && g.Wait.On == source.Work {
 		return []*sm.Kind{catalog.AppendRPC}
@@ -145,6 +148,8 @@ func operation(call string, m replay.MachineView) string {
 		return call
 	}
 	text := "write " + m.About()
+	//raftscope:covers diskKind
+	//raftscope:except Meta: it is the default
 	switch m.Kind().Name() {
 	case catalog.Append.Name():
 		text = "write " + entries(m)

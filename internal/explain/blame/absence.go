@@ -29,6 +29,8 @@ func absence(v replay.View, node, peer string) Causes {
 
 // Absence returns the faults behind one way in which a peer is absent for a node.
 func Absence(v replay.View, node, peer string, how facts.Absence) Causes {
+	//raftscope:covers absence
+	//raftscope:except Present Misplaced Deadlocked: no fault is named for them here
 	switch how {
 	case facts.Down:
 		return End(v, v.Newest(catalog.Node, peer))

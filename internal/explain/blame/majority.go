@@ -100,6 +100,8 @@ func (w wait) hitsAll(fault int) bool {
 
 // sparesHealthyPeers reports whether a peer that is up to date can answer without any operation of a kind.
 func (w wait) sparesHealthyPeers(kind string) bool {
+	//raftscope:covers diskKind messageKind
+	//raftscope:except Append AppendRPC Heartbeat VoteRPC PreVoteRPC TimeoutNow: even a healthy peer may need them
 	switch kind {
 	case catalog.InstallRPC.Name(), catalog.Restore.Name(), catalog.Snapshot.Name(), catalog.Compact.Name(), catalog.Truncate.Name():
 		return true

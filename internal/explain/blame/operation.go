@@ -45,6 +45,8 @@ func hitsOn(v replay.View, op replay.MachineView) (all []hit) {
 
 // hitOf returns the hit of a fault that is about to be recorded. It is zero if that costs the operation no time by itself.
 func hitOf(v replay.View, op replay.MachineView, f catalog.Fault) hit {
+	//raftscope:covers recordedFault
+	//raftscope:except FaultHeld FaultDuplicated FaultReordered: only a hold that follows can cost time
 	switch f.Verb {
 	case catalog.FaultLost:
 		from, to, _ := op.Ends()
@@ -143,6 +145,7 @@ func Request(v replay.View, op replay.MachineView) Causes {
 		return nil
 	}
 
+	//raftscope:covers adminRequestKind
 	switch before := facts.Before(v, op); op.Kind().Model() {
 	case catalog.Transfer:
 		return handover(before)

@@ -61,6 +61,9 @@ func oldestMeta(v replay.View, node string) replay.MachineView {
 }
 
 // mainKinds are the operations that block the main goroutine. One that contains others comes before them.
+//
+//raftscope:covers diskKind
+//raftscope:except Compact Snapshot: raft has another goroutine for them
 var mainKinds = []*sm.Kind{catalog.Install, catalog.UserRestore, catalog.Restore, catalog.Meta, catalog.Append, catalog.Truncate}
 
 // MainWork divides a time by the operation that blocks a node's main goroutine. do gets nil while the events show none.

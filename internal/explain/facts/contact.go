@@ -22,6 +22,7 @@ const contactsBack = 64
 
 // lastContact returns when a follower last accepted a leader's request, or granted a vote. Zero is never.
 func lastContact(v replay.View, n replay.NodeState) (b Bounds) {
+	//raftscope:covers handlingKind
 	for _, kind := range []*sm.Kind{catalog.AppendFollower, catalog.Install, catalog.Vote} {
 		for m := range v.Recent(kind, n.Name, contactsBack) {
 			isPreVote := kind == catalog.Vote && IsPreVote(m)

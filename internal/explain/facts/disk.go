@@ -45,6 +45,8 @@ func DiskQueue(v replay.View, op *replay.Machine, from, to sm.Time, do func(ahea
 
 // removals are the operations that can be ahead of another one in a log store. Compaction has its own goroutine, and with
 // disk-mode=pipelined, so has a truncation.
+//
+//raftscope:covers removalKind
 var removals = []*sm.Kind{catalog.Compact, catalog.Truncate}
 
 func behindRemovals(v replay.View, kinds []*sm.Kind, op *replay.Machine, from, to sm.Time, do func(ahead *replay.Machine, from, to sm.Time)) {

@@ -40,6 +40,9 @@ func FaultOn(op replay.MachineView) Fault {
 }
 
 // decisive has the verbs of the faults that decide an operation's result.
+//
+//raftscope:covers recordedFault
+//raftscope:except FaultHeld FaultDelayed FaultDuplicated FaultReordered: the operation can still succeed
 var decisive = []string{
 	catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed,
 	catalog.FaultDropped, catalog.FaultLost, catalog.FaultCorrupted,

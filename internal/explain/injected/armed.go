@@ -20,6 +20,8 @@ func (f *Fault) isArmed(v replay.View, listed *faultlist.Fault) bool {
 
 	isOfMessages := f.Ops.From != "" || f.Ops.Kind == grammar.AnyMessage || slices.Contains(grammar.MessageKinds(), f.Ops.Kind)
 	isOfWholeDevice := slices.Contains([]string{grammar.AnyDisk, catalog.Append.Name(), grammar.FSM}, f.Ops.Kind)
+	//raftscope:covers faultVerb
+	//raftscope:except Drop Duplicate Reorder Corrupt: a rule of these always counts as acting
 	switch verb := f.Command.(grammar.Fault).Verb; {
 	case verb == grammar.Hold:
 		return len(f.Held) == 0

@@ -22,6 +22,8 @@ func at(v replay.View, listed *faultlist.Fault, matchesOf counter) Fault {
 	f.Scope = status.Scope
 	f.endAt(status.To, status.State)
 
+	//raftscope:covers listedFault
+	//raftscope:except Cut NoSync Bandwidth Timeouts Once: nothing but a command ends them
 	switch f.Kind {
 	case faultlist.Single, faultlist.Rule:
 		f.followOperations(v, listed, matchesOf)

@@ -95,6 +95,7 @@ var changeWords = map[grammar.ChangeVerb]string{
 }
 
 func phraseOf(o *faultlist.Origin, roster []string) phrase {
+	//raftscope:covers faultCommand
 	switch c := o.Command.(type) {
 	case nil:
 		return about(o.Node(), " is down", " are down")

@@ -11,6 +11,8 @@ import (
 )
 
 // operationNouns has short words for all that a fault can hit.
+//
+//raftscope:covers diskKind messageKind
 var operationNouns = map[string]struct{ one, many string }{
 	grammar.AnyMessage:        {"message", "messages"},
 	catalog.AppendRPC.Name():  {"AppendEntries", "AppendEntries"},
@@ -32,6 +34,8 @@ var operationNouns = map[string]struct{ one, many string }{
 	grammar.FSM:               {"FSM.Apply", "FSM.Apply"},
 }
 
+//raftscope:covers faultVerb
+//raftscope:except CrashAt: operationPhrase words it
 var participles = map[grammar.FaultVerb]string{
 	grammar.Hold:      "held",
 	grammar.Fail:      "failed",

@@ -40,6 +40,8 @@ func (l List) Marks(nodes []string) []Mark {
 	all := marks{nodes: nodes}
 	for i := range l {
 		all.fault = &l[i]
+		//raftscope:covers lastingFault
+		//raftscope:except Cut Freeze Disk Crash Stop: their words depend on the node's state
 		switch f := &l[i]; c := f.Command.(type) {
 		case grammar.Fault:
 			all.addOps(Effect{Verb: c.Verb, Kind: f.Ops.Kind, Answers: f.Ops.Answers, MayBeSpent: f.MayBeSpent}, f.Ops)

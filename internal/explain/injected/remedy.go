@@ -57,6 +57,9 @@ func isMissed(v replay.View, node string) bool {
 
 // what describes a fault of nodes or links that lasts.
 func (f *Fault) what() string {
+	//raftscope:covers lastingFault
+	//raftscope:except Cut Fault: Remedies does not ask about them
+	//raftscope:except Crash Stop: they are the default
 	switch c := f.Command.(type) {
 	case grammar.Freeze:
 		return c.Node + " is frozen"

@@ -32,6 +32,8 @@ func (f Mark) Words(name func(node string) string) string {
 		return armedWords(f.Verb, what)
 	}
 
+	//raftscope:covers faultVerb
+	//raftscope:except Drop Duplicate Reorder Corrupt: the default adds an s to the verb
 	switch f.Verb {
 	case grammar.Hold:
 		return what + " held"

@@ -63,6 +63,8 @@ func (t turn) first(kind *sm.Kind) replay.MachineView {
 }
 
 // request returns the machine of the turn's request, as it is at the end. It is unknown if raft has got none.
+//
+//raftscope:covers adminRequestKind
 func (t turn) request() (none replay.MachineView) {
 	var kind *sm.Kind
 	switch t.command.(type) {
@@ -96,6 +98,7 @@ func (t turn) provesHealth() bool {
 	if !isFresh || v.RunningClients() > 0 || v.Patience() == 0 {
 		return false
 	}
+	//raftscope:covers adminRequestKind
 	for _, kind := range []*sm.Kind{catalog.ConfigChange, catalog.Transfer, catalog.UserRestore, catalog.TimeoutNow, catalog.InstallRPC} {
 		if len(v.Unfinished(kind)) > 0 {
 			return false

@@ -57,6 +57,8 @@ func (s *scene) placeOf(m replay.MachineView) string {
 	if !m.Known() {
 		return ""
 	}
+	//raftscope:covers simulatedKind
+	//raftscope:except DiskBarrier Heartbeat VoteRPC PreVoteRPC InstallRPC TimeoutNow: no function of raft is named for them
 	switch m.Kind().Model() {
 	case catalog.Entry:
 		return s.placeOfEntry(m)

@@ -378,6 +378,9 @@ func (a Absent) after(before Blocker, is string) string {
 }
 
 func (a Absent) cause() Cause {
+	//raftscope:covers absence
+	//raftscope:except CutOff Unreachable Unheard: they are the default
+	//raftscope:except Present Deadlocked: no wait is blamed on them
 	switch a.Why {
 	case facts.Down:
 		return OnDown.at(a.Node)

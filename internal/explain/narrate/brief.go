@@ -142,6 +142,9 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 		return ""
 	}
 	f, _ := parseFault(v, e.Text)
+	//raftscope:covers recordedFault
+	//raftscope:except FaultHeld FaultReordered: AttrHeld tells them
+	//raftscope:except FaultCrashes FaultCrashed FaultCorrupted FaultLost: they have no short form
 	switch f.Verb {
 	case catalog.FaultDropped:
 		return what + " is lost"

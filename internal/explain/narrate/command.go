@@ -27,6 +27,7 @@ func TellCommand(t *replay.Timeline, event int) string {
 }
 
 func commandWords(before replay.View, command grammar.Command) string {
+	//raftscope:covers repairCommand
 	switch c := command.(type) {
 	case grammar.Cut, grammar.Heal, grammar.Bandwidth:
 		return briefNetwork(c)

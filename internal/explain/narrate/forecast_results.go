@@ -33,6 +33,7 @@ func (c *coming) result(p replay.Pending) result {
 func (c *coming) done(m replay.MachineView) result {
 	node := []string{m.Node()}
 	to := writeMedium(c.v, m)
+	//raftscope:covers diskKind
 	switch kind := m.Kind().Model(); kind {
 	case catalog.Append:
 		return result{spanOnAre(c.v, m) + to.in, node, to.noun}

@@ -165,6 +165,9 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 	if v.Timeline().Traced() && m.Abandoned() {
 		return found(human.Capital(tracedMove(m)))
 	}
+	//raftscope:covers simulatedKind joinedKind
+	//raftscope:except userRequestKind messageKind: the next switch has them
+	//raftscope:except Join JoinedServer: otherFinding has them
 	switch m.Kind().Model() {
 	case catalog.Apply:
 		return applyFinding(v, m)

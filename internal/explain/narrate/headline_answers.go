@@ -18,6 +18,8 @@ import (
 // succeeded says how long a request took, and what took the longest.
 func succeeded(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) finding {
 	f := found(what + " took " + timeOf(m))
+	//raftscope:covers userRequestKind
+	//raftscope:except Exec UserRestore: the default has them
 	switch m.Kind().Model() {
 	case catalog.Read:
 		return readAnswered(v, m, what, o.Result)

@@ -92,6 +92,8 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 		f.More = shutdownFinding(v, node).Text
 		return f
 	}
+	//raftscope:covers userRequestKind
+	//raftscope:except Exec UserRestore: they wait like writes
 	switch m.Kind().Model() {
 	case catalog.Read:
 		return readWaits(v, m, what)

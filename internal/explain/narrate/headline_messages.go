@@ -112,6 +112,7 @@ func retransmissionWords(v replay.View, m replay.MachineView, next sm.Time) stri
 
 // arrived describes a message by what its receiver does with it, or did.
 func arrived(v replay.View, m replay.MachineView, what, to string) finding {
+	//raftscope:covers handlingKind
 	switch handling := facts.EffectAs(v, m, catalog.ArrivesAs); {
 	case facts.Is(handling, catalog.AppendFollower):
 		return appendFinding(v, handling)

@@ -112,6 +112,8 @@ func operationPronoun(c *change, answer bool) string {
 // faultWords says what a fault does to a new or a running operation, and what follows. it names the operation.
 func (s *scene) faultWords(c *change, f fault, answer bool, it string) string {
 	by := orUser(f.By)
+	//raftscope:covers recordedFault
+	//raftscope:except FaultLost: the default quotes it
 	switch f.Verb {
 	case catalog.FaultHeld:
 		return by + " holds " + it + s.heldUp(c, answer)

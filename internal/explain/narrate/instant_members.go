@@ -14,6 +14,7 @@ func (s *scene) describeMembers() {
 		if c.described || len(c.moves) == 0 {
 			continue
 		}
+		//raftscope:covers adminRequestKind
 		switch c.kind {
 		case catalog.ConfigChange:
 			s.describeConfigChange(c)

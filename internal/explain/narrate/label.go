@@ -64,6 +64,9 @@ func PlainLabel(m replay.MachineView) Label {
 	if catalog.IsDisk(m.Kind().Ordinary()) {
 		return diskLabel(m)
 	}
+	//raftscope:covers simulatedKind joinedKind
+	//raftscope:except diskKind messageKind: diskLabel and messageLabel have them
+	//raftscope:except Join JoinedServer: their names are their labels
 	switch m.Kind().Ordinary() {
 	case catalog.Exec, catalog.Read, catalog.ConfigChange:
 		return Label{requestWords(m), attempt(m)}
@@ -242,6 +245,8 @@ func upTo(m replay.MachineView) string {
 func messageLabel(m replay.MachineView) Label {
 	_, to := endsOf(m)
 	term := "term " + itoa(m.Number(catalog.AttrTerm))
+	//raftscope:covers messageKind
+	//raftscope:except Heartbeat: it is the default
 	switch m.Kind().Model() {
 	case catalog.AppendRPC:
 		if _, _, ok := carried(m); ok {

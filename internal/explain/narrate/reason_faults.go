@@ -24,6 +24,8 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 		return statement{event: event, nodes: []string{nodeWord(node)}, before: thing + " of ", one: what, many: what}
 	}
 
+	//raftscope:covers faultCommand
+	//raftscope:except Truncate: commandWords has it
 	switch c := command.(type) {
 	case grammar.Fault:
 		return operationStatement(before, c, tense)
@@ -120,6 +122,8 @@ func cutStatement(before replay.View, c grammar.Cut) statement {
 }
 
 // operationNouns has the words for all that a rule can select.
+//
+//raftscope:covers diskKind messageKind
 var operationNouns = map[string]struct{ one, many string }{
 	grammar.AnyMessage:        {"a message", "messages"},
 	catalog.AppendRPC.Name():  {"an AppendEntries", "AppendEntries"},
@@ -172,6 +176,8 @@ func operationStatement(before replay.View, c grammar.Fault, tense tense) statem
 
 // faultPredicate says what a fault does to operations. be is " was ", " were " or " will be ".
 func faultPredicate(c grammar.Fault, be string, tense tense) string {
+	//raftscope:covers faultVerb
+	//raftscope:except Fail: it is the default
 	switch c.Verb {
 	case grammar.Hold:
 		return be + "held"

@@ -136,6 +136,9 @@ func Absences(leader string, away []facts.Voter) (clauses []string) {
 // absentWords says which voters are absent for a reason: "n1 and n2 are down".
 func absentWords(why facts.Absence, leader string, who []string) string {
 	are := listDoes(who, " is ", " are ")
+	//raftscope:covers absence
+	//raftscope:except Present: it is no absence
+	//raftscope:except Deadlocked: it is the default
 	switch why {
 	case facts.Down:
 		return are + "down"

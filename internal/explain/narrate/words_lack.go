@@ -11,6 +11,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
+//raftscope:covers lackCause
+//raftscope:except NoLack: it is no cause
+//raftscope:except LackLost LackFailure: they only point to a request
 var lackLabels = [facts.LackCauses]string{
 	facts.LackLeaderDown:         "sender went down",
 	facts.LackDown:               "it was down",

@@ -112,6 +112,8 @@ func messageWords(m replay.MachineView) string {
 func requestName(m replay.MachineView, whose, origin string) string {
 	first, last, carries := carried(m)
 	_, counted := m.Attr(catalog.AttrEntries) // a trace may not say what a request has
+	//raftscope:covers messageKind
+	//raftscope:except AppendRPC: it is the default
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.VoteRPC:
 		return whose + " vote request"

@@ -35,6 +35,8 @@ type Fault struct {
 const faultsMax = 8
 
 // storeWork names the calls that raft makes for each kind of operation.
+//
+//raftscope:covers diskKind
 var storeWork = [...]struct {
 	kind *sm.Kind
 	call string

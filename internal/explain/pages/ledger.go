@@ -65,6 +65,7 @@ type newEntry struct {
 	isCommand, isLoaded, isModeled bool
 }
 
+//raftscope:covers storeWriteKind
 var methodByKind = map[*sm.Kind]Method{
 	catalog.Append:   StoreLogs,
 	catalog.Truncate: DeleteRange,

@@ -304,6 +304,7 @@ func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 
 // appendFailures appends the requests of administrators that have got an error, from a position on.
 func appendFailures(all []Event, v replay.View, from int) []Event {
+	//raftscope:covers adminRequestKind
 	for _, kind := range [...]*sm.Kind{catalog.Transfer, catalog.ConfigChange, catalog.UserRestore} {
 		for event, m := range v.Finished(kind, from) {
 			request := v.Of(m)

@@ -310,6 +310,8 @@ func (e Event) Detail() string {
 
 // Request names what has failed in a Failure.
 func (e Event) Request() string {
+	//raftscope:covers adminRequestKind
+	//raftscope:except ConfigChange: it is the default
 	switch e.Operation.Kind {
 	case catalog.Transfer.Name():
 		return e.Node + "'s leadership transfer"

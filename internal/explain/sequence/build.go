@@ -133,6 +133,8 @@ func (b *builder) command(e *sm.Event, before replay.View) {
 	noteOn := func(node string) {
 		b.note(&sm.Event{At: e.At, Node: node}, before.Newest(catalog.Node, node).Machine, Fault, text)
 	}
+	//raftscope:covers faultCommand repairCommand
+	//raftscope:except Stop Timeout Timeouts CorruptRaft Truncate Clear Restart Start: the diagram only shows their effects
 	switch done := c.Done().(type) {
 	case grammar.Cut:
 		noteOn(done.Left[0])

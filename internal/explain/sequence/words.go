@@ -97,6 +97,7 @@ func about(before string, m *replay.Machine) string {
 
 // requestWords says what a request is about.
 func requestWords(w replay.MachineView, length length) string {
+	//raftscope:covers messageKind
 	switch w.Kind().Ordinary() {
 	case catalog.PreVoteRPC:
 		return length("would you vote?", "prevote")

@@ -13,6 +13,9 @@ import (
 )
 
 // requestKinds are the requests other than writes that can wait forever. A transfer has a timeout.
+//
+//raftscope:covers userRequestKind
+//raftscope:except Exec Transfer: they are writes, or have a timeout
 var requestKinds = []struct {
 	kind      *sm.Kind
 	one, many string

@@ -21,6 +21,10 @@ const (
 )
 
 // withActive adds the faults that are in force, with a digit to end each. A node that is down has its own choice.
+//
+//raftscope:covers listedFault
+//raftscope:except Cut Single: the cuts and the held operations are added one by one
+//raftscope:except Once: it does not last
 func (b *builder) withActive(p Page) Page {
 	active := slices.DeleteFunc(injected.Active(b.View), func(f injected.Fault) bool {
 		return f.Kind == faultlist.Down || f.Kind == faultlist.BadDisk && !b.up(f.Node()) || facts.SetsStage(b.View, &f.Origin)
@@ -77,6 +81,9 @@ func (b *builder) endOf(f injected.Fault) grammar.Command {
 // activeWords returns the label of the choice that ends a fault, and its effect. A rule that is spent has none.
 func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 	node := b.name(f.Node())
+	//raftscope:covers lastingFault
+	//raftscope:except Fault: it is the default
+	//raftscope:except Cut Crash Stop: they have choices of their own
 	switch c := f.Command.(type) {
 	case grammar.Freeze:
 		return node + " frozen", node + " continues."

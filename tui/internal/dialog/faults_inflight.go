@@ -191,6 +191,8 @@ func (b *builder) onFuture(ops grammar.Ops, count uint64) (all []Item) {
 
 // faultsOn returns the faults that apply to a kind of operation. it is the subject of the
 // sentences, and on adds to a command what it acts on.
+//
+//raftscope:covers faultVerb
 func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (all []Item) {
 	add := func(key, label string, f grammar.Fault, effect string) {
 		if f.Verb.Meets(kind) {

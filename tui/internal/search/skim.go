@@ -66,6 +66,7 @@ func isRoutine(t *replay.Timeline, i int) bool {
 	if m == nil { // an entry that a window has forgotten
 		return true
 	}
+	//raftscope:covers frequentKind
 	switch m.Kind().Ordinary() {
 	case catalog.Exec, catalog.Read, catalog.Apply, catalog.Entry, catalog.Append, catalog.FSMApply:
 		return true

@@ -45,6 +45,9 @@ func (f fault) String() string {
 // faultOfCommand returns the fault that a command injects at once. A rule only counts when it hits an
 // operation: see faultOfOperation.
 func faultOfCommand(command grammar.Command) (f fault, ok bool) {
+	//raftscope:covers faultCommand
+	//raftscope:except Fault: faultOfOperation counts its hits
+	//raftscope:except Bandwidth Timeout CorruptRaft Truncate: the search does not inject them
 	switch c := command.(type) {
 	case grammar.Cut:
 		return faultCut, true
@@ -83,6 +86,8 @@ func faultOfCommand(command grammar.Command) (f fault, ok bool) {
 // faultOfOperation returns the fault that an operation's attribute catalog.AttrFault describes.
 func faultOfOperation(kind *sm.Kind, attribute string) (f fault, ok bool) {
 	hit, _ := catalog.ParseFault(attribute)
+	//raftscope:covers recordedFault
+	//raftscope:except FaultCorrupted: the search never injects it
 	switch hit.Verb {
 	case catalog.FaultHeld:
 		return faultHold, true

@@ -135,6 +135,7 @@ func faultClause(v replay.View, i int) string {
 	}
 	switch {
 	case e.Type == sm.Born:
+		//raftscope:covers adminRequestKind
 		switch m := v.Machine(e.Machine); m.Kind().Model() {
 		case catalog.ConfigChange:
 			return "an operator asks " + m.Node() + " to " + m.Label()

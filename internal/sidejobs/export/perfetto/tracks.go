@@ -41,6 +41,9 @@ func stepOf(kind *sm.Kind) string {
 	case catalog.DqliteTrunc.Name():
 		return stepDisk
 	}
+	//raftscope:covers simulatedKind
+	//raftscope:except userRequestKind handlingKind messageKind diskKind: the cases ask for these traits
+	//raftscope:except Replication Election Node: they are the default
 	switch k := catalog.ByName(kind.Name()); {
 	case catalog.IsUserRequest(k):
 		return stepRequest

@@ -16,6 +16,10 @@ import (
 // A node causes nothing by itself. So its tree lists what it has done lately, below a lane for its disk.
 
 // work are the kinds of machines that such a tree lists.
+//
+//raftscope:covers simulatedKind
+//raftscope:except userRequestKind handlingKind diskKind: it has all with these traits
+//raftscope:except Apply Entry DiskBarrier Heartbeat VoteRPC PreVoteRPC Replication Node: they have no rows at the top of such a tree
 var work = slices.Concat(
 	catalog.UserRequestKinds(),
 	[]*sm.Kind{catalog.Election, catalog.AppendRPC, catalog.InstallRPC, catalog.TimeoutNow},

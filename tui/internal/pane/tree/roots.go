@@ -27,6 +27,8 @@ type group struct {
 var mainKinds = append(catalog.UserRequestKinds(), catalog.Election, catalog.Truncate, catalog.Snapshot, catalog.Restore, catalog.InstallRPC)
 
 // groups are the choices.
+//
+//raftscope:covers messageKind
 var groups = [...]group{
 	{"main", "", catalog.WithAliases(mainKinds...)},
 	{"requests", "All requests", catalog.UserRequestKinds()},
