@@ -11,20 +11,26 @@
 //
 // # Add a command to the language
 //
-//  1. Add its row, with its class, reader, traits, help and an example: verbs in verbs.go. The parser, completion, the help, for=,
-//     the wall clock and the shrinker all read that table.
-//  2. Add its type, with Pos and a String method, as in snapshot.go. Call a field with a node Node, one with several Nodes, and the
-//     option wait Wait.
+//  1. Add its row, with its class, reader, traits, help and an example: verbs in replay/grammar/verbs.go. The parser, completion, the
+//     help, for=, the wall clock and the shrinker all read that table.
+//  2. Add its type, with Pos and a String method, like this one: Snapshot in replay/grammar/snapshot.go. Call a field with a node
+//     Node, one with several Nodes, and the option wait Wait.
 //  3. Carry it out: World.do in engine/internal/cluster/do.go.
-//  4. Give it short forms, so that it takes roles like leader: rules in replay/grammar/synonym/synonym.go. Its other names go into
-//     replay/grammar/synonym/synonyms.go.
+//  4. Give it short forms, so that it takes roles like leader: rules in replay/grammar/synonym/synonym.go. Give it other names:
+//     synonyms in replay/grammar/synonym/synonyms.go. If its own name is already a synonym there, remove that.
+//  5. Give it a sentence: commandWords in internal/explain/narrate/command.go. A command that injects a fault, edits files or is an
+//     administrator's gets it elsewhere: faultStatement in internal/explain/narrate/reason_faults.go. That also needs a label:
+//     phraseOf in internal/explain/injected/label.go.
+//  6. If it always has an event unless it is refused, say so: View.showsAtOnce in replay/refused.go.
+//  7. If it starts an operation, let the screen follow that: causes in tui/subject.go.
 //
-// A fault has further steps, which engine/internal/fault/doc.go lists.
+// A fault, or a command that ends one, has further steps. engine/internal/fault/doc.go lists them.
 //
 // Then run the tests that walk the table, with your verb as NAME. They try your example, and say what is missing and where it goes:
 //
 //	RAFTSCOPE_TESTS=full go test -run EveryVerb/NAME \
 //		./replay/grammar ./recorder/strip ./internal/{scenario,sidejobs/explore/random,sidejobs/explore/shrink} ./tui/internal/{prompt,dialog}
+//	go test -run 'EveryVerbHasASentence|EveryFaultHasALabel' ./internal/explain/{narrate,injected}
 //
 // They ask for these things:
 //
@@ -32,18 +38,18 @@
 //   - One without users' keys and values must be listed, or --payload cuts it: plainVerbs in recorder/strip/command.go.
 //   - A fault needs an item in the menu of the key x and an action of explore, or the reasons NotInMenu and NotInSearch in its row.
 //     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/yield_unix_test.go.
-//   - One with the trait Lasts needs the command that ends it, in engine/internal/cluster/effects.go.
-//   - One with the trait onNode must say when a node cannot do it: Node.Refuses in node.go.
+//   - One with the trait Lasts needs the command that ends it: World.effectsOf in engine/internal/cluster/effects.go.
+//   - One with the trait onNode must say when a node cannot do it: Node.Refuses in replay/grammar/node.go.
 //
 // Finally, update the golden files, which list the commands. CONTRIBUTING.md says how.
 //
 // # Add an option of the cluster
 //
-//  1. Add a field: Cluster in cluster.go.
-//  2. Add its row to worldOptions in options.go, with a syntax from optiontypes.go. If it cannot work on the wall clock, end the
-//     row with simulated. The flag, its help and completion follow from the row.
+//  1. Add a field: Cluster in replay/grammar/cluster.go.
+//  2. Add its row to worldOptions in replay/grammar/options.go, with a syntax from replay/grammar/optiontypes.go. If it cannot work
+//     on the wall clock, end the row with simulated. The flag, its help and completion follow from the row.
 //  3. Use it in the engine. For an option of raft, that is configOf in engine/internal/cluster/config.go.
 //
 // The default must keep today's behavior. Recordings only name options that differ from their defaults, so old runs keep their
-// digests. An option of a client has the same kind of row: clientOptions in client.go.
+// digests. An option of a client has the same kind of row: clientOptions in replay/grammar/client.go.
 package grammar

@@ -14,50 +14,136 @@
 // stream.go has the random streams, from which all durations of a run come too. Each link, disk, state machine and client has
 // its own. rule.go matches operations, and verbs.go says what each fault does to one.
 //
-// # Add a fault on operations
+// # Add a fault
 //
-// Such a fault hits single operations, like duplicate.
+// Any fault begins as a command. Add that first, and run its tests, as replay/grammar/doc.go describes. Then follow the steps for its
+// sort below. When they say "run the lint", run this. It names each switch, map and list that lacks your fault, with its file and line:
 //
-//  1. Add its constant: FaultVerb in replay/grammar/fault.go.
-//  2. Add its command, and run the tests, as replay/grammar/doc.go describes. The trait hits says which operations it applies to.
-//     If it has options, read them: Reader.faultOptions in replay/grammar/read_fault.go. Fault.String must print them.
-//  3. Do it to new operations: Op.apply in verbs.go. [Op.Do] does it to one that is in flight.
-//     An Op does not have the content of a message. To change that content, also edit engine/internal/simnet/deliver.go.
-//     There, a message only arrives if its outcome is [Arrived].
-//  4. Add the word that recordings use for it: ParseFault in sm/catalog/faults.go.
-//  5. Offer it in the menu of the key x, in tui/internal/dialog/faults_inflight.go.
-//  6. Let the search inject it, as in internal/sidejobs/explore/random/net.go, and count it: faultOfOperation in internal/sidejobs/explore/random/fault.go.
-//  7. Explain it in a sentence: scene.faultWords in internal/explain/narrate/instant_faults.go.
-//     Its short form is in internal/explain/narrate/brief.go.
-//  8. If it delays or fails an operation, let outcomes quote it: hitOf in internal/explain/blame/operation.go.
+//	go test -tags slow ./internal/lint -run TestClaimsToCover
 //
-// # Add a fault on a node
+// Finally, give the fault a row or an exception: TestEveryFaultVerbIsTried in tui/internal/pane/entries_property_test.go.
 //
-// The command is the smaller part, because every view must also explain the fault's effects. These are the steps for timeout:
+// # A fault on operations
 //
-//  1. Add its command, and run the tests, as replay/grammar/doc.go describes.
-//  2. Carry it out: World.timeout in engine/internal/cluster/intervene.go.
-//  3. Record it as an attribute of the node: AttrTimedOut in sm/catalog/attributes.go. List the attribute in
-//     recorder/strip/known.go, so that --payload keeps it.
-//  4. Let a recording show whether the cluster refused it: View.showsAtOnce in replay/refused.go.
-//  5. Offer it in the menu of the key x, as in tui/internal/dialog/faults_variables.go.
-//  6. Say what the screen follows after it: causes in tui/subject.go.
-//  7. Derive its effect once: IsForcedTimeout in internal/explain/facts/tampering.go. Word that in internal/explain/narrate.
+// Such a fault hits single messages, disk operations or applies, like duplicate. Its command has the type grammar.Fault, so it needs
+// no type and no case in the cluster. The trait hits in its row says which operations it applies to.
+//
+//  1. Add its constant: FaultVerb in replay/grammar/fault.go. If it has options, print them: Fault.String in replay/grammar/fault.go.
+//     Pass them on to the board: ruleOf in engine/internal/cluster/faults.go, and Rule in engine/internal/fault/rule.go.
+//  2. Add the word that recordings use for it, like FaultDuplicated in sm/catalog/faults.go.
+//  3. Run the lint. Its places read the options, inject the fault, offer it in the menu of the key x, and explain it.
+//  4. If a delay or an existing [Outcome] is not enough, keep the effect in a field: Op in engine/internal/fault/op.go.
+//  5. Act on that effect. An Op does not have the content of a message, and a message only arrives if its outcome is [Arrived].
+//     For a request, see Network.carryOnce in engine/internal/simnet/deliver.go, and engine/internal/simnet/retransmit.go.
+//     For a response, see Endpoint.answered in engine/internal/simnet/deliver.go.
+//     For a disk, see disk.carry in engine/internal/cluster/disk.go.
+//  6. Let the search inject it: netFamily in internal/sidejobs/explore/random/net.go. To count it, give it a constant and a word:
+//     fault.String in internal/sidejobs/explore/random/fault.go.
+//
+// If it takes by=, let the short forms accept a bare duration: faultRule in replay/grammar/synonym/nodes.go.
+//
+// If it makes an operation wait for something else, like reorder, treat it like that verb in these places:
+//
+//   - the reason: HoldCause in sm/catalog/reasons.go
+//   - rule.fires in engine/internal/fault/rule.go
+//   - mayHitForwards in internal/explain/facts/matches_unseen.go
+//   - Fault.followOperations in internal/explain/injected/ends.go
+//   - the words for a held operation, in internal/explain/latency/bars.go and internal/explain/narrate/instant_faults.go,
+//     internal/explain/narrate/instant_interventions.go
+//
+// If it loses a message, like drop, treat it like that verb in these places. Otherwise they blame the connection, or nothing:
+//
+//   - CauseOfLoss in internal/explain/facts/lack_requests.go
+//   - unseenCount.mustMatch in internal/explain/facts/matches_unseen.go
+//   - tracer.loss in internal/explain/latency/replication_request.go
+//   - withWait in internal/explain/narrate/headline_causes.go
+//   - lostWords in internal/explain/narrate/headline_messages.go
+//   - scene.whyMissing in internal/explain/narrate/instant_messages.go
+//   - scene.blockedOnPipeline in internal/explain/narrate/instant_messages.go
+//   - hasMoreToTell in internal/explain/narrate/reason_waiting.go
+//   - messageFaultWords in internal/explain/narrate/words_votes.go
+//   - ByUser in internal/explain/stuck/operation.go
+//   - lossRemark in tui/internal/pane/tree/caption_message.go
+//
+// # A fault on a node
+//
+// The command is the smaller part, because every view must also explain the fault's effects. The examples are those of timeout.
+//
+//  1. Run the lint. Its places carry the command out, say when it is refused, list it among the faults, and word it.
+//  2. Inject it: World.timeout in engine/internal/cluster/intervene.go.
+//  3. Record it as an attribute of the node: AttrTimedOut in sm/catalog/attributes.go. List the attribute, so that --payload keeps it:
+//     numberKeys in recorder/strip/known.go.
+//  4. Word the attribute for the list of events: attributeLine in internal/explain/narrate/line.go. Give it a sentence, in one of
+//     these: passes in internal/explain/narrate/instant.go. Show it in the details, in internal/explain/inspect/machine.go,
+//     internal/explain/inspect/node.go.
+//  5. Offer it in the menu of the key x: builder.nodeItems in tui/internal/dialog/faults_node.go.
+//  6. Let the search inject it: crashFamily in internal/sidejobs/explore/random/crash.go. To count it, give it a constant and a word:
+//     fault.String in internal/sidejobs/explore/random/fault.go.
+//  7. Derive its effect once: IsForcedTimeout in internal/explain/facts/tampering.go.
 //  8. Link it to its harm, or no outcome quotes it: forcedCampaign in internal/explain/blame/leadership.go.
-//  9. Word it for the reason of a write: faultStatement in internal/explain/narrate/reason_faults.go.
 //
-// A fault that lasts, like freeze, needs more:
-//
-//   - Give it a scope and an end: begin in replay/faultlist/commands.go.
-//   - Give it a field: NodeState in replay/node.go.
-//   - Keep the liveness invariants from expecting progress meanwhile: calm.health in replay/calm.go.
-//   - Name it wherever a wait is explained. "git grep -l Frozen" lists those places.
-//   - Let the plans of truncate allow for it, in engine/truncation.
-//   - If its explanation needs old events besides its command, let long runs keep them: see replay/selection.go.
-//
+// If it breaks one of raft's rules, like corrupt raft, later violations must name it. See replay/rules/tampering.go.
 // A new state of a disk has its own steps, in replay/grammar/disk.go.
 //
-// If a fault breaks one of raft's rules, like corrupt raft, later violations must name it. See replay/rules/tampering.go.
+// # A fault that lasts
 //
-// A fault of either sort also needs a row or an exception: TestEveryFaultVerbIsTried in tui/internal/pane/entries_property_test.go.
+// It needs the steps for a fault on a node, and these. The examples are those of freeze.
+//
+//  1. Give its row the trait Lasts, and add the command that ends it, with the class RepairClass.
+//  2. Say how it acts: Kind in replay/faultlist/fault.go. The order there is the order of repairs. Then run the lint again.
+//  3. Keep its state: Board.Freeze in engine/internal/fault/board.go. If it holds operations, give them a reason:
+//     HoldCause in sm/catalog/reasons.go. If it ends with the node's life, end it in two places:
+//     World.endLife in engine/internal/cluster/do.go, and World.cutPower in engine/internal/cluster/power.go.
+//  4. Give it a field: NodeState in replay/node.go. Record the changes, and read them: Timeline.attribute in replay/node.go, and
+//     View.Node in replay/node.go. If long runs need more than the command and the node's newest attributes, see replay/selection.go.
+//  5. To refuse the command while the fault lasts, give it another field: Node in replay/grammar/node.go. Three places fill that, and
+//     must agree: World.now in engine/internal/cluster/do.go, View.refuses in replay/refused.go, and this: Node in replay/resolve/node.go.
+//  6. Show it on the node: FaultOn in internal/explain/narrate/doing.go, View.roleText in replay/nodes_text.go, and
+//     Logs.readGraveFaults in internal/explain/logdiff/faults.go.
+//  7. Make its start notable: Timeline.note in replay/notable.go, and faultClause in internal/sidejobs/explore/shrink/story.go.
+//     The list of events then need not repeat the command: restatesCommand in tui/internal/pane/words/digest.go.
+//  8. Let the search end it: trial.repairs in internal/sidejobs/explore/random/repair.go. Let the shrinker tell such nodes apart:
+//     sceneOf in internal/sidejobs/explore/shrink/scene.go.
+//
+// If it can keep a node from making progress, nothing may expect progress meanwhile. Otherwise the search reports false bugs:
+//
+//   - calm.health in replay/calm.go
+//   - World.soundLife in engine/internal/cluster/servesagain.go
+//   - isUnhindered in internal/explain/knownbugs/healthy.go
+//   - ignoresLease in internal/explain/knownbugs/long_lease.go
+//   - the plans of truncate: Cluster in engine/truncation/cluster.go, which is filled there and by
+//     World.plan in engine/internal/cluster/truncate.go. It is read in engine/truncation/obstacle.go, engine/truncation/plan_members.go,
+//     engine/truncation/planner.go, engine/truncation/progress.go
+//
+// If it keeps a node from answering, waits must name it as their cause. Derive that in these places. The first three items each need
+// a new constant for the cause. Then run the lint again:
+//
+//   - AbsenceOf in internal/explain/facts/reach.go
+//   - LinkLack in internal/explain/facts/lack.go, and HolderOf in internal/explain/facts/lack_requests.go
+//   - whyNotHandled in internal/explain/facts/votereason.go, and WhyOut in internal/explain/facts/stalemate.go
+//   - contender.unable in internal/explain/facts/takeover.go
+//   - tracer.absent in internal/explain/latency/replication_absent.go. A write's wait needs a cause: see internal/explain/latency/doc.go
+//
+// The remaining readers ask whether a node is frozen, or whether a freeze holds an operation. No lint finds a condition, so decide in
+// each file whether your fault counts too:
+//
+//   - engine/internal/cluster/intervene.go and engine/internal/fault/op.go
+//   - replay/freeze.go, replay/hung.go
+//   - internal/explain/blame/absence.go, internal/explain/blame/elections.go, internal/explain/blame/fate.go,
+//     internal/explain/blame/operation.go
+//   - internal/explain/copies/missing.go, internal/explain/copies/row.go, internal/explain/copies/words.go
+//   - internal/explain/facts/contact.go, internal/explain/facts/fault.go
+//   - internal/explain/latency/blocker.go, internal/explain/latency/pending.go
+//   - internal/explain/narrate/brief.go, internal/explain/narrate/forecast.go, internal/explain/narrate/forecast_timers.go,
+//     internal/explain/narrate/instant_freezes.go, internal/explain/narrate/reason_waiting.go
+//   - internal/explain/narrate/headline_behind.go, internal/explain/narrate/headline_calls.go,
+//     internal/explain/narrate/headline_nodes.go, internal/explain/narrate/words_faults.go, internal/explain/narrate/words_lack.go,
+//     internal/explain/narrate/words_votes.go
+//   - internal/explain/sequence/build.go, internal/explain/sequence/headline.go
+//   - internal/explain/stuck/alike.go, internal/explain/stuck/applies.go, internal/explain/stuck/bytes.go,
+//     internal/explain/stuck/lack.go, internal/explain/stuck/snapshots.go
+//   - internal/explain/injected/ends.go, internal/explain/logdiff/headline.go, internal/explain/meanwhile/meanwhile.go,
+//     internal/explain/paper/decision.go, internal/explain/voters/remedy.go, internal/explain/winners/hurdle.go
+//   - tui/internal/dialog/faults_majority.go, tui/internal/dialog/faults_variables.go
+//   - tui/internal/pane/cluster/node.go, tui/internal/pane/tree/pins.go and tui/subject.go
 package fault
