@@ -35,6 +35,15 @@ type frame struct {
 	cursor       *tea.Cursor
 }
 
+// outdate notes that a message may change the screen. It reports whether all earlier changes are drawn.
+func (f *frame) outdate() (wasFresh bool) {
+	wasFresh, f.stale = !f.stale, true
+	return wasFresh
+}
+
+// keep lets the last frame stay on the screen until the next message.
+func (f *frame) keep() { f.stale = false }
+
 // drawn is the last drawing of a pane.
 type drawn struct {
 	grid grid.Grid

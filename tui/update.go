@@ -24,11 +24,36 @@ type frameMsg struct{}
 // resumeMsg is the result of work in the background that is no job. It continues on the goroutine of the cockpit.
 type resumeMsg func()
 
-// Update implements tea.Model. It passes each message to its handler.
+// Update implements tea.Model. It passes each message to its handler, and then lets the rest of the cockpit catch up.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if m.typeAhead(msg) {
 		return m, nil
 	}
+	m.beginInput(msg)
+
+	hadFreshFrame := m.display.frame.outdate()
+	endsSlice := m.endsSlice(msg) // the handler may start the next job
+	if !m.route(msg) {
+		if hadFreshFrame {
+			m.display.frame.keep()
+		}
+		return m, nil
+	}
+
+	m.catchUp(endsSlice)
+	if m.quits {
+		m.spawned = nil
+		return m, tea.Quit
+	}
+	if m.drawnWithSlice(msg, endsSlice) && hadFreshFrame {
+		m.display.frame.keep()
+	}
+	m.requestPaneFrames(msg)
+	return m, tea.Batch(m.takeSpawned(), m.retype())
+}
+
+// beginInput notes what was on the screen before a key or the mouse changes it. It ignores other messages.
+func (m *Model) beginInput(msg tea.Msg) {
 	switch msg.(type) {
 	case tea.KeyPressMsg, tea.MouseMsg:
 		m.src.Pool.Yield()
@@ -39,10 +64,16 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyPressMsg, tea.MouseClickMsg:
 		m.depart()
 	}
+}
 
-	stale := m.display.frame.stale // an earlier change is not drawn yet
-	m.display.frame.stale = true
-	endsSlice := false
+// endsSlice reports whether a message ends a slice of time in the cluster.
+func (m *Model) endsSlice(msg tea.Msg) bool {
+	_, endsJob := msg.(taskMsg)
+	return endsJob && m.queue.job.pace && m.pace.rate() == 0
+}
+
+// route passes a message to its handler. It returns false if there is none.
+func (m *Model) route(msg tea.Msg) bool {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		size := grid.Rect{W: msg.Width, H: msg.Height}
@@ -83,56 +114,103 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case paceMsg:
 		m.onPace(msg)
 	case taskMsg:
-		endsSlice = m.queue.job.pace && m.pace.rate() == 0
 		m.onTask(msg)
 	case resumeMsg:
 		msg()
 	case panicMsg:
 		m.failure, m.quits = msg.err, true
 	default:
-		m.display.frame.stale = stale
-		return m, nil
+		return false
 	}
+	return true
+}
+
+// catchUp brings the cockpit in line with what a handler has changed. Each step reads what the earlier ones have left.
+func (m *Model) catchUp(endsSlice bool) {
+	// This comes first, because all other steps read the scene.
+	m.followDebugger()
+
+	// A hit or a load can still change the moment and the subject. So the selection is only settled after them.
+	m.continueMove()
+	m.settleSelection()
+
+	// The recap can be uncovered here, which belongs to the user's move. So the history only records the move after that.
+	recapFillsIn := m.followRecap()
+	m.endInput(recapFillsIn)
+
+	// The next page of a lesson is no move of the user, so it only begins once the input has ended.
+	m.continueLesson()
+
+	// The screen is final now, so nothing is read for a place that an earlier step has left.
+	m.startReadings(endsSlice)
+	m.tendBranches()
+
+	// This may end the cockpit, so the investigation must already be kept.
+	m.reopenAtPresent()
+}
+
+// followDebugger updates the scene, and ends the tasks whose place the user has left. A saved investigation comes first, because it
+// can move to another moment.
+func (m *Model) followDebugger() {
 	m.restore()
 	m.look()
 	m.work.Follow(m.standpoint())
+}
+
+// continueMove takes the next step toward where the user is going. The search comes first, because its hit may need a load.
+func (m *Model) continueMove() {
 	m.followSearch()
 	m.page()
+}
+
+// settleSelection selects what the cursor is on. Only then can a slide remember its picture, which includes the selection.
+func (m *Model) settleSelection() {
 	m.followCursor()
 	m.rememberSlide()
-	fillsIn := m.followRecap()
+}
+
+// endInput records the user's move if it has arrived, and releases the keys that have waited for a small recording.
+func (m *Model) endInput(recapFillsIn bool) {
 	if !m.isOnItsWay() {
 		m.arrive()
 	}
-	if readsOn := m.dbg.Reading() || fillsIn && !m.current().Whole().Long(); !readsOn {
+	awaitsRecap := recapFillsIn && !m.current().Whole().Long()
+	if !m.dbg.Reading() && !awaitsRecap {
 		m.firstRead.End()
 	}
-	if !m.queue.busy { // a plan may have hidden the task until now
+}
+
+// continueLesson checks the goal of an open task. A plan may have hidden the task until now.
+func (m *Model) continueLesson() {
+	if !m.queue.busy {
 		m.checkGoal()
 	}
+}
+
+// startReadings starts the work in the background that the screen needs.
+func (m *Model) startReadings(endsSlice bool) {
 	m.readFiles()
 	m.askSource()
 	if midCommand := m.queue.busy && m.current().Moment().End; !midCommand && m.display.showsTimers() {
 		m.upkeep(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
 	}
 	m.readInBackground(endsSlice)
+}
+
+// tendBranches prepares the branch that the user may start, unloads a spare one, and keeps all of them for the autosave.
+func (m *Model) tendBranches() {
 	m.prepare()
 	m.unload()
 	m.keep()
-	m.reopenAtPresent()
-	if m.quits {
-		m.spawned = nil
-		return m, tea.Quit
-	}
-	if m.drawnWithSlice(msg, endsSlice) {
-		m.display.frame.stale = stale
-	}
+}
+
+// requestPaneFrames asks for a tick if the pane on the screen has work to do, or may find some when it is drawn.
+func (m *Model) requestPaneFrames(msg tea.Msg) {
 	_, isFrame := msg.(frameMsg)
 	mayNeedOldEntries := !isFrame && m.display.view == viewLogs && m.current().Whole().Long() // that only shows once the logs are drawn
 	if m.display.busyPane() != nil || mayNeedOldEntries {
 		m.frames()
 	}
-	return m, tea.Batch(m.takeSpawned(), m.retype())
 }
 
 // readInBackground starts the figures and the scan that are due. During a run they wait for the end of a slice, when the cluster
