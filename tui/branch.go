@@ -39,6 +39,55 @@ func (b *branch) forgetRun(fork int, writes string) {
 	b.counted.unloaded = writes
 }
 
+// finder returns what finds the stops of the branch. It remembers how far it has read.
+func (b *branch) finder() *stops.Finder { return &b.stops }
+
+// beginWalk gives the branch its scenario or lesson.
+func (b *branch) beginWalk(w *walk.Walk) { b.walk = w }
+
+// resumeWalk is beginWalk for a walk that the debugger already knows.
+func (b *branch) resumeWalk(w *walk.Walk) {
+	b.walk = w
+	b.noted = w.Stamp()
+}
+
+// noteProgress reports whether the walk has moved on since the last call.
+func (b *branch) noteProgress() bool {
+	if b.walk == nil || b.noted == b.walk.Stamp() {
+		return false
+	}
+	b.noted = b.walk.Stamp()
+	return true
+}
+
+// stopAtHit notes that a breakpoint has stopped a run through the past. inPage means that this was the playback of a page.
+func (b *branch) stopAtHit(inPage bool) { b.pageAtHit = inPage }
+
+// reachPresent notes that nothing of a page is left to play.
+func (b *branch) reachPresent() { b.pageAtHit = false }
+
+// setBreaksAside keeps the user's breakpoints while the branch runs pages again.
+func (b *branch) setBreaksAside(all []breaks.Break) { b.breaksBefore = all }
+
+// takeBreaksBack returns what setBreaksAside has kept, and forgets it.
+func (b *branch) takeBreaksBack() (all []breaks.Break) {
+	all, b.breaksBefore = b.breaksBefore, nil
+	return all
+}
+
+// visitNote notes that the user is on a note.
+func (b *branch) visitNote(note notes.Note) { b.lastNote = note }
+
+// leaveNote notes that the user is on no note.
+func (b *branch) leaveNote() { b.lastNote = notes.Note{} }
+
+// followEdit keeps the user on a note that gets another text.
+func (b *branch) followEdit(note notes.Note, text string) {
+	if b.lastNote == note {
+		b.lastNote.Text = text
+	}
+}
+
 // branches has the screen's state for the branches that it has shown or listed.
 type branches map[*debugger.Branch]*branch
 
@@ -61,11 +110,7 @@ func (m *Model) walk() *walk.Walk { return m.branch().walk }
 
 // inherit gives a new branch what the user had on the screen in the one that it comes from.
 func (b *branch) inherit(from *branch) {
-	b.subjects = subjects{opened: min(from.subjects.opened, b.of.Run().Events())}
-	u := &from.subjects
-	if hasVoters := u.asked == pageVoters && u.since <= b.of.Run().Events(); hasVoters || u.wantsOverview() {
-		b.subjects.asked, b.subjects.since = u.asked, u.since
-	}
+	b.subjects.inherit(&from.subjects, b.of.Run().Events())
 	if from.walk != nil {
 		b.walk = from.walk.Until(b.of.End())
 	}

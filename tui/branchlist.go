@@ -13,7 +13,7 @@ import (
 
 // listBranches opens the list of branches.
 func (m *Model) listBranches() {
-	m.pace.on = false
+	m.pace.stop()
 	parting := func(number int) string {
 		c, err := m.dbg.Compare(number)
 		if errors.Is(err, debugger.ErrUnread) {

@@ -60,16 +60,21 @@ func (m *Model) limitFirstRow(root *branch) {
 		span = forkedSpan{}
 	}
 
-	if span.fork != root.span.fork || span.until != root.span.until || span.events != root.span.events {
-		root.span = span
+	root.limitTo(span)
+}
+
+// limitTo lets the row count a span, or all of the branch for the zero value. The same span keeps its count.
+func (b *branch) limitTo(span forkedSpan) {
+	if span.fork != b.span.fork || span.until != b.span.until || span.events != b.span.events {
+		b.span = span
 	}
 }
 
 // isLimited reports whether the row only counts the forkedSpan.
 func (b *branch) isLimited() bool { return b.span.until > 0 && b.of.Parent() == nil }
 
-// countSpan returns the step that counts the writes of the forkedSpan. It is zero if they are counted.
-func (m *Model) countSpan(b *branch) pane.Step {
+// countSpan returns the step that counts the writes of the forkedSpan, and then calls counted. It is zero if they are counted.
+func (b *branch) countSpan(counted func()) pane.Step {
 	if b.span.writes != "" {
 		return pane.Step{}
 	}
@@ -83,7 +88,7 @@ func (m *Model) countSpan(b *branch) pane.Step {
 		return func() error {
 			if b.span == span { // else the user has dropped a branch meanwhile
 				b.span.writes = writes
-				m.updateBranchList()
+				counted()
 			}
 			return err
 		}
@@ -189,12 +194,15 @@ func (m *Model) stepForRow(b *branch) pane.Step {
 	case b.of.Unread():
 		return m.readForList(b)
 	case b.isLimited():
-		return m.countSpan(b)
+		return b.countSpan(m.updateBranchList)
 	case b.isInMemory():
 		return pane.Step{}
 	}
 	return b.countWrites()
 }
+
+// finishReading takes the result of reading the branch, and remembers if that has failed.
+func (b *branch) finishReading(commit debugger.Commit) { _, b.unreadable = commit(false) }
 
 // readForList returns the step that reads a branch, and fills in its row.
 func (m *Model) readForList(b *branch) pane.Step {
@@ -202,7 +210,7 @@ func (m *Model) readForList(b *branch) pane.Step {
 	return pane.Step{Of: b, Loads: true, Run: func(ctx context.Context) func() error {
 		commit := task(ctx)
 		return func() error {
-			_, b.unreadable = commit(false)
+			b.finishReading(commit)
 			m.updateBranchList()
 			return nil
 		}

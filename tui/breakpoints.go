@@ -24,10 +24,9 @@ func (m *Model) showBreaks() {
 
 // showStop shows why time has stopped at the moment on the screen. For a watch, it also shows what caused the change.
 func (m *Model) showStop(stop debugger.Stop) {
-	u := m.subjects()
-	wasOpen, wasHit := u.wanted(), u.isHit
-	m.opens(func() { m.openHitOf(stop) })
-	u.isHit = wasHit || u.wanted() != wasOpen
+	m.subjects().openForHit(func() {
+		m.opens(func() { m.openHitOf(stop) })
+	})
 }
 
 func (m *Model) openHitOf(stop debugger.Stop) {
@@ -47,7 +46,7 @@ func (m *Model) openHitOf(stop debugger.Stop) {
 	}
 
 	if watch, ok := stop.Met[0].Cond.(cond.Changed); ok {
-		m.changed = lastChange{} // else it would skip this change if it has shown it before
+		m.changed.forget() // else it would skip this change if it has shown it before
 		if m.goToChange(target{node: watch.Node, field: replay.Field(watch.Field)}) {
 			stop.Why = m.message.text
 			m.message.say(stop.String())
@@ -63,7 +62,7 @@ func (m *Model) showHit(i int) {
 	was := *m.subjects()
 	m.display.openStop(subject)
 	if subject == was.chosen { // if this election fails, the next one still takes its place
-		m.subjects().awaited = was.awaited
+		m.subjects().expect(was.awaited)
 	}
 
 	if selected != subject {

@@ -11,7 +11,7 @@ import (
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
-	"raftscope/tui/internal/place"
+
 	"raftscope/tui/internal/theme"
 	"raftscope/tui/internal/walk"
 )
@@ -24,6 +24,14 @@ type bugPlace struct {
 	culprit *knownbugs.Culprit // nil if the run does not reach it
 }
 
+// reach notes the step in which the scenario has done the damage, after some pages.
+func (p *bugPlace) reach(b *debugger.Branch, pages int, step knownbugs.Step) {
+	*p = bugPlace{branch: b, pages: pages, Step: step}
+}
+
+// blame notes the line at fault.
+func (p *bugPlace) blame(culprit knownbugs.Culprit) { p.culprit = &culprit }
+
 // seekBug runs the pages of a bug's scenario until one does the damage.
 func (m *Model) seekBug() {
 	w := m.walk()
@@ -35,10 +43,10 @@ func (m *Model) seekBug() {
 		case m.message.fail(err):
 			return
 		case ok:
-			m.bug = bugPlace{branch: m.current(), pages: ran, Step: step}
+			m.bug.reach(m.current(), ran, step)
 			m.current().MarkReproducible()
 			if culprit, err := m.src.Bug.CulpritIn(step); !m.message.fail(err) {
-				m.bug.culprit = &culprit
+				m.bug.blame(culprit)
 			}
 			m.showBug()
 			return
@@ -61,8 +69,8 @@ func (m *Model) showBug() {
 	show := func() {
 		m.switchTo(m.bug.branch)
 		m.moveTo(debugger.Moment{Events: m.bug.Before.Events()})
-		m.display.view = viewTree
-		*m.history() = place.History{}
+		m.display.switchView(viewTree)
+		m.subjects().forgetWayBack()
 		m.look()
 		m.line(m.src.Bug.Show)
 	}

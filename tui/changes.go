@@ -44,6 +44,21 @@ type lastChange struct {
 	selected target // what the cursor was on then. It has no field, and cannot be on every cell.
 }
 
+// reach notes that the cursor has gone to a change of a target, after some events of a run, and what it is on there.
+func (c *lastChange) reach(change replay.Change, of target, run *replay.Timeline, events int, selected target) {
+	*c = lastChange{Change: change, run: run, events: events, of: of, selected: selected}
+}
+
+// forget lets the next search begin at the moment on the screen.
+func (c *lastChange) forget() { *c = lastChange{} }
+
+// move lets go of a timeline that another one has replaced.
+func (c *lastChange) move(from, to *replay.Timeline) {
+	if c.run == from {
+		c.run, c.Of = to, nil
+	}
+}
+
 // target returns what the cursor is on.
 func (d *display) target() target {
 	s := d.scene
@@ -154,7 +169,7 @@ func (m *Model) goToChangeIn(of target, v replay.View) bool {
 	if of.machine != 0 && m.display.view == viewTree && m.display.focus == regionSubject && !m.subjects().wantsOverview() {
 		m.display.showSelected()
 	}
-	m.changed = lastChange{c, m.dbg.Window().Part(), events, of, m.display.target()}
+	m.changed.reach(c, of, m.dbg.Window().Part(), events, m.display.target())
 	m.message.say(m.scene.Alias.In(text))
 	return true
 }

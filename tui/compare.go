@@ -44,7 +44,7 @@ func (m *Model) with(options string, then sequel) {
 	begin := func() (debugger.Task, error) { return m.dbg.With(options, &pair) }
 	m.perform(job{label: "re-executing the run", forks: true}, begin, func() {
 		report := m.current().Report()
-		m.subjects().opened = m.current().Run().Events()
+		m.subjects().openCluster(m.current().Run().Events())
 		if report.Dead != nil || report.Full {
 			m.clusterEnded()
 			return

@@ -23,7 +23,7 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 	case life != 0 && b.Moment().End && !isStep:
 		m.openCreated(life)
 	case kind != nil && m.isGuided():
-		m.subjects().awaited = awaited{kind, from}
+		m.subjects().expect(awaited{kind, from})
 		m.follow()
 	case !b.Moment().End: // the user is looking at the past
 	case !m.isGuided() && callsForElection(cmd, b.Run().At(from), m.scene.End):
@@ -69,10 +69,10 @@ func (m *Model) openElections(command int) {
 	m.opens(func() {
 		node, focus := s.Node, d.focus
 		d.pickOn(pageVoters, 0)
-		m.subjects().since = command + 1
+		m.subjects().followElectionsSince(command + 1)
 		if node != "" { // the user's next key is for the node that they have selected
 			s.Choose(pane.SelectNode(s.View, node))
-			d.focus = focus
+			d.focusOn(focus)
 		}
 	})
 }

@@ -31,6 +31,9 @@ func (all *dialogs) open(d dialog.Dialog) {
 	*all = slices.Insert(*all, at, d)
 }
 
+func (all *dialogs) closeTop() { *all = (*all)[:len(*all)-1] }
+func (all *dialogs) closeAll() { *all = nil }
+
 // showText shows a text in a dialog, unless it is empty.
 func (all *dialogs) showText(title, text string) {
 	if text != "" {
@@ -64,7 +67,7 @@ func (m *Model) promptOr(text, rest string) { m.openPrompt(text, dialog.PromptOp
 
 // openPrompt adds the required options, and opens the prompt.
 func (m *Model) openPrompt(text string, o dialog.PromptOptions) {
-	m.pace.on = m.pace.on && m.pace.live // the moment stays while the user types
+	m.pace.stopInPast() // the moment stays while the user types
 
 	o.Parser = m.parser()
 	o.Scope = m.completion

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"strings"
+
 	"raftscope/replay"
 	"raftscope/replay/window"
 	"raftscope/tui/internal/grid"
@@ -53,7 +55,7 @@ type display struct {
 func newDisplay(s *pane.Scene, u *subjects, live pane.View, opt Options) display {
 	d := display{scene: s, subjects: u, live: live, view: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
 	if opt.ASCII {
-		d.frame.screen.ASCII = theme.ASCII
+		d.frame.useASCII()
 	}
 	d.chooseTheme(opt.Theme)
 	return d
@@ -119,6 +121,9 @@ func (p *panes) withoutRoles() bool {
 	return true
 }
 
+// showFiles puts the files of servers in the place of the logs.
+func (p *panes) showFiles(files pane.View) { p.views[viewLogs] = files }
+
 // fit replaces the panes that need more than a run has.
 func (d *display) fit(t *replay.Timeline) {
 	switch {
@@ -148,7 +153,7 @@ func (d *display) move(to *replay.Timeline) {
 	for v := viewTree + 1; v < viewsEnd; v++ {
 		move(d.panes.views[v])
 	}
-	d.frame.stuck = worstStuck{}
+	d.frame.forget()
 	d.scene.Move()
 }
 
@@ -159,6 +164,41 @@ func (d *display) tooSmall() bool { return d.size.W < widthMin || d.size.H < hei
 func (d *display) showsTimers() bool {
 	return d.view.hasCluster() && d.view != viewSource && !d.zoom && !d.page().has(timeless)
 }
+
+// resize gives the screen another size. It reports whether the terminal still has a frame of the old one.
+func (d *display) resize(to grid.Rect) (needsRepaint bool) {
+	// Before the first frame, and after the screen was suspended, a repaint would move the shell's cursor to the top.
+	needsRepaint = d.size != (grid.Rect{}) && d.size != to
+	d.size = to
+	return needsRepaint
+}
+
+// showBranch switches to the subjects of another branch, with new panes.
+func (d *display) showBranch(u *subjects, run *window.Run) {
+	d.subjects = u
+	d.replacePanes(run)
+}
+
+// replacePanes starts new panes for a run, and lets go of the old ones.
+func (d *display) replacePanes(run *window.Run) {
+	d.panes = d.panes.forBranch(run)
+	d.frame.forget()
+}
+
+// switchView shows a view, and leaves the cursor in its region.
+func (d *display) switchView(v view) { d.view = v }
+
+// openView shows a view, and moves the cursor into it.
+func (d *display) openView(v view) { d.view, d.focus = v, regionSubject }
+
+// showUsualLayout ends a zoom, and the figure that a lesson has asked for.
+func (d *display) showUsualLayout() { d.zoom, d.printsLogs = false, false }
+
+// noteKey ends a series of tabs at any other key.
+func (d *display) noteKey(name string) { d.tabbing = d.tabbing && strings.HasSuffix(name, "tab") }
+
+// focusOn moves the cursor into a region. Unlike enter, it keeps the selection.
+func (d *display) focusOn(r region) { d.focus = r }
 
 // picked moves the cursor to a new subject, because it shows what is selected.
 func (d *display) picked() { d.focus = regionSubject }

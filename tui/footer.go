@@ -32,13 +32,9 @@ func (d *display) drawMessage(c grid.Canvas, st *status) {
 func (d *display) drawKeys(c grid.Canvas, st *status) {
 	w, _ := c.Size()
 	if top := d.dialogs.top(); top != nil {
-		d.frame.keys = placeDialogKeys(d.frame.keys[:0], top.Keys().Bindings, w)
+		d.frame.offerKeys(c, placeDialogKeys(d.frame.keys[:0], top.Keys().Bindings, w))
 	} else {
-		d.frame.keys = d.placeKeys(d.frame.keys[:0], st, w)
-	}
-
-	for _, k := range d.frame.keys {
-		k.draw(c)
+		d.frame.offerKeys(c, d.placeKeys(d.frame.keys[:0], st, w))
 	}
 }
 

@@ -44,7 +44,7 @@ func (m *Model) clickKey(at tea.Mouse, again bool) {
 	if again && key != m.clicked.key { // a dialog has opened or closed under the pointer
 		return
 	}
-	m.clicked = clicked{at: at, when: m.clock.Now(), key: key}
+	m.clicked.begin(at, m.clock.Now(), key)
 	m.message.clear()
 
 	if line, isCommand := strings.CutPrefix(key, ":"); isCommand && line != "" {

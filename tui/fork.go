@@ -182,11 +182,12 @@ func (m *Model) followBranch() {
 		RealTime: s.RealTime,
 	}
 	m.setHits(m.hits.onBranch(to.of.End()))
-	m.changed = lastChange{}
-	m.pace.on, m.opening, m.queue.later = false, false, nil
+	m.changed.forget()
+	m.opening = false
+	m.pace.stop()
+	m.queue.dropKeys()
 	from.subjects.history.Stay()
-	m.display.subjects = &to.subjects
-	m.display.panes = m.display.panes.forBranch(to.of.Whole())
+	m.display.showBranch(&to.subjects, to.of.Whole())
 	m.paging.reset()
 	m.watch.pane.Follow()
 	m.watch.move(to.of.Run())
@@ -197,7 +198,7 @@ func (m *Model) followBranch() {
 // showFocus shows what the debugger remembers of the screen.
 func (m *Model) showFocus() {
 	focus := m.current().Focus()
-	m.subjects().chosen = focus.Subject
+	m.subjects().resume(focus.Subject)
 	m.look()
 
 	m.whenLoaded(func() {

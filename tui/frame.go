@@ -44,6 +44,62 @@ func (f *frame) outdate() (wasFresh bool) {
 // keep lets the last frame stay on the screen until the next message.
 func (f *frame) keep() { f.stale = false }
 
+// useASCII limits all frames to ASCII characters.
+func (f *frame) useASCII() { f.screen.ASCII = theme.ASCII }
+
+// tick notes how many events the run has at a tick, and reports whether that has changed.
+func (f *frame) tick(events int) (grown bool) {
+	grown, f.seen = events != f.seen, events
+	return grown
+}
+
+// makeRoomFor lays out the next frames for a number of nodes.
+func (f *frame) makeRoomFor(nodes int) { f.nodes = nodes }
+
+// begin starts the next frame. It is blank, unless it keeps the cells of the last one.
+func (f *frame) begin(size grid.Rect, keepsCells bool) grid.Canvas {
+	f.cursor = nil
+	if w, h := f.screen.Size(); w != size.W || h != size.H {
+		f.screen.Resize(size.W, size.H)
+	} else if !keepsCells {
+		f.screen.Clear()
+	}
+	return f.screen.All()
+}
+
+// finish turns the cells into the text for the terminal.
+func (f *frame) finish(t *theme.Theme) {
+	f.text = f.screen.String(&t.Palette)
+	f.stale = false
+}
+
+// surroundView places the path above the view, and the notices below it.
+func (f *frame) surroundView(crumbs breadcrumbs, notices styledRows) {
+	f.crumbs, f.notices = crumbs, notices
+}
+
+// offerView notes the column of the header from which a click shows a view.
+func (f *frame) offerView(v view, x int) { f.views[v] = x }
+
+// offerKeys draws the keys of the last row, and keeps them for clicks.
+func (f *frame) offerKeys(c grid.Canvas, keys []keySpan) {
+	f.keys = keys
+	for _, k := range keys {
+		k.draw(c)
+	}
+}
+
+// showCursor puts the terminal's cursor where the user types.
+func (f *frame) showCursor(x, y int) {
+	f.cursor = tea.NewCursor(x, y)
+	f.cursor.Blink = false // each blink would need a frame
+}
+
+// forget drops what the frame remembers about a timeline and its panes, or they would stay in memory.
+func (f *frame) forget() {
+	f.stuck = worstStuck{}
+}
+
 // drawn is the last drawing of a pane.
 type drawn struct {
 	grid grid.Grid
@@ -87,7 +143,7 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 		return s
 	}
 
-	s.headline = d.headline(st.bug).height()
+	s.headline = d.frame.headline.layOut(d, st.bug).height()
 	if !s.derived && s.hasCluster() {
 		s.extra = d.panes.cluster.ExtraRows(d.scene, s.w)
 	}
@@ -120,24 +176,17 @@ func (d *display) layOut(st *status, sheet walk.Sheet) {
 		d.scene.Touch()
 	}
 
-	d.frame.crumbs = nil
+	var crumbs breadcrumbs
 	if d.hasTreeFrame() {
-		d.layOutTreeHeadline(st.bug)
+		crumbs = d.layOutTreeHeadline(st.bug)
 	}
-	d.frame.notices = d.notices()
+	d.frame.surroundView(crumbs, d.notices())
 	d.layout.takeNotices(len(d.frame.notices))
 }
 
 // draw draws the whole screen.
 func (d *display) draw(st *status) {
-	f := &d.frame
-	f.cursor = nil
-	if w, h := f.screen.Size(); w != d.size.W || h != d.size.H {
-		f.screen.Resize(d.size.W, d.size.H)
-	} else if !st.waits {
-		f.screen.Clear()
-	}
-	c := f.screen.All()
+	c := d.frame.begin(d.size, st.waits)
 	switch {
 	case d.size.Empty():
 	case d.tooSmall():
@@ -154,7 +203,7 @@ func (d *display) draw(st *status) {
 		d.layOut(st, sheet)
 		d.drawAll(c, st, sheet)
 	}
-	f.text = f.screen.String(&d.scene.Theme.Palette)
+	d.frame.finish(d.scene.Theme)
 }
 
 func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
@@ -188,7 +237,7 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 		if r == regionWords || d.page().has(timeless) {
 			at.H = max(0, min(at.H, message-at.Y))
 		}
-		d.drawPane(&d.frame.regions[r], d.paneIn(r), at, r == d.focus && !st.stage.Answering())
+		d.frame.regions[r].drawPane(d, d.paneIn(r), at, r == d.focus && !st.stage.Answering())
 	}
 	if d.focus == regionExplain && !st.stage.Answering() {
 		c.Rune(l.explain.X-1, l.explain.Y, theme.Strong, theme.Cursor)
@@ -198,7 +247,7 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 			c.Rune(l.explain.X-widthBetween, l.explain.Y+y, theme.Line, theme.Guide)
 		}
 	}
-	d.drawPane(&d.frame.tree, d.subjectPane(), l.tree, false)
+	d.frame.tree.drawPane(d, d.subjectPane(), l.tree, false)
 }
 
 // drawDialogs draws the dialogs over the rest of the screen.
@@ -215,8 +264,7 @@ func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 	top := d.size.H // the first covered row
 	for _, one := range d.dialogs {
 		if x, y, ok := one.Draw(c); ok {
-			d.frame.cursor = tea.NewCursor(x, y)
-			d.frame.cursor.Blink = false // each blink would need a frame
+			d.frame.showCursor(x, y)
 		}
 		top = min(top, dialog.BandTop(c))
 	}
@@ -231,13 +279,16 @@ func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 		c.Sub(at).Clear()
 		if at.H >= clusterMin {
 			d.paneIn(regionCluster).Draw(c.Sub(at), d.scene, d.focus == regionCluster)
-			d.frame.regions[regionCluster].from = drawnFrom{} // clicks are about the pane's last drawing
+			d.frame.regions[regionCluster].forget() // clicks are about the pane's last drawing
 		}
 	}
 }
 
+// forget makes the next frame draw the pane again.
+func (last *drawn) forget() { last.from = drawnFrom{} }
+
 // drawPane draws a pane. It reuses the last drawing if nothing has changed.
-func (d *display) drawPane(last *drawn, p pane.Pane, at grid.Rect, focused bool) {
+func (last *drawn) drawPane(d *display, p pane.Pane, at grid.Rect, focused bool) {
 	if at.Empty() {
 		return
 	}

@@ -292,7 +292,7 @@ func (d *display) drawViews(c grid.Canvas, from, spare int, hasKeys bool) (begin
 				} else if d.files.alone {
 					style = theme.Line
 				}
-				d.frame.views[i+1] = x + try.gap
+				d.frame.offerView(view(i+1), x+try.gap)
 				text := texts[i]
 				if !hasKeys { // the names keep their places
 					_, text, _ = strings.Cut(text, " ")

@@ -35,9 +35,8 @@ const headlineRows = 3
 // heightLongHeadline is the height of the screen from which the value of a long headline gets a row of its own.
 const heightLongHeadline = 20
 
-// headline returns the headline of the current view.
-func (d *display) headline(bug bugView) *headline {
-	h := &d.frame.headline
+// layOut makes h the headline of the current view, and returns it.
+func (h *headline) layOut(d *display, bug bugView) *headline {
 	from := headlineFrom{d.drawnFrom(d.viewPane(), d.size, false), bug.headline(d.view)}
 	if h.from == from {
 		return h

@@ -141,9 +141,19 @@ func (d *display) verdict() (st statement, ok bool) {
 	return st, true
 }
 
-// layOutTreeHeadline brings the frame's treeHeadline up to date.
-func (d *display) layOutTreeHeadline(bug bugView) {
-	h := &d.frame.treeHeadline
+// layOutTreeHeadline gives the frame's treeHeadline its rows, and returns its path to the subject.
+func (d *display) layOutTreeHeadline(bug bugView) breadcrumbs {
+	d.frame.treeHeadline.update(d, bug)
+	h := d.frame.treeHeadline
+	d.layout.growHeadline(h.titleRow + len(h.title) + len(h.body))
+	if len(h.crumbs) > 0 {
+		d.layout.placeCrumbs()
+	}
+	return h.crumbs
+}
+
+// update lays out the headline again if anything that it depends on has changed.
+func (h *treeHeadline) update(d *display, bug bugView) {
 	at := d.layout.headline
 	from := headlineFrom{d.drawnFrom(d.viewPane(), at, d.layout.gap > 0), bug.headline(d.view)}
 	spare := d.spareRows()
@@ -151,12 +161,6 @@ func (d *display) layOutTreeHeadline(bug bugView) {
 		*h = d.statement(from.bug).layOut(d.breadcrumbs(), at.W, at.H, d.layout.gap, spare)
 		h.from = from
 		h.spare = spare
-	}
-	d.layout.growHeadline(h.titleRow + len(h.title) + len(h.body))
-
-	d.frame.crumbs = h.crumbs
-	if len(h.crumbs) > 0 {
-		d.layout.crumbs = grid.Rect{Y: at.Y, W: at.W, H: 1}
 	}
 }
 

@@ -49,7 +49,7 @@ type searchLine struct {
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
 	m.setHits(&hits{list: m.hits.list, dir: 1, line: &searchLine{m.spot(), m.hits.list}})
-	m.pace.on = false
+	m.pace.stop()
 	m.display.dialogs.open(dialog.NewSearch("a key, an event like truncation, words on the screen, or node:n2", m.aboutHits))
 }
 
@@ -63,25 +63,35 @@ func (m *Model) spot() search.Spot {
 
 // searchFor goes to the first hit of the search line, from where that was opened. Without a text, it only goes back there.
 func (m *Model) searchFor(text string) {
-	h := &hits{line: m.hits.line, from: m.spot(), dir: 1}
-	if h.line != nil { // else the branch has changed meanwhile
-		h.from = h.line.spot
-		h.list = h.line.list
-	}
-
-	q, err := search.Parse(m.current().Run(), text)
-	if !q.Filter.Empty() {
-		h.list = search.NewList(q, m.scene.End)
+	h := m.hits.retyped(m.spot())
+	if h.lookFor(text, m.current().Run(), m.scene.End) {
 		m.seek(h)
 		return
-	}
-
-	if wrong, ok := errors.AsType[*words.Error](err); ok {
-		h.problem = wrong.Message()
 	}
 	m.setHits(h)
 	m.leaveHits(h)
 	m.showMatches()
+}
+
+// retyped returns the move for another text in the search line. It begins where that was opened.
+func (h *hits) retyped(here search.Spot) *hits {
+	if h.line == nil { // the branch has changed meanwhile
+		return &hits{from: here, dir: 1}
+	}
+	return &hits{list: h.line.list, line: h.line, from: h.line.spot, dir: 1}
+}
+
+// lookFor starts a list for a text, up to the end of a run. It returns false if the text is empty or has a problem.
+func (h *hits) lookFor(text string, run *replay.Timeline, end replay.View) bool {
+	q, err := search.Parse(run, text)
+	if !q.Filter.Empty() {
+		h.list = search.NewList(q, end)
+		return true
+	}
+	if wrong, ok := errors.AsType[*words.Error](err); ok {
+		h.problem = wrong.Message()
+	}
+	return false
 }
 
 // leaveHits undoes what the search line has shown.
@@ -162,6 +172,43 @@ func (h *hits) onBranch(end replay.View) *hits {
 // seeking reports whether the move still waits for its hit.
 func (h *hits) seeking() bool { return h.move.Runs() }
 
+// begin starts the move at a moment. It takes over the part of the run that the last move has read.
+func (h *hits) begin(move *background.Task, now time.Time, at debugger.Moment, last *hits) {
+	h.move = move
+	h.since = now
+	h.moment = at
+	h.part = last.part
+}
+
+// add gives the list what a step has read.
+func (h *hits) add(r *search.Reading) {
+	h.list.Add(r)
+	h.part = r.Part
+}
+
+// dropPart lets go of what the list has read last.
+func (h *hits) dropPart() { h.part = nil }
+
+// decide ends the wait with the list's answer.
+func (h *hits) decide(hit search.Spot, answer search.Answer) {
+	h.move.End()
+	h.hit = hit
+	h.answer = answer
+}
+
+// reach notes that the hit is on the screen, and what has happened there.
+func (h *hits) reach(at debugger.Moment, v replay.View, what string) {
+	h.moment = at
+	h.what = what
+	h.hasText = h.list.HasTextAt(v)
+}
+
+// fail ends the search, because the run cannot be read. Model.scan shows the error.
+func (h *hits) fail(err error) {
+	h.move.End()
+	*h = hits{line: h.line, problem: err.Error(), said: err.Error()}
+}
+
 // setHits replaces the move.
 func (m *Model) setHits(h *hits) {
 	m.hits.move.End()
@@ -170,13 +217,12 @@ func (m *Model) setHits(h *hits) {
 
 // seek begins a move.
 func (m *Model) seek(h *hits) {
-	h.since = m.clock.Now()
-	h.moment = m.current().Moment()
-	h.part = m.hits.part
+	last := m.hits
 	m.setHits(h)
-	h.move = m.work.Start(m.ctx, background.Rules{Hold: m.holdForHit, Stopped: m.stopSearch, Left: m.withdrawProgress})
+	move := m.work.Start(m.ctx, background.Rules{Hold: m.holdForHit, Stopped: m.stopSearch, Left: m.withdrawProgress})
+	h.begin(move, m.clock.Now(), m.current().Moment(), last)
 
-	m.pace.on = false
+	m.pace.stop()
 	m.followSearch()
 }
 
@@ -232,7 +278,7 @@ func (m *Model) followSearch() {
 	defer m.tellHits()
 	h := m.hits
 	if !m.wantsHits() {
-		h.part = nil
+		h.dropPart()
 		return
 	}
 
@@ -278,9 +324,7 @@ func (m *Model) tryMove(h *hits) {
 		return
 	}
 
-	h.move.End()
-	h.hit = hit
-	h.answer = answer
+	h.decide(hit, answer)
 	if !h.hasHit() {
 		if hasStayed := h.moment == m.current().Moment(); hasStayed {
 			m.leaveHits(h)
@@ -344,9 +388,7 @@ func (m *Model) reachHit(h *hits, what string) {
 	if m.scene.Subject != 0 {
 		m.keepPage()
 	}
-	h.moment = m.current().Moment()
-	h.what = what
-	h.hasText = h.list.HasTextAt(m.scene.View)
+	h.reach(m.current().Moment(), m.scene.View, what)
 	m.tellHits()
 	if h.then != nil {
 		h.then()
@@ -368,7 +410,7 @@ func (m *Model) searchStep() pane.Step {
 
 	r := h.list.Plan(h.from, h.dir, m.scene.End, m.dbg.Window().Part(), h.part)
 	if r == nil || r.Loads {
-		h.part = nil
+		h.dropPart()
 	}
 	if r == nil {
 		return pane.Step{}
@@ -382,12 +424,10 @@ func (m *Model) searchStep() pane.Step {
 		err := r.Run(ctx)
 		return func() error {
 			if err != nil {
-				h.move.End()
-				*h = hits{line: h.line, problem: err.Error(), said: err.Error()} // scan shows the error
+				h.fail(err)
 				return err
 			}
-			h.list.Add(r)
-			h.part = r.Part
+			h.add(r)
 			return nil
 		}
 	}}
@@ -396,11 +436,12 @@ func (m *Model) searchStep() pane.Step {
 // setFilter narrows the lists to what matches, and searches for that. An empty filter shows all again.
 func (m *Model) setFilter(f replay.Filter) {
 	m.scene.Filter = f
-	m.setHits(&hits{dir: 1})
+	var list *search.List
 	if !f.Empty() {
-		m.hits.list = search.NewList(search.Query{Filter: f, Literal: true}, m.scene.End)
+		list = search.NewList(search.Query{Filter: f, Literal: true}, m.scene.End)
 		m.message.say("lists show only " + f.String() + " (n next, N previous, esc ends)")
 	}
+	m.setHits(&hits{list: list, dir: 1})
 	m.showMatches()
 	m.scene.Touch()
 }

@@ -20,9 +20,14 @@ func (m *Model) tellHits() {
 	}
 
 	if text := h.aboutWrap() + m.aboutHits(); text != h.said {
-		g.say(text)
-		h.said = g.text
+		h.tell(g, text)
 	}
+}
+
+// tell shows a text as the message about the move.
+func (h *hits) tell(g *message, text string) {
+	g.say(text)
+	h.said = g.text
 }
 
 // aboutWrap says that the search has continued at the other end of the run, because the time then moves

@@ -137,7 +137,7 @@ func (m *Model) showKeptIn(v replay.View, p grammar.Place, then sequel) {
 	}
 	m.watch.pane.Follow()
 	d.renewPanes(m.current().Whole())
-	d.zoom, d.printsLogs = false, false
+	d.showUsualLayout()
 	d.blame(false)
 
 	to := place.Place{
@@ -187,9 +187,9 @@ func (k keptPage) wishFor(subject sm.ID, list string, v replay.View) place.Wish 
 
 // renewPanes forgets all cursors, folds and scrolling.
 func (d *display) renewPanes(run *window.Run) {
-	d.panes = d.panes.forBranch(run)
+	d.replacePanes(run)
 	if d.files.view != nil {
-		d.panes.views[viewLogs] = d.files.view
+		d.panes.showFiles(d.files.view)
 	}
 	d.fit(d.run())
 	d.placePage()

@@ -129,7 +129,7 @@ func (m *Model) intentNow(k *key) intent {
 	case k.has(onRequest) && m.queue.delaysCall():
 		return intent{do: func() { m.do(job{idle: func() { m.press(k) }}) }}
 	case k.has(onRequest) && m.queue.busy && isCall(m.queue.job.Command):
-		return intent{do: func() { m.queue.later = append(m.queue.later, k) }}
+		return intent{do: func() { m.queue.delayKey(k) }}
 	case m.bugView().seeking && !k.has(looks|ends):
 		return intent{refuses: true, do: nothing}
 	case refusal != nil:

@@ -48,7 +48,7 @@ func offers(build func(*Model) *dialog.Menu) handler {
 	return func(m *Model) {
 		menu := build(m)
 		menu.Notice = m.dbg.ForkNotice()
-		m.pace.on = m.pace.on && m.pace.live // the moment stays while the user chooses
+		m.pace.stopInPast() // the moment stays while the user chooses
 		m.display.dialogs.open(menu)
 	}
 }
@@ -176,7 +176,7 @@ func closeKey(m *Model) {
 	case m.display.focus == regionExplain:
 		m.display.inspect()
 	case m.display.zoom:
-		m.display.zoom = false
+		m.display.endZoom()
 	case !isOnSlide && !m.display.derived():
 		m.back()
 	}

@@ -84,8 +84,9 @@ func closeInFiles(m *Model) intent {
 	d := &m.display
 	closes := d.files.view.Closes()
 	return intent{words: closes, refuses: closes == "" && !d.zoom, do: func() {
-		hasClosed := d.files.view.Close()
-		d.zoom = d.zoom && hasClosed
+		if hasClosed := d.files.view.Close(); !hasClosed {
+			d.endZoom()
+		}
 	}}
 }
 
@@ -131,11 +132,12 @@ func startServers(m *Model) intent {
 		shown = &Plan{Keep: m.display.files.view.Named()}
 	}
 	return intent{do: func() {
-		m.display.files.starting = true
+		m.display.files.beginStart()
 		m.upkeep(offload(func() func() {
 			err := start(keep, shown)
 			return func() {
-				m.display.files.starting, m.quits = false, !m.message.fail(err)
+				m.display.files.endStart()
+				m.quits = !m.message.fail(err)
 			}
 		}))
 	}}

@@ -215,6 +215,9 @@ func (l *layout) growHeadline(rows int) {
 	}
 }
 
+// placeCrumbs gives the first row of the headline to the path to the subject.
+func (l *layout) placeCrumbs() { l.crumbs = grid.Rect{Y: l.headline.Y, W: l.headline.W, H: 1} }
+
 // takeNotices gives some of the view's last rows to the notices. The view keeps three rows, or less in the lowest frames.
 func (l *layout) takeNotices(rows int) {
 	const viewMin = 3

@@ -77,7 +77,5 @@ func (m *Model) runInRealTime() {
 	if m.current().OnWallClock() || m.queue.stopped {
 		return
 	}
-	m.pace.suit(forLoad)
-	m.pace.setting = settingOf(realTime)
-	m.onPace(m.pace.start(true, hurry{}))
+	m.onPace(m.pace.startLoad())
 }

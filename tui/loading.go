@@ -111,7 +111,7 @@ func (m *Model) findOpening() {
 		files := d.onFiles()
 		m.jump(d.showFindings(b.Run()))
 		if files && (d.files.First || !d.logged.story.HasChronology()) { // they stay on the screen
-			d.view = viewLogs
+			d.switchView(viewLogs)
 		}
 	}
 }

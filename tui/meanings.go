@@ -64,8 +64,6 @@ func (m *Model) sayUnhealed(done grammar.Command) {
 	}
 	typedHeal := injected.HealsAll(done) && !m.walk().Busy()
 	if outdated || typedHeal {
-		remaining := injected.Unhealed(m.scene.End)
-		m.message.say(remaining)
-		m.message.unhealed = remaining != ""
+		m.message.sayUnhealed(injected.Unhealed(m.scene.End))
 	}
 }

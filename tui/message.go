@@ -58,6 +58,21 @@ func (g *message) fail(err error) bool {
 	return err != nil
 }
 
+// failWhileBusy shows an error that ends with the running command.
+func (g *message) failWhileBusy(err error) {
+	g.fail(err)
+	g.busy = true
+}
+
+// sayUnhealed shows which faults heal has left, unless that text is empty.
+func (g *message) sayUnhealed(text string) {
+	g.say(text)
+	g.unhealed = text != ""
+}
+
+// fillIn shows a text as it is, where there would be no message.
+func (g *message) fillIn(text string) { g.text = text }
+
 // hold shows an error before any other text, until the user presses a key or clicks. It ignores nil. What the cockpit says as it
 // opens would replace an ordinary message before anybody has read it.
 func (g *message) hold(err error) {

@@ -80,7 +80,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		scene:   pane.Scene{RealTime: opt.clock.Now},
 		queue:   queue{clock: opt.clock},
 		timers:  timerReader{clock: opt.clock},
-		paging:  paging{clock: opt.clock},
+		pace:    pace{speeds: firstSpeeds()},
 		message: message{clock: opt.clock},
 		stats:   stats{clock: opt.clock},
 	}
@@ -92,21 +92,20 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	m.dbg, m.branches = debugger.New(src.Config), branches{}
 	m.src.Timeline, m.src.Resumed, m.src.Saved = nil, nil, debugger.Restoration{} // a long run replaces its timelines
 	m.shown = m.branch()
-	m.paging.window = m.dbg.Window()
+	m.paging = newPaging(opt.clock, m.dbg.Window())
 	m.loading.Complete = src.Load == nil
 	if src.Load != nil {
 		m.dbg.StartReading()
 	}
-	m.display = newDisplay(&m.scene, m.subjects(), &m.watch.pane, opt)
+	m.display = newDisplay(&m.scene, m.subjects(), m.watch.view(), opt)
 	entered, err := prompt.Open(opt.History)
 	m.entered = entered
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
 	}
-	m.pace.speeds = firstSpeeds()
 	m.message.hold(errors.Join(m.settings.read(opt.Settings, &m.display, &m.pace), err))
 	if src.Lesson != nil {
-		m.branch().walk = walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events())
+		m.branch().beginWalk(walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))
 	} else {
 		m.resumeWalks()
 	}
@@ -117,10 +116,10 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if b.IsRecording() {
 		m.opening = !src.Follow || src.OpenAt != nil
 		if src.opensOnRecap() {
-			m.subjects().isCovered = true
+			m.subjects().cover()
 		}
 	} else {
-		m.subjects().opened = b.Run().Events()
+		m.subjects().openCluster(b.Run().Events())
 	}
 	m.look()
 	m.display.enter(regionSubject)
@@ -179,7 +178,7 @@ func (m *Model) look() {
 		s.Mode = pane.Replay
 	case b.Moment().End:
 		s.Mode = pane.Live
-		m.branch().pageAtHit = false
+		m.branch().reachPresent()
 	default:
 		s.Mode = pane.History
 	}
@@ -193,7 +192,7 @@ func (m *Model) look() {
 	}
 	if nodes := s.End.Roster(); s.Alias == nil || len(nodes) != m.display.frame.nodes {
 		s.Alias = pane.NewAliases(nodes)
-		m.display.frame.nodes = len(nodes)
+		m.display.frame.makeRoomFor(len(nodes))
 		if short, _ := s.Alias.Legend(); len(short) > 0 {
 			m.message.say("the screen shortens the long names of the nodes. Press ? to see them in full")
 		}
@@ -212,8 +211,7 @@ func (m *Model) look() {
 	m.noteQuestion()
 	m.display.placeFigure(m.stage())
 	m.display.offerCulprit(m.bugView(), m.src.Diff)
-	m.timers.onlyRead = m.current().OnlyRead()
-	m.timers.requested = m.display.presents
+	m.timers.permit(m.display.presents, m.current().OnlyRead())
 	m.timers.follow(s, m.showsHeartbeats())
 	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
 		m.display.enter(regionSubject) // its cursor stays on the moment shown

@@ -27,17 +27,17 @@ func (m *Model) onClick(at tea.Mouse) {
 	case m.display.layout.keys.Contains(at.X, at.Y):
 		m.clickKey(at, again)
 	case again:
-		m.clickAgain()
+		m.clicked.clickAgain()
 	default:
-		m.clicked = clicked{at: at, when: m.clock.Now()}
+		m.clicked.begin(at, m.clock.Now(), "")
 		m.clickFirst(at)
 	}
 }
 
 // clickAgain handles the second click of a double click. A third one does nothing.
-func (m *Model) clickAgain() {
-	second := m.clicked.second
-	m.clicked.second = nil
+func (c *clicked) clickAgain() {
+	second := c.second
+	c.second = nil
 	if second != nil {
 		second()
 	}
@@ -56,8 +56,8 @@ func (m *Model) clickFirst(at tea.Mouse) {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
 		return
 	case l.timeline.Contains(at.X, at.Y):
-		m.clicked.drags = true
-		m.clicked.second = func() { m.clicked.drags = true }
+		m.clicked.beginDrag()
+		m.clicked.onSecond(m.clicked.beginDrag)
 		m.dragTo(at.X)
 		return
 	case l.header.Contains(at.X, at.Y):
@@ -98,7 +98,7 @@ func (m *Model) clickFirst(at tea.Mouse) {
 func (m *Model) clickPane(at tea.Mouse, r region) {
 	wasOnRecap := m.display.page() == pageRecap
 	wasElsewhere := m.display.focus != r
-	m.display.focus = r
+	m.display.focusOn(r)
 
 	hit, in := m.display.focused(), m.display.layout.region(r)
 	action, canOpen := hit.Click(at.X-in.X, at.Y-in.Y, &m.scene)
@@ -112,7 +112,7 @@ func (m *Model) clickPane(at tea.Mouse, r region) {
 	case at.Button == tea.MouseRight && !m.display.onFiles() && !wasOnRecap && !hasMovedClock:
 		m.press(runKey("x"))
 	case at.Button == tea.MouseLeft && canOpen:
-		m.clicked.second = func() { m.openClicked(hit, action) }
+		m.clicked.onSecond(func() { m.openClicked(hit, action) })
 	}
 }
 
@@ -136,11 +136,11 @@ func (m *Model) clickDialog(top dialog.Dialog, at tea.Mouse) {
 		return
 	}
 
-	m.clicked.second = func() {
+	m.clicked.onSecond(func() {
 		if m.display.dialogs.top() == top {
 			m.result(top.(dialog.Opener).Open())
 		}
-	}
+	})
 }
 
 // clicked is the last click.
@@ -153,13 +153,25 @@ type clicked struct {
 	key    string // that it has pressed in the last row, or empty
 }
 
+// begin notes a new click. key is the one that it presses in the last row, or empty.
+func (c *clicked) begin(at tea.Mouse, now time.Time, key string) {
+	*c = clicked{at: at, when: now, key: key}
+}
+
+// onSecond says what happens if the click becomes a double click.
+func (c *clicked) onSecond(do func()) { c.second = do }
+
+func (c *clicked) beginDrag()        { c.drags = true }
+func (c *clicked) dragTo(column int) { c.column = column }
+func (c *clicked) endDrag()          { c.drags = false }
+
 // interrupt makes the next click a first one, because other input has come in between.
 func (c *clicked) interrupt() { c.at = tea.Mouse{} }
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
 func (m *Model) onDrag(at tea.Mouse) {
 	if at.Button != tea.MouseLeft || !m.drags() {
-		m.display.frame.stale = false
+		m.display.frame.keep()
 		return
 	}
 	m.dragTo(at.X)
@@ -170,7 +182,7 @@ func (m *Model) onRelease(at tea.Mouse) {
 	if m.drags() && at.X != m.clicked.column {
 		m.dragTo(at.X)
 	}
-	m.clicked.drags = false
+	m.clicked.endDrag()
 }
 
 func (m *Model) drags() bool {
@@ -178,7 +190,7 @@ func (m *Model) drags() bool {
 }
 
 func (m *Model) dragTo(column int) {
-	m.clicked.column = column
+	m.clicked.dragTo(column)
 	m.history().Step()
 	m.act(m.display.panes.timeline.Click(column))
 }

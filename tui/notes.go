@@ -52,9 +52,7 @@ func (m *Model) editNote(note notes.Note, text string) error {
 	if err := m.dbg.EditNote(note, text); err != nil {
 		return err
 	}
-	if b.lastNote == note {
-		b.lastNote.Text = text
-	}
+	b.followEdit(note, text)
 
 	noted, presents := m.current().Notes(), m.talk != nil
 	m.talk = nil
@@ -77,7 +75,7 @@ func (m *Model) addNote(text string, at replay.View) (notes.Note, error) {
 		return note, err
 	}
 
-	m.branch().lastNote = note
+	m.branch().visitNote(note)
 	if m.talk != nil {
 		m.presentNote(note)
 	}
@@ -117,7 +115,7 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 	}
 
 	m.message.clear() // it would hide the note
-	m.branch().lastNote = note
+	m.branch().visitNote(note)
 	if m.display.presents {
 		m.presentNote(note)
 	}

@@ -101,12 +101,17 @@ func (d *display) wrongDataBehindSubject() string {
 // stuckBehindSubject returns the worst thing that is stuck at this moment, or else a large snapshot, if the tree shows
 // a call that has ended. A truncation in progress says by itself what it waits for.
 func (d *display) stuckBehindSubject() string {
-	v, known := d.scene.View, &d.frame.stuck
+	v := d.scene.View
 	m := v.Machine(d.scene.Subject)
 	if !m.Known() || facts.IsOpen(m) || !catalog.IsCall(m.Kind().Model()) || d.truncation.InProgress() {
 		return ""
 	}
 
+	return d.frame.stuck.lineAt(v)
+}
+
+// lineAt returns the notice for a moment, or "".
+func (known *worstStuck) lineAt(v replay.View) string {
 	if known.at != v {
 		*known = worstStuck{at: v}
 		if wrong := health.StateAt(v).Wrong(v).Of(health.Stuck, health.Overdue); len(wrong) > 0 {

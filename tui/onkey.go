@@ -19,7 +19,7 @@ import (
 // onKey passes a key to the uppermost dialog, else to the page, else to the focused pane, else to the tables of keys.
 func (m *Model) onKey(name, text string) {
 	d := &m.display
-	d.tabbing = d.tabbing && strings.HasSuffix(name, "tab")
+	d.noteKey(name)
 	if top := d.dialogs.top(); top != nil && name != "ctrl+z" {
 		m.message.clear()
 		m.result(top.Key(name, text))
@@ -108,7 +108,7 @@ func (m *Model) keyNamed(name string) *key {
 // result handles the result of a dialog.
 func (m *Model) result(r dialog.Result) {
 	if r.Close {
-		m.display.dialogs = m.display.dialogs[:len(m.display.dialogs)-1]
+		m.display.dialogs.closeTop()
 	}
 	m.act(r.Action)
 }
@@ -128,7 +128,7 @@ func (m *Model) act(a pane.Action) {
 	switch a := a.(type) {
 	case pane.Select:
 		m.scene.Choose(a)
-		m.subjects().parked = 0
+		m.subjects().unpark()
 		m.display.blame(false)
 	case pane.Blame:
 		m.display.blame(true)

@@ -110,6 +110,49 @@ func (p *pace) start(live bool, page hurry) paceMsg {
 	return paceMsg{p.gen}
 }
 
+// startOperation starts a run that stops at the end of a machine, unless plays is 0.
+func (p *pace) startOperation(live bool, plays sm.ID) paceMsg {
+	first := p.start(live, hurry{})
+	p.plays = plays
+	return first
+}
+
+// startPage starts to play a page of some length from the past. See pace.recaps.
+func (p *pace) startPage(page hurry, length sm.Time, recaps bool) paceMsg {
+	first := p.start(false, page)
+	p.recaps = recaps
+	p.countdown.least = length / sm.Time(pageSeconds*time.Second/sliceEvery)
+	return first
+}
+
+// startLoad runs the cluster under a new load, in real time.
+func (p *pace) startLoad() paceMsg {
+	p.suit(forLoad)
+	p.setting = settingOf(realTime)
+	return p.start(true, hurry{})
+}
+
+// stop ends the run.
+func (p *pace) stop() { p.on = false }
+
+// stopInPast ends a run through the past. A cluster keeps running.
+func (p *pace) stopInPast() { p.on = p.on && p.live }
+
+// beginStep makes the next step wait until real time has caught up with this one.
+func (p *pace) beginStep(now stepStart) { p.step = now }
+
+// skipWait lets the next step begin at once.
+func (p *pace) skipWait() { p.step = stepStart{} }
+
+// measureAgain forgets how fast the run has been.
+func (p *pace) measureAgain() {
+	p.slices = timeSlices{}
+	p.skipWait()
+}
+
+// noteKey notes that the user has pressed a key, which brings a frame of its own.
+func (p *pace) noteKey(now time.Time) { p.lastKey = now }
+
 // During a task, the learner waits for a result. So the cluster runs at taskRate steps per second for
 // each pair of nodes, and stops after taskPatience, which is longer than raft's longest backoff.
 const (
@@ -151,7 +194,7 @@ func (m *Model) goOn() {
 		m.play(w, walk.ToEnd{}, walk.Next{})
 	case s.Question() != nil:
 		w.LookAround(false)
-		m.display.zoom = false
+		m.display.endZoom()
 	case w == nil || w.Over() || s.Task() != nil || !paused || !b.AtPresent():
 		m.runOrStop()
 	case !readOn():
@@ -173,10 +216,8 @@ func (m *Model) playFrom(events int, recaps bool) {
 	m.dbg.Travel(debugger.SeekTo(debugger.Moment{Events: events}))
 	m.look()
 	m.whenLoaded(func() {
-		first := m.pace.start(false, hurryFrom(m.dbg.Window().Part(), events, m.current().Run().Events()))
-		m.pace.recaps = recaps
-		m.pace.countdown.least = (m.scene.End.Now() - m.scene.View.Now()) / sm.Time(pageSeconds*time.Second/sliceEvery)
-		m.onPace(first)
+		page := hurryFrom(m.dbg.Window().Part(), events, m.current().Run().Events())
+		m.onPace(m.pace.startPage(page, m.scene.End.Now()-m.scene.View.Now(), recaps))
 	})
 }
 
@@ -200,7 +241,7 @@ func (m *Model) runOrStop() { m.runOrStopFor(0) }
 // runOrStopFor is runOrStop for a run that stops at the end of a machine. plays may be 0.
 func (m *Model) runOrStopFor(plays sm.ID) {
 	if m.pace.on {
-		m.pace.on = false
+		m.pace.stop()
 		return
 	}
 	b := m.current()
@@ -214,8 +255,7 @@ func (m *Model) runOrStopFor(plays sm.ID) {
 	}
 	m.subjects().uncover(&m.scene)
 	m.pace.suit(m.situation(plays != 0).purpose())
-	first := m.pace.start(b.AtPresent(), hurry{})
-	m.pace.plays = plays
+	first := m.pace.startOperation(b.AtPresent(), plays)
 	if m.stage().Task() != nil && b.AtPresent() {
 		m.pace.forTask(m.scene.End.Now(), m.display.frame.nodes)
 	}
@@ -240,7 +280,7 @@ func (m *Model) onPace(msg paceMsg) {
 		return
 	}
 	if m.current().AtPresent() != m.pace.live { // the user has moved to the past or back
-		m.pace.on = false
+		m.pace.stop()
 		return
 	}
 	if m.paging.waiting() || !m.pace.live && m.cursor().AtBorder() && !m.dbg.Window().Failed() {
@@ -253,12 +293,12 @@ func (m *Model) onPace(msg paceMsg) {
 	}
 	m.message.expire()
 	if m.pace.until > 0 && m.scene.End.Now() > m.pace.until {
-		m.pace.on = false
+		m.pace.stop()
 		m.message.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
 		return
 	}
 	if v := m.scene.View; m.pace.plays != 0 && isOver(v, v.Machine(m.pace.plays)) {
-		m.pace.on = false
+		m.pace.stop()
 		return
 	}
 
@@ -307,7 +347,7 @@ func (m *Model) runStep(msg paceMsg) {
 			step.Request = debugger.Request{Command: grammar.Advance{Duration: slice}}
 			wait = sliceEvery
 		}
-		m.pace.step = now
+		m.pace.beginStep(now)
 		m.do(step)
 		m.sendAfter(wait, msg)
 		return
@@ -320,14 +360,14 @@ func (m *Model) runStep(msg paceMsg) {
 		wait = frameEvery
 	}
 
-	m.pace.step = now
+	m.pace.beginStep(now)
 	_, isSilent := m.afterSilence()
 	isFar := time.Duration(to.In(m.scene.View.Timeline()).Now()-now.virtual) > max(wait, sliceEvery)
 	switch slice := m.pace.countdown.inPast(&m.scene, rate, to); {
 	case watches && slice > 0:
 		to, wait = m.cursor().AfterTime(slice), sliceEvery
 	case isSilent:
-		m.pace.step = stepStart{}
+		m.pace.skipWait()
 	case isFar && !m.pace.hurries() && !m.scene.Truncating: // the clock shows the wait
 		to, wait = m.cursor().AfterTime(sliceEvery), sliceEvery
 	}
@@ -346,7 +386,7 @@ func (m *Model) runSlice(next paceMsg) {
 		m.sendAfter(frameEvery, next)
 		return
 	}
-	m.pace.step = stepStart{}
+	m.pace.skipWait()
 	factor, began := m.pace.speed.Factor, m.clock.Now()
 	slice := m.pace.slices.next(factor)
 	if m.current().AtPresent() {
@@ -414,7 +454,7 @@ func (m *Model) isPlayedOut() bool {
 func (m *Model) onward(to debugger.Moment) bool {
 	t, here := m.dbg.Window().Part(), m.scene.View.Events()
 	if m.cursor().AtBorder() { // loading has failed, and the message says why
-		m.pace.on = false
+		m.pace.stop()
 		return false
 	}
 	b := m.current()
@@ -423,7 +463,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 		return false
 	}
 	if m.isPlayedOut() {
-		m.pace.on = false
+		m.pace.stop()
 		m.message.say(seekText(m.cursor().Edge(true)))
 		return false
 	}
@@ -434,7 +474,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 	}
 	seek := play(to)
 	if seek.Stop != nil {
-		m.branch().pageAtHit = m.pace.recaps
+		m.branch().stopAtHit(m.pace.recaps)
 		m.take(seek)
 		return false
 	}
@@ -445,7 +485,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 		m.message.say("the range ends here")
 	}
 	if endsRange || b.Moment().End && !b.IsRecording() {
-		m.pace.on = false
+		m.pace.stop()
 		return false
 	}
 	return true

@@ -85,13 +85,18 @@ func (s *speeds) useForAll(speed prompt.Pace) {
 	}
 }
 
+// followLoad gives the current run the speed of the load.
+func (p *pace) followLoad() {
+	p.suit(forLoad)
+	p.slices = timeSlices{}
+}
+
 // returnToLoad gives a run the speed of the load, once the subject has ended or the user has left it. No run slows down for a subject
 // by itself, or each write that the user adds would stall the load.
 func (m *Model) returnToLoad() {
 	p := &m.pace
 	if p.purpose == forSteps && !p.hurries() && m.situation(p.plays != 0).purpose() == forLoad {
-		p.suit(forLoad)
-		p.slices = timeSlices{}
+		p.followLoad()
 		m.leaveEndedPage()
 	}
 	if m.subjects().isHit {

@@ -32,6 +32,8 @@ type paging struct {
 	next  []func()
 }
 
+func newPaging(c clock, w *debugger.Window) paging { return paging{clock: c, window: w} }
+
 // loadJob is a load in the background.
 type loadJob struct {
 	task  *background.Task
@@ -74,6 +76,58 @@ func (p *paging) reset() {
 	p.stop()
 	p.wait.End()
 	*p = paging{clock: p.clock, window: p.window, part: p.part}
+}
+
+// seekFar makes the far leg of a seek the next load.
+func (p *paging) seekFar(t debugger.Seek) { p.seek = t }
+
+// putOff lets a function wait until the moment is on the screen.
+func (p *paging) putOff(next func()) { p.next = append(p.next, next) }
+
+// resumeNext ends the wait, and calls the first function that was put off.
+func (p *paging) resumeNext() {
+	next := p.next[0]
+	p.next = p.next[1:]
+	p.wait.End()
+	next()
+}
+
+// dropNext forgets what was put off.
+func (p *paging) dropNext() { p.next = nil }
+
+// beginWait notes that the user waits from now on, for a first leg.
+func (p *paging) beginWait(wait *background.Task) {
+	p.wait = wait
+	p.since = p.clock.Now()
+	p.legs = 1
+}
+
+// extendWait notes that the user waits for another leg.
+func (p *paging) extendWait() { p.legs++ }
+
+// beginLeg replaces the job. The caller gives the new one its task.
+func (p *paging) beginLeg(ahead bool) *loadJob {
+	p.stop()
+	p.job = &loadJob{ahead: ahead, far: p.seek.Far != nil}
+	return p.job
+}
+
+// endLeg ends a job. It returns false if that was canceled or replaced.
+func (p *paging) endLeg(job *loadJob) bool {
+	if p.job != job {
+		return false
+	}
+	p.stop()
+	if job.far {
+		p.seek = debugger.Seek{}
+	}
+	return true
+}
+
+// followWindow takes the window's part. It also returns the one that the panes had until now.
+func (p *paging) followWindow() (old, part *replay.Timeline) {
+	old, p.part = p.part, p.window.Part()
+	return old, p.part
 }
 
 // waits reports whether the screen must wait for a load. It needs the tree of subject, which may be 0.
@@ -126,24 +180,22 @@ func (m *Model) whenLoaded(next func()) {
 		next()
 		return
 	}
-	m.paging.next = append(m.paging.next, next)
+	m.paging.putOff(next)
 }
 
 // page starts the load that is due. If the user has nothing more to wait for, it continues with what has waited.
 func (m *Model) page() {
 	p := &m.paging
 	for !p.waits(m.neededSubject()) && len(p.next) > 0 {
-		next := p.next[0]
-		p.next = p.next[1:]
-		p.wait.End()
-		next()
+		p.resumeNext()
 		m.look()
 	}
 	switch waits := p.waits(m.neededSubject()); {
 	case waits && (p.job == nil || p.job.ahead):
-		if p.legs++; !p.waiting() {
-			p.since, p.legs = m.clock.Now(), 1
-			p.wait = m.work.Start(m.ctx, background.Rules{Hold: p.hold, Stopped: m.stopLoading})
+		if p.waiting() {
+			p.extendWait()
+		} else {
+			p.beginWait(m.work.Start(m.ctx, background.Rules{Hold: p.hold, Stopped: m.stopLoading}))
 		}
 		m.startLeg(false)
 		m.frames()
@@ -161,18 +213,15 @@ func (m *Model) page() {
 // onLeg takes the result of a load.
 func (m *Model) onLeg(job *loadJob, t debugger.Seek) {
 	p := &m.paging
-	if p.job != job {
+	if !p.endLeg(job) {
 		return
-	}
-	if p.stop(); job.far {
-		p.seek = debugger.Seek{}
 	}
 	if m.message.fail(p.window.Arrive(t, job.ahead)) {
 		m.giveUp()
 		return
 	}
 	if m.take(t); t.Err != nil {
-		p.next = nil
+		p.dropNext()
 	}
 	if t.Then != nil {
 		m.look()
@@ -190,13 +239,13 @@ func (m *Model) stopLoading() {
 func (m *Model) giveUp() {
 	m.paging.reset()
 	m.dbg.GiveUp()
-	m.typed, m.opening, m.pace.on = nil, false, false
+	m.typed, m.opening = nil, false
+	m.pace.stop()
 }
 
 // followPart makes all parts of the cockpit let go of a timeline that the window has replaced.
 func (m *Model) followPart() {
-	old, t := m.paging.part, m.dbg.Window().Part()
-	m.paging.part = t
+	old, t := m.paging.followWindow()
 	if t == old {
 		return
 	}
@@ -206,10 +255,8 @@ func (m *Model) followPart() {
 	}
 	m.display.move(t)
 	m.watch.move(t)
-	m.timers.asked, m.timers.failed = replay.View{}, nil
-	if m.changed.run == old {
-		m.changed.run, m.changed.Of = t, nil
-	}
+	m.timers.move()
+	m.changed.move(old, t)
 }
 
 // startLeg runs the next leg of the seek or, without one, loads what is around the moment.
@@ -225,9 +272,7 @@ func (m *Model) startLeg(ahead bool) {
 		leg = p.window.Around(subject, m.pace.on)
 	}
 
-	p.stop()
-	job := &loadJob{ahead: ahead, far: p.seek.Far != nil}
-	p.job = job
+	job := p.beginLeg(ahead)
 	job.task = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
 		seek := leg(ctx)
 		return func(bool) {

@@ -69,7 +69,7 @@ func (m *Model) skipPlayback() {
 		return
 	}
 
-	m.branch().pageAtHit = true // unless the seek reaches the present
+	m.branch().stopAtHit(true) // unless the seek reaches the present
 	m.take(m.dbg.SkipScripted())
 }
 
@@ -139,8 +139,7 @@ func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 			m.play(w, w.Answered(a)...)
 		}
 	case walk.Errand:
-		lost := lostBreaks(m.branch().breaksBefore, m.scene.Breaks)
-		m.branch().breaksBefore = nil
+		lost := lostBreaks(m.branch().takeBreaksBack(), m.scene.Breaks)
 		m.message.say(lost)
 		switch a {
 		case walk.Again:
@@ -174,12 +173,12 @@ func (m *Model) showPage(a walk.Action) {
 	case walk.Open:
 		m.browse(func() {
 			keep := m.keepFigure()
-			m.subjects().awaited = awaited{}
+			m.subjects().stopAwaiting()
 			m.openSubject(a.Machine)
 			keep()
 		})
 	case walk.Await:
-		m.subjects().awaited = awaited{catalog.Election, a.Events}
+		m.subjects().expect(awaited{catalog.Election, a.Events})
 	case walk.ToEnd:
 		m.moveTo(debugger.Moment{End: true})
 	case walk.Revisit:
@@ -261,9 +260,10 @@ func (m *Model) restart(number int, why walk.Errand) {
 	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.current().Run()), number+1) }
 	m.perform(goingBack(m.branch()), begin, func() {
 		if !m.display.presentsFigure() {
-			m.display.view = viewTree
+			m.display.switchView(viewTree)
 		}
-		m.display.dialogs, m.branch().breaksBefore = nil, before
+		m.display.dialogs.closeAll()
+		m.branch().setBreaksAside(before)
 		m.display.pick(0)
 		m.play(m.walk(), m.walk().Restarted(r, m.current().Run().Events(), why)...)
 	})

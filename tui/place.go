@@ -41,11 +41,10 @@ func (m *Model) goTo(to place.Place) {
 		u.want(s, w)
 	}
 	if u.isCovered { // nothing may change behind the user's back
-		m.pace.on = false
+		m.pace.stop()
 	}
 
-	d.view = view(to.View)
-	d.focus = regionSubject
+	d.openView(view(to.View))
 	d.setRange(to.Range)
 	d.panes.tree.List(to.List)
 	d.panes.times.Return(to.Cursor.Times, s)
@@ -83,7 +82,7 @@ func (m *Model) waypoint() place.Waypoint {
 	}
 }
 
-func (m *Model) history() *place.History { return &m.subjects().history }
+func (m *Model) history() *place.History { return m.subjects().wayBack() }
 
 // depart begins an input.
 func (m *Model) depart() {
@@ -202,8 +201,7 @@ func (m *Model) show(v view) {
 		return
 	}
 
-	d.zoom = false
-	d.printsLogs = false
+	d.showUsualLayout()
 	d.blame(v == viewSource)
 	m.goTo(d.here().Showing(int(v), m.history().Chosen(m.scene.Selection())))
 }

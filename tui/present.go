@@ -2,7 +2,7 @@ package tui
 
 import (
 	"raftscope/replay/grammar"
-	"raftscope/replay/notes"
+
 	"raftscope/replay/save"
 	"raftscope/tui/internal/walk"
 )
@@ -12,10 +12,10 @@ import (
 // presentKey starts or stops presenting. With pages, that shows their figure. Without, it begins with the first note.
 func presentKey(m *Model) {
 	d := &m.display
-	d.presents = !d.presents
+	d.togglePresenting()
 	m.talk = nil
 	if b := m.branch(); b.lastNote.Place.HasTimers { // they would outlast the presentation
-		b.lastNote = notes.Note{}
+		b.leaveNote()
 	}
 
 	if noted := m.current().Notes(); d.presents && m.walk() == nil && len(noted) > 0 {
@@ -57,8 +57,7 @@ func (m *Model) showFigure(printsLogs bool) {
 	if d.page() != pageFigure {
 		m.show(viewLogs)
 	}
-	d.printsLogs = printsLogs
-	d.placeFigure(m.stage())
+	d.offerFigure(m.stage(), printsLogs)
 }
 
 // keepFigure returns a function that brings a presented figure back, unless the user has left it in the meantime.
@@ -79,6 +78,14 @@ func (m *Model) leaveFigureFor(cmd grammar.Command) {
 	}
 }
 
+func (d *display) togglePresenting() { d.presents = !d.presents }
+
+// offerFigure is placeFigure once it is decided whether the page of a lesson asks for the logs.
+func (d *display) offerFigure(s walk.Stage, printsLogs bool) {
+	d.printsLogs = printsLogs
+	d.placeFigure(s)
+}
+
 // presentsFigure reports whether the figure has the screen to itself and its page.
 func (d *display) presentsFigure() bool { return d.presents && d.page() == pageFigure }
 
@@ -96,7 +103,7 @@ func (d *display) placeFigure(s walk.Stage) {
 		return
 	}
 
-	d.turnTo(viewLogs, wanted)
+	p.turnTo(viewLogs, wanted, d.scene)
 	if d.view == viewLogs && d.focus == regionSubject {
 		d.enter(regionSubject)
 	}

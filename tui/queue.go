@@ -102,6 +102,9 @@ func (q *queue) hold() background.Hold {
 // stop notes that the user has interrupted the job.
 func (q *queue) stop() { q.stopped = true }
 
+// forgetStop ends the user's interruption, once the end of the job has been handled.
+func (q *queue) forgetStop() { q.stopped = false }
+
 // commanding reports whether a command is running, which will add events.
 func (q *queue) commanding() bool { return q.busy && q.job.task == nil }
 
@@ -118,6 +121,9 @@ func (q *queue) slow() bool {
 func (q *queue) errBusy() error {
 	return fmt.Errorf("%s is still running. Press esc to interrupt it", q.job.name())
 }
+
+// count notes that a job is asked for, whether it runs, waits or is refused.
+func (q *queue) count() { q.asked++ }
 
 // add lets a job wait, unless too many do.
 func (q *queue) add(j job) (ok bool) {
@@ -136,15 +142,37 @@ func (q *queue) next() (j job, ok bool) {
 	return j, true
 }
 
+// dropWaiting drops the jobs that have not begun.
+func (q *queue) dropWaiting() { q.waiting = nil }
+
+// commandTask returns the task for a command. The queue has its result once it has ended.
+func (q *queue) commandTask(d *debugger.Debugger, r debugger.Request) (debugger.Task, error) {
+	return d.Command(r, &q.result)
+}
+
 // start runs the task of a job, whose result is a taskMsg.
-func (q *queue) start(ctx context.Context, j job, task debugger.Task) tea.Cmd {
+func (q *queue) start(running *background.Task, j job, task debugger.Task) tea.Cmd {
 	q.busy = true
+	q.running = running
 	q.job = j
 	q.since = q.clock.Now()
 
-	ctx = progress.With(ctx, &q.meter)
+	ctx := progress.With(running.Context(), &q.meter)
 	return guarded(func() tea.Msg { return taskMsg(task(ctx)) })
 }
+
+// finish ends the running job, and returns it.
+func (q *queue) finish() job {
+	q.busy = false
+	q.running.End()
+	return q.job
+}
+
+// delayKey lets a key wait for the request that the job starts.
+func (q *queue) delayKey(k *key) { q.later = append(q.later, k) }
+
+// dropKeys drops the keys that wait for a request.
+func (q *queue) dropKeys() { q.later = nil }
 
 // settle returns the keys that have waited for the command, unless another one has followed it.
 func (q *queue) settle() (later []*key) {

@@ -8,12 +8,14 @@ import (
 	"raftscope/internal/debugger"
 	"raftscope/internal/testing/tier"
 	"raftscope/replay/grammar"
+	"raftscope/tui/internal/background"
 )
 
 // queueWith returns a queue whose job has started.
 func queueWith(t *testing.T, j job) *queue {
 	q := &queue{clock: &fakeClock{}}
-	q.start(t.Context(), j, nil)
+	var work background.Owner[askedFor]
+	q.start(work.Start(t.Context(), background.Rules{}), j, nil)
 	return q
 }
 

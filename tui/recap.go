@@ -50,7 +50,7 @@ func recapKey(m *Model) {
 	case m.walk().IsLesson():
 		m.message.say("these pages need view 1. To see what has happened so far, press 4")
 	default:
-		d.zoom = false
+		d.endZoom()
 		m.goTo(d.here().Outcome())
 	}
 }
@@ -90,7 +90,7 @@ func (m *Model) leaveRecap(seek func(debugger.Cursor, debugger.Place) debugger.S
 // behindRow is goToRowTime, but the recap stays in view 1.
 func (m *Model) behindRow(then sequel) {
 	m.goToRowTime(func() {
-		m.subjects().isCovered = true
+		m.subjects().cover()
 		m.look()
 		then()
 	})

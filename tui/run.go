@@ -26,7 +26,9 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	defer cancel()
 	m := New(ctx, src, opt)
 	opt = m.opt // with defaults
-	m.stats.on = opt.Stats != nil
+	if opt.Stats != nil {
+		m.stats.start()
+	}
 	p := pane.NewProgram(ctx, m, os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond))
 	if src.Saver != nil {
 		src.Saver.OnAutosaveChange(func() { p.Send(resumeMsg(nothing)) }) // a paused cockpit draws no frames

@@ -13,11 +13,9 @@ import (
 // noteWalk tells the debugger how far the current branch has come in its scenario.
 func (m *Model) noteWalk() {
 	b, w := m.branch(), m.walk()
-	if w == nil || b.noted == w.Stamp() {
+	if !b.noteProgress() {
 		return
 	}
-
-	b.noted = w.Stamp()
 	slides, err := w.Slides(m.ctx, b.of.End())
 	if m.message.fail(err) {
 		slides = b.of.Slides()
@@ -39,8 +37,9 @@ func (m *Model) resumeWalks() {
 		}
 
 		b := m.branches.of(of)
-		if b.walk = walk.Resumed(l, file.Name, of.Progress(), of.Events()); b.walk != nil {
-			m.src.Lesson, b.noted = l, b.walk.Stamp()
+		if w := walk.Resumed(l, file.Name, of.Progress(), of.Events()); w != nil {
+			b.resumeWalk(w)
+			m.src.Lesson = l
 			of.Walk(of.Progress(), of.Slides())
 		}
 	}

@@ -40,13 +40,22 @@ type openFiles struct {
 	starting bool // Files.Start is running
 }
 
+// open opens the files at their overview, or at their plan.
+func (f *openFiles) open(all *Files, alone bool) {
+	*f = openFiles{Files: all, view: files.New(all.Cluster), alone: alone}
+	if all.Plan != nil {
+		f.view.Recover(all.Plan.Keep)
+	}
+}
+
+func (f *openFiles) beginStart() { f.starting = true }
+func (f *openFiles) endStart()   { f.starting = false }
+
 // showFiles makes the files view 2, and shows it.
 func (d *display) showFiles(f *Files, alone bool) {
-	d.files = openFiles{Files: f, view: files.New(f.Cluster), alone: alone}
-	d.panes.views[viewLogs], d.view = d.files.view, viewLogs
-	if f.Plan != nil {
-		d.files.view.Recover(f.Plan.Keep)
-	}
+	d.files.open(f, alone)
+	d.panes.showFiles(d.files.view)
+	d.view = viewLogs
 }
 
 // onFiles reports whether the files are on the screen.
@@ -167,10 +176,10 @@ func (filesScreen) header(d *display, st *status) (string, []headerPart) {
 
 func (filesScreen) draw(d *display, c grid.Canvas, st *status, _ walk.Sheet) {
 	l := &d.layout
-	d.focus = regionSubject
+	d.focusOn(regionSubject)
 	d.drawFilesNote(c.Sub(l.timeline))
 	d.frame.headline.draw(c.Sub(l.headline))
-	d.drawPane(&d.frame.regions[regionSubject], d.files.view, l.subject, true)
+	d.frame.regions[regionSubject].drawPane(d, d.files.view, l.subject, true)
 	if len(l.rules) > 0 {
 		at := grid.Rect{Y: l.rules[0], W: d.size.W, H: l.keys.Y - l.rules[0] - len(st.message.lines(d.size))}
 		d.files.view.DrawWords(c.Sub(at))

@@ -19,25 +19,31 @@ type derivedPanes struct {
 	servers *story.Servers
 }
 
+func newDerivedPanes() derivedPanes { return derivedPanes{&story.Story{}, &story.Servers{}} }
+
 // derived reports whether the run is derived from server logs.
 func (d *display) derived() bool { return d.logged.story != nil }
 
 // showDerived replaces the panes that need all events of a run.
 func (d *display) showDerived() {
-	d.logged = derivedPanes{&story.Story{}, &story.Servers{}}
-	d.subjects.isCovered = false // the findings take the place of the recap
+	d.logged = newDerivedPanes()
+	d.subjects.uncover(d.scene) // the findings take the place of the recap
 	d.setRange(pane.Range{})
 	d.placePage()
-	p := &d.panes
-	p.regions[regionCluster] = d.logged.servers
-	p.regions[regionWords] = story.Band{Story: d.logged.story}
+	d.panes.showDerived(d.logged, d.files.view != nil)
+	d.scene.Touch()
+}
+
+// showDerived puts the panes for server logs in their places. Views that need more say so.
+func (p *panes) showDerived(logged derivedPanes, hasFiles bool) {
+	p.regions[regionCluster] = logged.servers
+	p.regions[regionWords] = story.Band{Story: logged.story}
 	p.views[viewMessages] = &pane.Missing{Why: "Server logs do not show the messages, only some that failed. Press 1 to see those lines."}
 	p.views[viewTime] = &pane.Missing{Why: "Server logs do not show writes, or how long they took. Press 1 to see what they show."}
 	p.views[viewSource] = &pane.Missing{Why: "Server logs do not show raft's stacks or variables. Press 1 to see what they show."}
-	if d.files.view == nil {
+	if !hasFiles {
 		p.views[viewLogs] = &pane.Missing{Why: "Server logs do not name the entries. To see them, open the servers' data directories together with their logs."}
 	}
-	d.scene.Touch()
 }
 
 // followStory keeps the story up to date. Only view 1 has the findings.

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/keys"
@@ -18,15 +19,20 @@ func (runScreen) header(_ *display, st *status) (string, []headerPart) {
 
 func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
 	if untouched := d.view == viewTree && d.focus == regionSubject && d.scene.Selected == d.scene.Subject; untouched && st.stage.OnlyNodes() && !d.layout.cluster.Empty() {
-		d.drawPane(&d.frame.regions[regionCluster], d.panes.regions[regionCluster], d.layout.cluster, false)
+		d.frame.regions[regionCluster].drawPane(d, d.panes.regions[regionCluster], d.layout.cluster, false)
 	} else {
-		d.panes.timeline.Outcome = d.panes.times.Marks(d.scene)
-		d.panes.timeline.IsTimeless = d.page().has(timeless)
-		d.panes.timeline.RowTime = st.rowTime
-		d.panes.timeline.Draw(c.Sub(d.layout.timeline), d.scene)
+		d.panes.drawTimeline(c.Sub(d.layout.timeline), d.scene, d.page(), st.rowTime)
 		d.drawRun(c, st)
 	}
 	sheet.Draw(c, d.layout.page)
+}
+
+// drawTimeline draws the second row above a page. For rowTime, see Model.rowTime.
+func (p *panes) drawTimeline(c grid.Canvas, s *pane.Scene, page viewPage, rowTime *sm.Time) {
+	p.timeline.Outcome = p.times.Marks(s)
+	p.timeline.IsTimeless = page.has(timeless)
+	p.timeline.RowTime = rowTime
+	p.timeline.Draw(c, s)
 }
 
 func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) {

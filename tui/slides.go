@@ -75,7 +75,7 @@ func (m *Model) presentNote(note notes.Note) {
 }
 
 // forgetWayBack keeps esc and backspace from showing the picture of one slide above the text of another.
-func (m *Model) forgetWayBack() { m.subjects().history = place.History{} }
+func (m *Model) forgetWayBack() { m.subjects().forgetWayBack() }
 
 // showNoteOfTalk shows the next slide of a talk. Its branch may have been dropped since the talk began.
 func (m *Model) showNoteOfTalk(note notes.Note) {
@@ -139,8 +139,8 @@ func (m *Model) rememberSlide() {
 func (m *Model) revisit(a walk.Revisit) {
 	d := &m.display
 	m.dbg.Travel(debugger.SeekTo(m.endOfPage(a.End)))
-	m.pace.on = false
-	m.subjects().wish = wish{chosen: a.Subject}
+	m.pace.stop()
+	m.subjects().revisit(a.Subject)
 	m.look()
 	if a.Seen == nil {
 		return

@@ -27,6 +27,17 @@ func (p *peeking) due(q pane.Question, runs bool, now time.Time) bool {
 	return q.At != p.asked.At && (!runs || !p.task.Runs() && now.Sub(p.when) >= peekEvery)
 }
 
+// ask notes the question that a task answers.
+func (p *peeking) ask(q pane.Question, now time.Time, task *background.Task) {
+	*p = peeking{asked: q, when: now, task: task}
+}
+
+// withdraw gives up the question.
+func (p *peeking) withdraw() {
+	p.task.End()
+	p.asked = pane.Question{}
+}
+
 // showsSource reports whether the user looks into raft. That costs a second cluster, so an inspector without the cursor does not count.
 func (d *display) showsSource() bool { return d.view == viewSource || d.focus == regionExplain }
 
@@ -67,8 +78,8 @@ func (c *lastChange) question(d *display) pane.Question {
 func (m *Model) askSource() {
 	p, s := &m.peeking, &m.scene
 	if !m.display.showsSource() {
-		p.task.End()
-		if p.asked = (pane.Question{}); s.Source != nil {
+		p.withdraw()
+		if s.Source != nil {
 			s.Source = nil
 			s.Touch()
 		}
@@ -81,10 +92,9 @@ func (m *Model) askSource() {
 	if back := m.cursor().Hop(-1); back.Moves && m.dbg.Window().Covers(back.To) && !s.Hurried && !m.current().Run().WallClock() {
 		q.Before = back.To.In(s.View.Timeline())
 	}
-	p.task.End()
-	*p = peeking{asked: q, when: m.clock.Now()}
+	p.withdraw()
 	target := m.src.Target
-	p.task = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
+	task := m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
 		answer := pane.Peek(ctx, target, q)
 		return func(canceled bool) {
 			if !canceled {
@@ -93,6 +103,7 @@ func (m *Model) askSource() {
 			}
 		}
 	})
+	p.ask(q, m.clock.Now(), task)
 }
 
 // showSource shows the source view for a node or a machine.

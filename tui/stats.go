@@ -31,6 +31,9 @@ const (
 	sampleEvery = 16 // views; ReadMemStats stops the program for a moment
 )
 
+// start begins the measurements that take time.
+func (s *stats) start() { s.on = true }
+
 // view starts to measure a view. Call end after it.
 func (s *stats) view() (end func()) {
 	if !s.on {
@@ -67,6 +70,9 @@ func (s *stats) key() {
 		s.pressed = s.clock.Now()
 	}
 }
+
+// queued records how many commands wait.
+func (s *stats) queued(waiting int) { s.waiting = max(s.waiting, waiting) }
 
 // frame records the number of events at a frame.
 func (s *stats) frame(events int) {

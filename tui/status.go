@@ -65,7 +65,7 @@ func (m *Model) status() *status {
 		st.doing = cmp.Or(m.paging.doing(), st.doing)
 	}
 	if st.message.text == "" {
-		st.message.text = human.Clip(m.notesMessage(), m.display.size.W*m.display.size.H/4) // the run must stay visible
+		st.message.fillIn(human.Clip(m.notesMessage(), m.display.size.W*m.display.size.H/4)) // the run must stay visible
 	}
 	st.rowTime = m.rowTime()
 	st.resuming = m.resumingText()
@@ -81,7 +81,6 @@ func (m *Model) View() tea.View {
 		end := m.stats.view()
 		m.display.draw(m.status())
 		end()
-		m.display.frame.stale = false
 	}
 	v := tea.NewView(m.display.frame.text)
 	v.AltScreen = true

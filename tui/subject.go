@@ -38,6 +38,44 @@ func (u *subjects) wanted() sm.ID {
 	return u.chosen
 }
 
+// inherit starts a new branch, which has some events, on the overview or the voters that the user had open.
+func (u *subjects) inherit(from *subjects, events int) {
+	*u = subjects{opened: min(from.opened, events)}
+	if hasVoters := from.asked == pageVoters && from.since <= events; hasVoters || from.wantsOverview() {
+		u.asked, u.since = from.asked, from.since
+	}
+}
+
+// openCluster notes after how many events the user first sees the cluster.
+func (u *subjects) openCluster(events int) { u.opened = events }
+
+// wayBack returns the places to which backspace leads.
+func (u *subjects) wayBack() *place.History { return &u.history }
+
+// forgetWayBack makes the place on the screen the first one.
+func (u *subjects) forgetWayBack() { u.history = place.History{} }
+
+// openForHit calls open for a breakpoint, and notes if that changes the subject.
+func (u *subjects) openForHit(open func()) {
+	wasOpen, wasHit := u.wanted(), u.isHit
+	open()
+	u.isHit = wasHit || u.wanted() != wasOpen
+}
+
+// putOffLoad notes whether the tree of the wanted machine is still to be loaded.
+func (u *subjects) putOffLoad(w *debugger.Window) {
+	u.unloaded = 0
+	if id := u.wanted(); w.Lacks(id) {
+		u.unloaded = id
+	}
+}
+
+// expect makes what a command will cause the next subject.
+func (u *subjects) expect(a awaited) { u.awaited = a }
+
+// stopAwaiting keeps the subject, whatever the last command causes.
+func (u *subjects) stopAwaiting() { u.awaited = awaited{} }
+
 // awaited is what the command of a slide, or a recorded one, will cause soon, such as an election. It becomes the subject.
 type awaited struct {
 	kind   *sm.Kind // nil: nothing
@@ -217,6 +255,12 @@ func (u *subjects) liftCopy(s *pane.Scene) {
 	u.chosen = root
 }
 
+// dropCopy makes the headline about the subject again, instead of one copy of its entry.
+func (u *subjects) dropCopy(s *pane.Scene) {
+	u.copy = 0
+	u.showCopy(s)
+}
+
 // showCopy gives the scene the copy that its headline is about.
 func (u *subjects) showCopy(s *pane.Scene) {
 	if s.Copy != u.copy {
@@ -237,10 +281,7 @@ func (m *Model) follow() {
 		m.showUnloaded()
 		return
 	}
-	m.subjects().unloaded = 0
-	if id := m.subjects().wanted(); m.dbg.Window().Lacks(id) {
-		m.subjects().unloaded = id
-	}
+	m.subjects().putOffLoad(m.dbg.Window())
 
 	guided := m.isGuided()
 	m.scene.Guided = guided
@@ -260,13 +301,22 @@ func (m *Model) follow() {
 // parkRow remembers the selected row of view 1 if a step back has led to before that row or its page. The cursor returns with them.
 func (m *Model) parkRow() {
 	u, s, d := m.subjects(), &m.scene, &m.display
-	switch {
-	case d.view != viewTree || d.focus != regionSubject || s.Node != "" || s.Guided:
-		u.parked = 0
-	case u.parked == 0 && (isYetToBegin(s.View, s.Selected) || isYetToBegin(s.View, u.wanted())):
+	if isOnRow := d.view == viewTree && d.focus == regionSubject && s.Node == ""; isOnRow && !s.Guided {
+		u.park(s)
+	} else {
+		u.unpark()
+	}
+}
+
+// park remembers the selected row if it or its page is yet to begin. The first such row stays.
+func (u *subjects) park(s *pane.Scene) {
+	if u.parked == 0 && (isYetToBegin(s.View, s.Selected) || isYetToBegin(s.View, u.wanted())) {
 		u.parked = s.Selected
 	}
 }
+
+// unpark forgets the parked row, so the cursor does not return to it.
+func (u *subjects) unpark() { u.parked = 0 }
 
 // returnToRow selects the parked row once it exists again.
 func (u *subjects) returnToRow(s *pane.Scene) {
@@ -352,15 +402,14 @@ func (d *display) pickOn(p viewPage, id sm.ID) {
 func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
 	if w := s.Last.Machine(id); m.display.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
-		m.display.view, m.display.focus = viewTree, regionSubject
+		m.display.openView(viewTree)
 		m.jump(m.current().Run().EndOfInstant(w.BornEvent()))
 		m.display.logged.story.ShowLines()
 		return
 	}
 	if m.display.view == viewTree && s.Subject == id {
 		m.subjects().uncover(s)
-		m.subjects().copy = 0
-		m.subjects().showCopy(s)
+		m.subjects().dropCopy(s)
 		s.Choose(pane.Select{Machine: id})
 		return
 	}
@@ -381,7 +430,7 @@ func (m *Model) openRow(id sm.ID) {
 func (m *Model) visit(a pane.Visit) {
 	isOnLive := m.display.page() == pageLive
 	if isOnLive { // a long run only loads an old write while it rests
-		m.pace.on = false
+		m.pace.stop()
 	}
 	isMoment := m.current().IsRecording() && !isOnLive || isYetToBegin(m.scene.View, a.Machine)
 	cannotRest := m.timePasses() && !m.pace.on // as on the wall clock, so the screen leaves the present

@@ -32,6 +32,12 @@ type tail struct {
 	outdated  bool   // going to the present opens the files again
 }
 
+// awaitStop keeps the rest of a line until its stop is recorded.
+func (t *tail) awaitStop(then sequel) { t.afterStop = then }
+
+// outdate notes that the files no longer continue the run.
+func (t *tail) outdate() { t.outdated = true }
+
 // noticeShown is how long the first message about running servers stays. Nobody has pressed a key that would draw the eye to it.
 const noticeShown = 8 * time.Second
 
@@ -72,7 +78,7 @@ func (m *Model) travelToStop(t debugger.Seek, then sequel) {
 			return
 		}
 
-		m.tail.afterStop = then
+		m.tail.awaitStop(then)
 		m.message.say("waiting at the present. Press space to stop")
 		if !m.dbg.Reading() { // no frame will come
 			m.checkTail()
@@ -92,7 +98,7 @@ func (m *Model) noteOutdated() {
 		return
 	}
 
-	m.tail.outdated = true
+	m.tail.outdate()
 	text := m.src.Servers.Outdated() + ". Press end to follow that"
 	if len(m.dbg.Notes()) > 0 {
 		m.take(m.cursor().Stay())

@@ -61,6 +61,12 @@ func (r *timerReader) follow(s *pane.Scene, heartbeats bool) {
 	}
 }
 
+// permit notes what decides whether a second cluster may run just for the timers.
+func (r *timerReader) permit(requested, onlyRead bool) { r.requested, r.onlyRead = requested, onlyRead }
+
+// move lets go of the timelines that it has asked about.
+func (r *timerReader) move() { r.asked, r.failed = replay.View{}, nil }
+
 // due reports whether a reading is cheap, and would say more than the screen does.
 func (r *timerReader) due(s *pane.Scene, runs bool) bool {
 	// A recording, a saved branch and a user's app only run again on request.

@@ -19,19 +19,21 @@ func (m *Model) cursor() debugger.Cursor {
 	c := m.dbg.Cursor()
 	c.Subject, c.Selected = m.scene.Subject, m.scene.Selected
 	c.Stepped = m.scene.Stepped()
-	c.Stops = &m.branch().stops
+	c.Stops = m.branch().finder()
 	return c
 }
 
 // take carries out a seek.
 func (m *Model) take(t debugger.Seek) {
 	if t.Far != nil {
-		m.paging.seek, m.pace.on = t, false
+		m.paging.seekFar(t)
+		m.pace.stop()
 		return
 	}
 	if t.Moves {
 		m.move(t)
-		if m.pace.on = false; len(m.scene.Breaks) > 0 {
+		m.pace.stop()
+		if len(m.scene.Breaks) > 0 {
 			m.showBreaks()
 		}
 	}
@@ -90,7 +92,7 @@ func (m *Model) move(t debugger.Seek) {
 	m.subjects().uncover(&m.scene)
 	m.walk().Moved()
 	if m.current().Moment() != t.To {
-		m.pace.on = false
+		m.pace.stop()
 	}
 	m.dbg.Travel(t)
 }

@@ -128,7 +128,7 @@ func (m *Model) inject(goal grammar.Truncate, then func(debugger.Result)) {
 	goal.NoWait = true
 
 	m.command(goal, job{holdsKeys: true, after: func(r debugger.Result) {
-		m.subjects().awaited = awaited{} // the election is only a means
+		m.subjects().stopAwaiting() // the election is only a means
 		p := m.display.truncation
 		if write := m.current().Run().NextWrite(p.Event, 1); write != nil && p.InProgress() && !p.Loaded && r.Hit == nil {
 			m.openCreated(write.ID())
@@ -155,7 +155,7 @@ func (m *Model) truncate(goal grammar.Truncate, then sequel) {
 			then()
 		})
 	default:
-		m.pace.on = false
+		m.pace.stop()
 		m.inject(goal, func(r debugger.Result) {
 			if r.Hit != nil || m.queue.stopped {
 				then()

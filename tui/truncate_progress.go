@@ -7,6 +7,7 @@ import (
 
 	"raftscope/engine/truncation"
 	"raftscope/internal/debugger"
+	"raftscope/internal/debugger/stops"
 	"raftscope/internal/explain/facts"
 	"raftscope/replay"
 	"raftscope/sm"
@@ -30,23 +31,26 @@ type shownTruncation struct {
 // resultShown is how long the result stays under load. The charts of the live view cover as much.
 const resultShown = sm.Time(30 * time.Second)
 
+// moveTo finds the newest truncation at a moment.
+func (t *shownTruncation) moveTo(v replay.View, finder *stops.Finder) {
+	*t = shownTruncation{at: v}
+	if p, ok := finder.Truncations.At(v); ok {
+		hasScrolledOut := p.Loaded && v.Now()-p.EndAt > resultShown
+		t.Progress = p
+		t.finding = debugger.StuckOnWay(v, p)
+		t.isNews = p.InProgress() || !(hasScrolledOut || finder.Truncations.ActedSince(p.End, v))
+	}
+}
+
 // followTruncation keeps the shown truncation up to date.
 func (m *Model) followTruncation() {
-	v, tracker := m.scene.View, &m.branch().stops.Truncations
-	if m.display.truncation.at == v {
+	shown := &m.display.truncation
+	if shown.at == m.scene.View {
 		return
 	}
 
-	shown := shownTruncation{at: v}
-	if p, ok := tracker.At(v); ok {
-		hasScrolledOut := p.Loaded && v.Now()-p.EndAt > resultShown
-		shown.Progress = p
-		shown.finding = debugger.StuckOnWay(v, p)
-		shown.isNews = p.InProgress() || !(hasScrolledOut || tracker.ActedSince(p.End, v))
-	}
-
-	was := m.display.truncation
-	m.display.truncation = shown
+	was := *shown
+	shown.moveTo(m.scene.View, m.branch().finder())
 	m.scene.Truncating = shown.InProgress()                           // it only changes with the view
 	if m.isGuided() && was.InProgress() && shown.Event == was.Event { // the text of a slide is about the removal
 		m.selectRemoval()

@@ -76,15 +76,12 @@ func (m *Model) endsSlice(msg tea.Msg) bool {
 func (m *Model) route(msg tea.Msg) bool {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
-		size := grid.Rect{W: msg.Width, H: msg.Height}
-		// Before the first frame, and after the screen was suspended, it would move the shell's cursor to the top.
-		if m.display.size != (grid.Rect{}) && m.display.size != size {
+		if needsRepaint := m.display.resize(grid.Rect{W: msg.Width, H: msg.Height}); needsRepaint {
 			m.spawn(repaint)
 		}
-		m.display.size = size
 	case tea.KeyPressMsg:
 		m.stats.key()
-		m.pace.lastKey = m.clock.Now()
+		m.pace.noteKey(m.clock.Now())
 		m.message.key()
 		m.message.release()
 		m.clicked.interrupt()
@@ -250,10 +247,8 @@ func (m *Model) onFrame() {
 	}
 	m.followWallClock()
 	m.checkTail()
-	n := b.Run().Events()
-	grown := n != m.display.frame.seen
+	grown := m.display.frame.tick(b.Run().Events())
 	if grown {
-		m.display.frame.seen = n
 		// A user who only watches presses no key, so the message ends by itself.
 		if m.src.Follow && b.Moment().End {
 			m.message.expire()

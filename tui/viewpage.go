@@ -72,16 +72,16 @@ func (d *display) viewPane() pane.View {
 func (d *display) subjectPane() pane.View { return viewPages[d.panes.pages[viewTree]].pane(d) }
 
 // turnTo gives a view its page.
-func (d *display) turnTo(v view, p viewPage) {
-	if d.panes.pages[v] != p {
-		d.panes.pages[v] = p
-		d.scene.Touch()
+func (p *panes) turnTo(v view, page viewPage, s *pane.Scene) {
+	if p.pages[v] != page {
+		p.pages[v] = page
+		s.Touch()
 	}
 }
 
 // placePage turns view 1 to the page that fits the scene and what the user has asked for.
 func (d *display) placePage() {
-	d.turnTo(viewTree, d.fittingPage())
+	d.panes.turnTo(viewTree, d.fittingPage(), d.scene)
 	if hasVoters := d.page() == pageVoters; hasVoters != d.scene.HasVoters {
 		d.scene.HasVoters = hasVoters
 		d.scene.Touch()

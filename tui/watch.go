@@ -10,7 +10,6 @@ import (
 	"raftscope/replay/window"
 	"raftscope/tui/internal/pane"
 	"raftscope/tui/internal/pane/live"
-	"raftscope/tui/internal/place"
 )
 
 // figuresEvery is the shortest real time between two changes of the figures while the clock runs.
@@ -33,6 +32,9 @@ type watch struct {
 	moved  bool             // the pane still has writes of an earlier timeline
 	pane   live.Pane
 }
+
+// view returns the pane of the live view.
+func (w *watch) view() pane.View { return &w.pane }
 
 // move is that of a pane.Mover. It does not wait for a busy window, and the pane keeps its writes as long as their figures are shown.
 func (w *watch) move(to *replay.Timeline) {
@@ -77,9 +79,9 @@ func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 		return false
 	}
 	if u.asked == pageLive && !outlastsLoad {
-		u.chosen, u.since = 0, s.View.Events()
+		u.watchLoadSince(s.View.Events())
 	}
-	u.awaited = awaited{} // the charts show what a fault does
+	u.stopAwaiting() // the charts show what a fault does
 	if s.Node != "" {
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
@@ -182,7 +184,7 @@ func (w *watch) release() {
 
 // showLive gives view 1 the live view. That is home, so there is no way back from it.
 func (m *Model) showLive() {
-	m.subjects().history = place.History{}
+	m.subjects().forgetWayBack()
 	m.watch.pane.Follow()
 	m.display.pickOn(pageLive, 0)
 	m.follow()

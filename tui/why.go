@@ -36,7 +36,7 @@ func whyCommand(m *Model, q prompt.Question) {
 	case node != "":
 		m.explain(pane.SelectNode(v, node))
 	case m.display.page() == pageVoters:
-		m.display.focus = regionSubject
+		m.display.focusOn(regionSubject)
 		m.message.say("each voter's row has its reason. To see more about a voter, press i")
 	case voters.CanShow(v, v.Machine(m.scene.Subject)):
 		m.openVoters(m.scene.Subject)

@@ -49,6 +49,21 @@ func (u *subjects) want(s *pane.Scene, w wish) {
 	s.Touch()
 }
 
+// resume chooses the subject that the debugger remembers for a branch, and keeps the page.
+func (u *subjects) resume(id sm.ID) { u.chosen = id }
+
+// revisit wishes for nothing but the subject of an earlier slide.
+func (u *subjects) revisit(id sm.ID) { u.wish = wish{chosen: id} }
+
+// followElectionsSince lets the table of voters ignore the elections that were won before a number of events.
+func (u *subjects) followElectionsSince(events int) { u.since = events }
+
+// watchLoadSince gives up the subject for the live view. From a number of events on, that stays even without a load.
+func (u *subjects) watchLoadSince(events int) { u.chosen, u.since = 0, events }
+
+// cover puts the recap over view 1.
+func (u *subjects) cover() { u.isCovered = true }
+
 // uncover takes the recap away from view 1.
 func (u *subjects) uncover(s *pane.Scene) {
 	if u.isCovered {
@@ -64,8 +79,13 @@ func (m *Model) keepPage() {
 		return
 	}
 
+	u.keepShown(s, m.display.panes.pages[viewTree])
+}
+
+// keepShown wishes for what a page of view 1 shows.
+func (u *subjects) keepShown(s *pane.Scene, shown viewPage) {
 	switch {
-	case m.display.panes.pages[viewTree] == pageVoters && facts.IsLeaderless(s.View):
+	case shown == pageVoters && facts.IsLeaderless(s.View):
 		u.asked, u.since = pageVoters, s.View.Events()
 	case s.Subject != 0:
 		u.chosen = s.Subject

@@ -14,7 +14,7 @@ import (
 // whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow command,
 // which may run for hours.
 func (m *Model) whenIdle(f func()) {
-	m.pace.on = false
+	m.pace.stop()
 	if m.queue.slow() {
 		m.sayBusy()
 		return
@@ -45,7 +45,7 @@ func (m *Model) command(c grammar.Command, j job) {
 func (m *Model) do(j job) {
 	m.arrive() // what a job changes is no move of the user
 	m.keepPresentPage()
-	m.queue.asked++
+	m.queue.count()
 
 	task := j.task
 	switch {
@@ -53,7 +53,7 @@ func (m *Model) do(j job) {
 		if !m.queue.add(j) {
 			m.sayBusy()
 		}
-		m.stats.waiting = max(m.stats.waiting, len(m.queue.waiting))
+		m.stats.queued(len(m.queue.waiting))
 		return
 	case j.idle != nil:
 		j.idle()
@@ -61,24 +61,21 @@ func (m *Model) do(j job) {
 	case task == nil:
 		j.By = m.author()
 		var err error
-		if task, err = m.dbg.Command(j.Request, &m.queue.result); m.message.fail(err) {
+		if task, err = m.queue.commandTask(m.dbg, j.Request); m.message.fail(err) {
 			return
 		}
 	}
 	if !j.pace {
-		m.pace.slices = timeSlices{} // the command may make the cluster much busier
-		m.pace.step = stepStart{}
+		m.pace.measureAgain() // the command may make the cluster much busier
 	}
-	m.queue.running = m.work.Start(m.ctx, background.Rules{Hold: m.queue.hold, Stopped: m.queue.stop})
-	m.spawn(m.queue.start(m.queue.running.Context(), j, task))
+	running := m.work.Start(m.ctx, background.Rules{Hold: m.queue.hold, Stopped: m.queue.stop})
+	m.spawn(m.queue.start(running, j, task))
 	m.frames()
 }
 
 // onTask finishes a job, and starts the next one.
 func (m *Model) onTask(commit taskMsg) {
-	j := m.queue.job
-	m.queue.busy = false
-	m.queue.running.End()
+	j := m.queue.finish()
 	m.message.jobEnded()
 	said, err := commit(m.queue.stopped)
 	if isNew := m.branches[m.current()] == nil; isNew && j.from != nil {
@@ -93,7 +90,8 @@ func (m *Model) onTask(commit taskMsg) {
 	m.look()
 	m.message.say(said)
 	stopped := m.queue.stopped
-	m.queue.stopped, m.queue.later = false, nil
+	m.queue.forgetStop()
+	m.queue.dropKeys()
 	switch {
 	case stopped && (err != nil || m.message.text == ""):
 		m.message.say("interrupted")
@@ -136,7 +134,7 @@ func (m *Model) onDone(j job, r debugger.Result) {
 	if !m.queue.busy {
 		m.walk().Idle()
 	}
-	m.queue.stopped = false
+	m.queue.forgetStop()
 	m.checkGoal()
 	for _, k := range m.queue.settle() {
 		m.press(k)
@@ -195,8 +193,8 @@ func (m *Model) nextJob() {
 
 // halt drops the waiting commands and ends a run.
 func (m *Model) halt() {
-	m.queue.waiting = nil
-	m.pace.on = false
+	m.queue.dropWaiting()
+	m.pace.stop()
 }
 
 // clusterEnded says that the cluster's process has died, or has filled the memory or the disk. For the latter it opens no dialog, in
@@ -226,7 +224,4 @@ func (m *Model) clusterEnded() {
 }
 
 // sayBusy says that the running job is in the way, until it ends.
-func (m *Model) sayBusy() {
-	m.message.fail(m.queue.errBusy())
-	m.message.busy = true
-}
+func (m *Model) sayBusy() { m.message.failWhileBusy(m.queue.errBusy()) }

@@ -36,6 +36,7 @@ func zoomKey(m *Model) intent {
 }
 
 func (d *display) toggleZoom() { d.zoom = !d.zoom }
+func (d *display) endZoom()    { d.zoom = false }
 
 // rangeAtCursor returns the time of the row that the cursor is on, or the zero value.
 func (d *display) rangeAtCursor() pane.Range {
