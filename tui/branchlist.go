@@ -107,7 +107,6 @@ func branchCommand(m *Model, c prompt.Branch, then sequel) {
 			return
 		}
 		m.look()
-		m.scene.Touch()
 		if d, ok := m.display.dialogs.top().(*dialog.Branches); ok {
 			m.whenChecked(func(saved debugger.Saved) { d.Set(m.branchRows(saved, nil, 0)) })
 			if len(dropped.Notes) > 0 { // the list shows no notes, and would cover a message

@@ -177,9 +177,5 @@ func diskKey(m *Model) intent {
 
 // coverLists lets the lists that the user asks for cover a whole recording. The run is over, so what comes later is no secret.
 func (m *Model) coverLists() {
-	all := m.subjects().asked == pageLists && m.isFinal() && !m.isGuided()
-	if all != m.scene.ListsAll {
-		m.scene.ListsAll = all
-		m.scene.Touch()
-	}
+	m.scene.ListsAll = m.subjects().asked == pageLists && m.isFinal() && !m.isGuided()
 }

@@ -16,7 +16,6 @@ import (
 // showBreaks updates everything that shows breakpoints.
 func (m *Model) showBreaks() {
 	m.scene.Breaks = m.dbg.Breakpoints()
-	m.scene.Touch()
 	if d, ok := m.display.dialogs.top().(*dialog.Breaks); ok {
 		d.Set(m.scene.Breaks)
 	}

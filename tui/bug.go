@@ -82,19 +82,11 @@ func (d *display) offerCulprit(b bugView, changes *source.Diff) {
 	if !b.before && !b.after {
 		b.culprit = nil
 	}
-	if s := d.scene; s.Culprit != b.culprit || s.Diff != changes {
-		s.Culprit, s.Diff = b.culprit, changes
-		s.Touch()
-	}
+	d.scene.Culprit, d.scene.Diff = b.culprit, changes
 }
 
 // blame decides whether the source view shows the line at fault, or the selection.
-func (d *display) blame(on bool) {
-	if s := d.scene; s.Blames != on {
-		s.Blames = on
-		s.Touch()
-	}
-}
+func (d *display) blame(on bool) { d.scene.Blames = on }
 
 // bugView is how the moment on the screen relates to the damage of a bug. It is zero if there is no bug.
 type bugView struct {

@@ -110,15 +110,13 @@ func (d *display) paneIn(r region) pane.Pane {
 	return d.panes.regions[r]
 }
 
-// withoutRoles replaces the views that need to know which node leads and what is in the logs. It returns false if that has been
-// done before.
-func (p *panes) withoutRoles() bool {
+// withoutRoles replaces the views that need to know which node leads and what is in the logs.
+func (p *panes) withoutRoles() {
 	if _, done := p.views[viewLogs].(*pane.Missing); done {
-		return false
+		return
 	}
 	p.views[viewLogs] = &pane.Missing{Why: "This recording does not say where the entries are in the logs. Press 5 to see all events."}
 	p.views[viewMessages] = &pane.Missing{Why: "This recording does not contain the messages between the nodes. Press 5 to see all events."}
-	return true
 }
 
 // showFiles puts the files of servers in the place of the logs.
@@ -130,8 +128,8 @@ func (d *display) fit(t *replay.Timeline) {
 	case d.derived():
 	case t.Derived():
 		d.showDerived()
-	case !t.Records().Roles && d.panes.withoutRoles():
-		d.scene.Touch()
+	case !t.Records().Roles:
+		d.panes.withoutRoles()
 	}
 }
 
@@ -219,7 +217,7 @@ func (d *display) hasMoreToRead(st *status) bool {
 // series of tabs begins at the top, because people look for the nodes first.
 func (d *display) moveFocus(by int, st *status) {
 	if d.page().has(timeless) { // it covers the other regions
-		d.subjects.uncover(d.scene)
+		d.subjects.uncover()
 	}
 	s := d.shape(st, d.sheet(st))
 	s.explain = false
@@ -321,7 +319,6 @@ func (d *display) chooseTheme(name string) {
 		name = d.background
 	}
 	d.scene.Theme = theme.New(name)
-	d.scene.Touch()
 }
 
 // onBackground remembers the background of the terminal, which decides what the theme auto is.

@@ -40,7 +40,7 @@ func (c *cockpit) dismiss() { c.m.display.dialogs, c.m.quits, c.m.pace.on = nil,
 func (c *cockpit) benchmarkFrame(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
-		c.scene().Touch()
+		c.outdatePanes()
 		c.deliver(frameMsg{})
 		c.frame()
 	}

@@ -141,6 +141,9 @@ func (c *cockpit) complains() bool { return c.m.message.bad }
 // scene returns what the panes draw.
 func (c *cockpit) scene() *pane.Scene { return &c.m.scene }
 
+// outdatePanes has all panes drawn again after the next message, as the end of a scan's step does.
+func (c *cockpit) outdatePanes() { c.m.scans.deliver() }
+
 // run returns the timeline with the end of the current branch.
 func (c *cockpit) run() *replay.Timeline { return c.scene().End.Timeline() }
 

@@ -71,7 +71,7 @@ func (m *Model) finishElectionIntent(c debugger.Cursor) intent {
 
 	return seekIntent(c.Present, c.FinishElection, func(t debugger.Seek) {
 		if u := m.subjects(); !t.Stays() && u.asked != pageVoters && !isYetToBegin(c.At, u.chosen) {
-			u.want(&m.scene, wish{asked: pageVoters, since: c.At.Events()})
+			u.want(wish{asked: pageVoters, since: c.At.Events()})
 		}
 		m.take(t)
 	})

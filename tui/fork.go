@@ -178,7 +178,7 @@ func (m *Model) followBranch() {
 	}
 	*s = pane.Scene{
 		Pages:  s.Pages,
-		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias, Version: s.Version + 1,
+		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias,
 		RealTime: s.RealTime,
 	}
 	m.setHits(m.hits.onBranch(to.of.End()))

@@ -5,7 +5,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"raftscope/sm"
 	"raftscope/tui/internal/dialog"
 	"raftscope/tui/internal/grid"
 	"raftscope/tui/internal/pane"
@@ -17,7 +16,6 @@ import (
 // frame is the last drawn screen, and what it was drawn from.
 type frame struct {
 	stale bool // a message has arrived since
-	now   sm.Time
 	nodes int
 	seen  int // number of events at the last tick
 
@@ -98,6 +96,12 @@ func (f *frame) showCursor(x, y int) {
 // forget drops what the frame remembers about a timeline and its panes, or they would stay in memory.
 func (f *frame) forget() {
 	f.stuck = worstStuck{}
+	f.headline.from = headlineFrom{}
+	f.treeHeadline.from = headlineFrom{}
+	f.tree.forget()
+	for r := range f.regions {
+		f.regions[r].forget()
+	}
 }
 
 // drawn is the last drawing of a pane.
@@ -109,16 +113,17 @@ type drawn struct {
 // drawnFrom is everything that a drawing depends on. If it is unchanged, the pane is not
 // drawn again.
 type drawnFrom struct {
-	events, last int
-	scene, pane  uint64
-	view         view
-	w, h         int
-	focused      bool
+	scene   pane.SceneKey
+	pane    pane.Pane
+	version uint64 // of the pane
+	view    view
+	page    viewPage
+	w, h    int
+	focused bool
 }
 
 func (d *display) drawnFrom(p pane.Pane, at grid.Rect, focused bool) drawnFrom {
-	s := d.scene
-	return drawnFrom{s.View.Events(), s.Last.Events(), s.Version, p.Version(), d.view, at.W, at.H, focused}
+	return drawnFrom{d.scene.Key(), p, p.Version(), d.view, d.page(), at.W, at.H, focused}
 }
 
 // shape returns everything that the layout depends on.
@@ -171,10 +176,7 @@ func (d *display) layOut(st *status, sheet walk.Sheet) {
 		d.enter(regionSubject) // the selection follows the cursor
 		d.layout = arrange(d.shape(st, sheet))
 	}
-	if d.layout.earlier != d.scene.EarlierRows {
-		d.scene.EarlierRows = d.layout.earlier
-		d.scene.Touch()
-	}
+	d.scene.EarlierRows = d.layout.earlier
 
 	var crumbs breadcrumbs
 	if d.hasTreeFrame() {
@@ -292,12 +294,10 @@ func (last *drawn) drawPane(d *display, p pane.Pane, at grid.Rect, focused bool)
 	if at.Empty() {
 		return
 	}
-	from := d.drawnFrom(p, at, focused)
-	if last.from != from {
+	if last.from != d.drawnFrom(p, at, focused) {
 		last.grid.Resize(at.W, at.H)
 		p.Draw(last.grid.All(), d.scene, focused)
-		from.pane = p.Version() // drawing may scroll the pane
-		last.from = from
+		last.from = d.drawnFrom(p, at, focused) // drawing may scroll the pane, or find the scene's Request
 	}
 	d.frame.screen.Copy(&last.grid, at.X, at.Y)
 }

@@ -160,6 +160,7 @@ func (h *treeHeadline) update(d *display, bug bugView) {
 	if h.from != from || h.spare != spare {
 		*h = d.statement(from.bug).layOut(d.breadcrumbs(), at.W, at.H, d.layout.gap, spare)
 		h.from = from
+		h.from.scene = d.scene.Key() // the path may have found another Request
 		h.spare = spare
 	}
 }

@@ -443,13 +443,11 @@ func (m *Model) setFilter(f replay.Filter) {
 	}
 	m.setHits(&hits{list: list, dir: 1})
 	m.showMatches()
-	m.scene.Touch()
 }
 
 // showMatches tells the panes what is searched for, and how much of it a long run has.
 func (m *Model) showMatches() {
 	s, l := &m.scene, m.hits.list
-	found, counted := s.Found.String(), s.Matches
 	switch {
 	case l == nil:
 		s.Found = replay.Filter{}
@@ -463,8 +461,5 @@ func (m *Model) showMatches() {
 			Found: l.Count(search.Events), Events: l.Events(), Undecided: l.Undecided(),
 			Done: l.IsComplete(), Skims: l.Meaning().Kind == search.Skimmed,
 		}
-	}
-	if s.Found.String() != found || s.Matches != counted {
-		s.Touch()
 	}
 }

@@ -193,7 +193,6 @@ func (d *display) renewPanes(run *window.Run) {
 	}
 	d.fit(d.run())
 	d.placePage()
-	d.scene.Touch()
 }
 
 // resumeKept gives the new panes the cursor of a place.

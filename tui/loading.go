@@ -61,7 +61,6 @@ func (m *Model) onLoaded(err error) {
 	case len(m.loading.Damage.Reasons()) > 0:
 		m.message.fail(damaged(m.loading.Damage.Reasons()))
 	}
-	m.scene.Touch()
 }
 
 // unread returns the flaws of the file behind the current branch. Until it is read to its end, the screen says that it is loading.

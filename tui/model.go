@@ -159,7 +159,7 @@ func (m *Model) look() {
 	m.followBranch()
 
 	s, window := &m.scene, m.dbg.Window()
-	before, when, mode := s.View.Events(), s.View.Now(), s.Mode
+	before := s.View.Events()
 	b := m.current()
 	loaded := window.Look()
 	m.display.fit(b.Run())
@@ -173,6 +173,8 @@ func (m *Model) look() {
 	m.markLesson()
 	s.Refused, s.Notes, s.Fork = b.Refusals(), b.Notes(), b.ForkPoint()
 	s.Unread = m.unread().Omissions()
+	s.Reading, s.Follows = m.dbg.Reading(), m.src.Follow
+	s.Scanned = m.scans.delivered
 	switch {
 	case b.IsRecording():
 		s.Mode = pane.Replay
@@ -182,21 +184,13 @@ func (m *Model) look() {
 	default:
 		s.Mode = pane.History
 	}
-	if s.Mode != mode || s.Mode != pane.Live && s.View.Events() == before && s.View.Now() != when { // the same events can be several moments
-		s.Touch()
-	}
 	s.Unmoved = s.Mode == pane.Replay && (b.Moment() == m.placed || m.subjects().isCovered)
-	if now := s.End.Now(); (s.Mode != pane.Replay || m.src.Follow) && now != m.display.frame.now {
-		m.display.frame.now = now
-		s.Touch()
-	}
 	if nodes := s.End.Roster(); s.Alias == nil || len(nodes) != m.display.frame.nodes {
 		s.Alias = pane.NewAliases(nodes)
 		m.display.frame.makeRoomFor(len(nodes))
 		if short, _ := s.Alias.Legend(); len(short) > 0 {
 			m.message.say("the screen shortens the long names of the nodes. Press ? to see them in full")
 		}
-		s.Touch()
 	}
 	if !loaded {
 		return

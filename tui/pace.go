@@ -253,7 +253,7 @@ func (m *Model) runOrStopFor(plays sm.ID) {
 		m.sayBusy()
 		return
 	}
-	m.subjects().uncover(&m.scene)
+	m.subjects().uncover()
 	m.pace.suit(m.situation(plays != 0).purpose())
 	first := m.pace.startOperation(b.AtPresent(), plays)
 	if m.stage().Task() != nil && b.AtPresent() {

@@ -37,18 +37,12 @@ func (m *Model) markLesson() {
 
 // foldLessonPages keeps bbolt's pages out of a tree that a lesson has opened to show something else.
 func (m *Model) foldLessonPages() {
-	if folds := m.stage().HasOpened(m.scene.Subject); folds != m.scene.FoldsPages {
-		m.scene.FoldsPages = folds
-		m.scene.Touch()
-	}
+	m.scene.FoldsPages = m.stage().HasOpened(m.scene.Subject)
 }
 
 // noteQuestion tells the panes whether a question is open.
 func (m *Model) noteQuestion() {
-	if asks := m.stage().Question() != nil; asks != m.scene.Asks {
-		m.scene.Asks = asks
-		m.scene.Touch()
-	}
+	m.scene.Asks = m.stage().Question() != nil
 }
 
 // author returns who has given the command that starts now. What the user types during a page waits until that has run.

@@ -38,7 +38,7 @@ func (r region) depth() place.Depth {
 func (m *Model) goTo(to place.Place) {
 	d, u, s := &m.display, m.subjects(), &m.scene
 	if w := wishOf(to); w != u.wish || to.Cursor.Is == place.Given {
-		u.want(s, w)
+		u.want(w)
 	}
 	if u.isCovered { // nothing may change behind the user's back
 		m.pace.stop()

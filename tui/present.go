@@ -103,7 +103,7 @@ func (d *display) placeFigure(s walk.Stage) {
 		return
 	}
 
-	p.turnTo(viewLogs, wanted, d.scene)
+	p.turnTo(viewLogs, wanted)
 	if d.view == viewLogs && d.focus == regionSubject {
 		d.enter(regionSubject)
 	}

@@ -28,7 +28,7 @@ func (m *Model) awaitsEnd() bool {
 func (m *Model) followRecap() (isPending bool) {
 	d := &m.display
 	if d.page() == pageRecap && d.focus != regionSubject { // a command has put the cursor behind it
-		d.subjects.uncover(d.scene)
+		d.subjects.uncover()
 	}
 	if d.page() != pageRecap {
 		return false
@@ -149,7 +149,7 @@ func (m *Model) intentOnRecap(k *key) intent {
 	case k == runKey("L"): // new load shows the live view by itself
 	case k.has(moves | acts | onRequest):
 		return intent{do: func() {
-			m.subjects().uncover(&m.scene)
+			m.subjects().uncover()
 			m.intentOf(k).do()
 		}}
 	}

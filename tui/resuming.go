@@ -32,8 +32,6 @@ func (m *Model) onResumed(commit debugger.Commit) {
 		m.message.say(said)
 	}
 	m.message.fail(err)
-
-	m.scene.Touch()
 	m.spawn(collect) // the run has a new timeline
 }
 

@@ -27,11 +27,10 @@ func (d *display) derived() bool { return d.logged.story != nil }
 // showDerived replaces the panes that need all events of a run.
 func (d *display) showDerived() {
 	d.logged = newDerivedPanes()
-	d.subjects.uncover(d.scene) // the findings take the place of the recap
+	d.subjects.uncover() // the findings take the place of the recap
 	d.setRange(pane.Range{})
 	d.placePage()
 	d.panes.showDerived(d.logged, d.files.view != nil)
-	d.scene.Touch()
 }
 
 // showDerived puts the panes for server logs in their places. Views that need more say so.

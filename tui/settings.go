@@ -90,5 +90,4 @@ func (m *Model) showNames(names bool) {
 	} else {
 		m.settings.keep("labels words")
 	}
-	m.scene.Touch()
 }

@@ -79,10 +79,7 @@ func (m *Model) askSource() {
 	p, s := &m.peeking, &m.scene
 	if !m.display.showsSource() {
 		p.withdraw()
-		if s.Source != nil {
-			s.Source = nil
-			s.Touch()
-		}
+		s.Source = nil
 		return
 	}
 	q, runs := m.changed.question(&m.display), m.timePasses()
@@ -99,7 +96,6 @@ func (m *Model) askSource() {
 		return func(canceled bool) {
 			if !canceled {
 				s.Source = answer
-				s.Touch()
 			}
 		}
 	})

@@ -196,7 +196,6 @@ func showSubject(s *pane.Scene, id sm.ID) {
 		s.Selected = id // the cursor was on the old subject, or in the list of all
 	}
 	s.Subject = id
-	s.Touch()
 }
 
 // newest returns the newest request at this moment, or else the newest election.
@@ -233,7 +232,7 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 
 // pick makes a machine the subject and selects it.
 func (u *subjects) pick(s *pane.Scene, id sm.ID) {
-	u.want(s, wish{chosen: id})
+	u.want(wish{chosen: id})
 	s.Choose(pane.Select{Machine: id})
 	s.Subject = id
 	u.liftCopy(s)
@@ -249,7 +248,6 @@ func (u *subjects) liftCopy(s *pane.Scene) {
 
 	if s.Subject == u.chosen {
 		s.Subject = root
-		s.Touch()
 	}
 	u.copy = u.chosen
 	u.chosen = root
@@ -263,10 +261,7 @@ func (u *subjects) dropCopy(s *pane.Scene) {
 
 // showCopy gives the scene the copy that its headline is about.
 func (u *subjects) showCopy(s *pane.Scene) {
-	if s.Copy != u.copy {
-		s.Copy = u.copy
-		s.Touch()
-	}
+	s.Copy = u.copy
 }
 
 // follow keeps the subject up to date.
@@ -393,7 +388,7 @@ func (d *display) pick(id sm.ID) { d.pickOn(noPage, id) }
 // pickOn is pick for a certain page.
 func (d *display) pickOn(p viewPage, id sm.ID) {
 	d.subjects.pick(d.scene, id)
-	d.subjects.ask(d.scene, p)
+	d.subjects.ask(p)
 	d.picked()
 	d.placePage()
 }
@@ -408,7 +403,7 @@ func (m *Model) openSubject(id sm.ID) {
 		return
 	}
 	if m.display.view == viewTree && s.Subject == id {
-		m.subjects().uncover(s)
+		m.subjects().uncover()
 		m.subjects().dropCopy(s)
 		s.Choose(pane.Select{Machine: id})
 		return
@@ -441,7 +436,7 @@ func (m *Model) visit(a pane.Visit) {
 
 	whole := m.scene.Unmoved || m.current().Moment().End
 	open := func() {
-		m.subjects().want(&m.scene, wish{chosen: a.Machine}) // else the live view would follow to that moment
+		m.subjects().want(wish{chosen: a.Machine}) // else the live view would follow to that moment
 		t := m.dbg.Window().Part()
 		op := t.View().Machine(a.Machine)
 		if op.Known() && (!op.Open() || op.BornEvent() >= m.scene.View.Events()) {

@@ -46,13 +46,8 @@ func (m *Model) checkTail() {
 	if !m.src.Follow {
 		return
 	}
-	if servers := m.src.Servers; servers != nil && !maps.Equal(servers.Silent(), m.scene.Silent) {
-		m.scene.Silent = servers.Silent()
-		m.scene.Touch()
-	}
-	if servers := m.src.Servers; servers != nil && servers.Late() != m.scene.Late {
-		m.scene.Late = servers.Late()
-		m.scene.Touch()
+	if servers := m.src.Servers; servers != nil {
+		m.scene.Silent, m.scene.Late = servers.Silent(), servers.Late()
 	}
 	if m.paging.seek.Far != nil { // a search has its own copy of the breakpoints
 		return

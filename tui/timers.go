@@ -55,10 +55,7 @@ func (r *timerReader) follow(s *pane.Scene, heartbeats bool) {
 	if run := s.View.Timeline(); r.run != run || s.Readings == nil { // a switch to the same branch also empties the scene
 		r.run, s.Readings = run, map[string]facts.Reading{}
 	}
-	if s.Heartbeats != heartbeats {
-		s.Heartbeats = heartbeats
-		s.Touch()
-	}
+	s.Heartbeats = heartbeats
 }
 
 // permit notes what decides whether a second cluster may run just for the timers.
@@ -97,7 +94,6 @@ func (r *timerReader) read(ctx context.Context, target source.Target, s *pane.Sc
 				r.failed = at.Timeline()
 			} else if at.Timeline() == r.run {
 				maps.Copy(s.Readings, all)
-				s.Touch()
 			}
 		}
 	})

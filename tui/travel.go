@@ -89,7 +89,7 @@ func (m *Model) move(t debugger.Seek) {
 	if m.isOnRecordedOutcome() { // the user has not seen the subject behind it
 		m.display.pick(0)
 	}
-	m.subjects().uncover(&m.scene)
+	m.subjects().uncover()
 	m.walk().Moved()
 	if m.current().Moment() != t.To {
 		m.pace.stop()

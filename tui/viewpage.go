@@ -72,20 +72,12 @@ func (d *display) viewPane() pane.View {
 func (d *display) subjectPane() pane.View { return viewPages[d.panes.pages[viewTree]].pane(d) }
 
 // turnTo gives a view its page.
-func (p *panes) turnTo(v view, page viewPage, s *pane.Scene) {
-	if p.pages[v] != page {
-		p.pages[v] = page
-		s.Touch()
-	}
-}
+func (p *panes) turnTo(v view, page viewPage) { p.pages[v] = page }
 
 // placePage turns view 1 to the page that fits the scene and what the user has asked for.
 func (d *display) placePage() {
-	d.panes.turnTo(viewTree, d.fittingPage(), d.scene)
-	if hasVoters := d.page() == pageVoters; hasVoters != d.scene.HasVoters {
-		d.scene.HasVoters = hasVoters
-		d.scene.Touch()
-	}
+	d.panes.turnTo(viewTree, d.fittingPage())
+	d.scene.HasVoters = d.page() == pageVoters
 }
 
 func (d *display) fittingPage() viewPage {

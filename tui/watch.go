@@ -62,20 +62,13 @@ func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 	on := s.Loaded && (u.asked == pageLive || lacksSubject) || outlastsLoad
 	showsCharts := on && d.view == viewTree
 	isFlooded := s.Loaded && runs && !staysOnWrite
-	hurried := showsCharts || isFlooded || races
-	if hurried != s.Hurried || (hurried && runs) != s.Runs {
-		s.Hurried = hurried
-		s.Runs = hurried && runs
-		s.Touch()
-	}
+	s.Hurried = showsCharts || isFlooded || races
+	s.Runs = s.Hurried && runs
 	was := s.Traffic
 	s.Lag = 0
 	if !on {
 		w.movePane(s.View.Timeline())
-		if was != nil {
-			s.Traffic = nil
-			s.Touch()
-		}
+		s.Traffic = nil
 		return false
 	}
 	if u.asked == pageLive && !outlastsLoad {
@@ -132,7 +125,6 @@ func standsIn(old, now replay.View, runs bool) bool {
 func (w *watch) showFigures(s *pane.Scene, f *health.Traffic) {
 	w.movePane(f.View.Timeline())
 	s.Traffic, w.read = f, s.RealTime()
-	s.Touch()
 }
 
 // takeFigures works out the next figures in the background. After a jump, or with thousands of writes stuck, that takes

@@ -42,7 +42,7 @@ func (c *cockpit) showAfresh(view string, write uint64) {
 		c.keys("g").frame()
 		c.command(fmt.Sprint("select exec@", write))
 		c.frame()
-		c.scene().Touch()
+		c.outdatePanes()
 		c.tell(resumeMsg(nothing))
 	}
 	c.frame()

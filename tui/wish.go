@@ -33,20 +33,14 @@ func (u *subjects) wantsTreeOf(id sm.ID) bool {
 }
 
 // ask asks for a page, and keeps the chosen subject.
-func (u *subjects) ask(s *pane.Scene, p viewPage) {
-	if u.asked != p {
-		u.asked = p
-		s.Touch()
-	}
-}
+func (u *subjects) ask(p viewPage) { u.asked = p }
 
 // want replaces the wish, and forgets how the last one came about.
-func (u *subjects) want(s *pane.Scene, w wish) {
+func (u *subjects) want(w wish) {
 	u.wish = w
 	u.parked = 0
 	u.isHit = false
 	u.awaited = awaited{}
-	s.Touch()
 }
 
 // resume chooses the subject that the debugger remembers for a branch, and keeps the page.
@@ -65,12 +59,7 @@ func (u *subjects) watchLoadSince(events int) { u.chosen, u.since = 0, events }
 func (u *subjects) cover() { u.isCovered = true }
 
 // uncover takes the recap away from view 1.
-func (u *subjects) uncover(s *pane.Scene) {
-	if u.isCovered {
-		u.isCovered = false
-		s.Touch()
-	}
-}
+func (u *subjects) uncover() { u.isCovered = false }
 
 // keepPage makes what view 1 shows the user's wish, unless something is open. Then time can no longer replace it.
 func (m *Model) keepPage() {

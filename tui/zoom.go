@@ -127,12 +127,7 @@ func (m *Model) zoomTo(r pane.Range, then sequel) {
 	})
 }
 
-func (d *display) setRange(r pane.Range) {
-	if r != d.scene.Range {
-		d.scene.Range = r
-		d.scene.Touch()
-	}
-}
+func (d *display) setRange(r pane.Range) { d.scene.Range = r }
 
 // openInRange limits a recording to the range of its flags. From there, backspace leads to the outcome of the whole run.
 func (m *Model) openInRange(r pane.Range) {

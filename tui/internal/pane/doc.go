@@ -11,6 +11,7 @@
 // # Files
 //
 //   - pane.go, scene.go and action.go are the contract between the cockpit and a pane.
+//   - scene_key.go says when a pane must be drawn again: [SceneKey].
 //   - entries*.go read and draw the log entries that are on the screen.
 //   - find_index.go filters the loaded events for a list, in short slices, so that the screen never waits: [MatchIndex].
 //   - peek*.go collect what the screen says about the source. [Peek] is slow, so the cockpit calls it in the background. Its

@@ -14,7 +14,7 @@ import (
 // words. It keeps its own scrolling and folding. What is selected is in the Scene, and panes
 // change it with an Action.
 type Pane interface {
-	// Draw draws the pane on a blank canvas. The cockpit calls it only if the scene, the size or the
+	// Draw draws the pane on a blank canvas. The cockpit calls it only if the scene's Key, the size or the
 	// Version has changed. If focused is set, the pane marks exactly one row with
 	// theme.Cursor and grid.Selected: the one that keys act on.
 	Draw(c grid.Canvas, s *Scene, focused bool)
@@ -122,7 +122,6 @@ func (s *Scene) Move() {
 	s.reason = Reason{}
 	s.verdict = Verdict{}
 	clear(s.disks[:])
-	s.Touch()
 }
 
 // Same returns a machine, which may be nil, as another timeline of its run has it. It is nil if that has none.

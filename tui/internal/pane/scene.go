@@ -34,16 +34,21 @@ const (
 
 // Scene is what a frame shows: a moment, and what the user has chosen. The cockpit owns it.
 // Panes only read it. All panes of a frame get the same one, so they always agree.
+// Whatever is cached about a scene depends on its Key.
 type Scene struct {
 	View replay.View // the moment on the screen
 	Last replay.View // the newest event of its timeline
 	End  replay.View // the newest event of the run. If that is long, it can have another timeline
 	Mode Mode
 
+	Reading bool // the recording is still being read
+	Follows bool // another process may still write the recording
+	Scanned int  // how many steps of Scanners have ended. Their results are not in the scene
+
 	Outline *overview.Outline // of a long run, else nil
 	Fork    replay.View       // where this branch began; zero if it is the first one
 
-	Notes notes.List // of this branch; they do not change Version
+	Notes notes.List // of this branch
 
 	Unread omission.List // the flaws of the file, if this branch is a recording that is read to its end
 
@@ -60,7 +65,7 @@ type Scene struct {
 	Unmoved  bool  // the cockpit chose this moment of a recording, so summaries cover all of it
 
 	Traffic *health.Traffic // while view 1 is the live view, else nil; they can be a little older than View
-	Lag     sm.Time         // how much older, once a person would notice; else 0. It does not change Version
+	Lag     sm.Time         // how much older, once a person would notice; else 0
 	Loaded  bool            // requests keep arriving
 	Hurried bool            // more happens than a person can read
 	Runs    bool            // it is Hurried, and time passes
@@ -80,7 +85,7 @@ type Scene struct {
 
 	Subject  sm.ID  // the root of the tree; 0: none
 	Copy     sm.ID  // the copy of an entry that was opened, if its tree has another root; else 0
-	Request  sm.ID  // where the last Origin began; it does not change Version
+	Request  sm.ID  // where the last Origin began
 	Selected sm.ID  // the machine under the cursor; 0: none
 	Node     string // the node under the cursor, if it is on a node
 
@@ -95,10 +100,6 @@ type Scene struct {
 	Alias   *Aliases
 
 	RealTime func() time.Time // reads the cockpit's clock, for panes that work in slices
-
-	// Version changes with every field except View, Last and End. So two scenes are equal
-	// if View.Events(), Last.Events() and Version are equal.
-	Version uint64
 
 	paths     [2]Path                  // see Path
 	disks     [2]latency.DiskOperation // see Disk
@@ -157,19 +158,11 @@ func (s *Scene) Covered() replay.View {
 	return s.View
 }
 
-// Touch marks the scene as changed, so that the panes are drawn again.
-func (s *Scene) Touch() { s.Version++ }
-
 // Selection returns what is selected.
 func (s *Scene) Selection() Select { return Select{Machine: s.Selected, Node: s.Node} }
 
 // Choose moves the selection. Only the cockpit calls it. A pane returns a Select.
-func (s *Scene) Choose(a Select) {
-	if a != s.Selection() {
-		s.Selected, s.Node = a.Machine, a.Node
-		s.Touch()
-	}
-}
+func (s *Scene) Choose(a Select) { s.Selected, s.Node = a.Machine, a.Node }
 
 // ProseWidth is the largest width of a line of prose. Longer ones are hard to read.
 const ProseWidth = 76

@@ -24,24 +24,19 @@ type Pane struct {
 	isGuided        bool // see pane.Scene.Guided
 	contentsW       int  // that the newest entries need
 
-	measured measured
-}
-
-// measured says for which scene the nodes were read, so that the questions about a frame and its drawing share one reading.
-type measured struct {
-	view    replay.View
-	version uint64
+	// The scene for which the nodes were read, so that the questions about a frame and its drawing share one reading.
+	measured pane.SceneKey
 }
 
 // Move implements pane.Mover.
 func (p *Pane) Move(*replay.Timeline) {
 	p.logs, p.nodes = pane.Logs{}, nil
-	p.measured = measured{}
+	p.measured = pane.SceneKey{}
 }
 
 // measure reads the nodes, unless it has done that since the last drawing.
 func (p *Pane) measure(s *pane.Scene) {
-	if now := (measured{s.View, s.Version}); p.measured != now {
+	if now := s.Key(); p.measured != now {
 		p.read(s)
 		p.measured = now
 	}
@@ -78,7 +73,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	p.measure(s)
 	at := p.at(s)
 	p.divideRows(s, w, h-1, at.node)
-	p.measured = measured{} // drawing changes the nodes
+	p.measured = pane.SceneKey{} // drawing changes the nodes
 
 	if underLoad(s) {
 		p.drawLoad(c, s, focused, at.node)

@@ -18,8 +18,7 @@ import (
 type Events struct {
 	pane.Base
 	list    list
-	scene   uint64    // version of the last scene
-	moment  int       // its View.Events()
+	moment  int       // View.Events() of the last scene
 	focused bool      // at the last drawing, or entered since
 	moved   bool      // the machine at the cursor is not selected yet
 	seeks   keys.Verb // Top or Bottom, while it looks for that match; else empty
@@ -75,14 +74,11 @@ func (p *Events) follow(s *pane.Scene) {
 		if p.moment >= 0 {
 			moment = math.MaxInt
 		}
-		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, scene: s.Version - 1, moment: moment, focused: p.focused}
+		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, moment: moment, focused: p.focused}
 		p.Touch()
 	}
-	if p.scene != s.Version {
-		p.scene = s.Version
-		if p.list.filter(s.Listed()) {
-			p.seeks = ""
-		}
+	if p.list.filter(s.Listed()) {
+		p.seeks = ""
 	}
 	if n := s.View.Events(); n != p.moment {
 		p.moved = p.moment >= 0

@@ -22,7 +22,7 @@ import (
 var dark = theme.New(theme.Dark)
 
 func scene(v replay.View) *pane.Scene {
-	return &pane.Scene{View: v, Last: v.Timeline().View(), Mode: pane.Replay, Theme: dark, Alias: pane.NewAliases(v.Roster()), Version: 1}
+	return &pane.Scene{View: v, Last: v.Timeline().View(), Mode: pane.Replay, Theme: dark, Alias: pane.NewAliases(v.Roster())}
 }
 
 func draw(e *inspector.Explain, s *pane.Scene, w, h int) string {

@@ -3,7 +3,7 @@ package tree
 import (
 	"raftscope/internal/explain/latency"
 	"raftscope/replay"
-	"raftscope/sm"
+
 	"raftscope/tui/internal/pane"
 )
 
@@ -22,21 +22,18 @@ type sheet struct {
 
 // sheetOf is what a sheet depends on.
 type sheetOf struct {
-	view              replay.View
-	scene, pane       uint64 // their versions
-	subject, selected sm.ID
-	names             bool
-	height            int
+	scene   pane.SceneKey
+	version uint64 // of the pane
+	height  int
 }
 
 // prepare makes the rows and the sheet for a scene, unless it has them.
 func (t *Tree) prepare(s *pane.Scene) {
-	of := sheetOf{s.View, s.Version, t.Version(), s.Subject, s.Selected, s.Names, t.size.H}
-	if t.of == of {
+	if t.of == (sheetOf{s.Key(), t.Version(), t.size.H}) {
 		return
 	}
 	t.sync(s)
-	t.of = of
+	t.of = sheetOf{s.Key(), t.Version(), t.size.H} // sync can find another Request
 	t.need = widths{}
 	t.captions = t.captions[:0]
 	if len(t.rows) == 0 {

@@ -29,7 +29,7 @@ func withPages(t *testing.T, v replay.View, op replay.MachineView) (*tree.Tree, 
 		if err := step.Run(t.Context())(); err != nil {
 			t.Fatal(err)
 		}
-		s.Touch()
+		s.Scanned++
 	}
 	return view, s
 }

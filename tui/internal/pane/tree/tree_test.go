@@ -24,7 +24,7 @@ var dark = theme.New(theme.Dark)
 
 // scene returns a scene in which a machine is the subject and selected.
 func scene(v replay.View, m *replay.Machine) *pane.Scene {
-	s := &pane.Scene{View: v, Last: v.Timeline().View(), End: v.Timeline().View(), Mode: pane.Replay, Theme: dark, Alias: pane.NewAliases(v.Roster()), Version: 1}
+	s := &pane.Scene{View: v, Last: v.Timeline().View(), End: v.Timeline().View(), Mode: pane.Replay, Theme: dark, Alias: pane.NewAliases(v.Roster())}
 	if m != nil {
 		s.Subject, s.Selected = m.ID(), m.ID()
 	}
