@@ -19,7 +19,14 @@
 //
 // # The parts of the model
 //
-// [Model] passes each message to a part, and carries out what that returns.
+// [Model] passes each message to a part, and carries out what that returns. Model.catchUp then lists the steps that follow every
+// message, with the reasons for their order.
+//
+// The parts are the structs that Model and display hold, like pace and watch. Anybody may read a part's fields, but only its methods
+// write them. Name such a method for the change, as in pace.stop. TestCockpitPartsOwnTheirState in internal/lint checks this.
+//
+// The scene is shared, so any part may set its fields. A pane is drawn again when the scene's [pane.SceneKey] or the pane's own
+// version changes. If a pane shows state that is in neither, add that state to the scene.
 //
 //   - What runs in the background, which keys wait for it, and what esc stops: background.go. Package background has the rules.
 //   - Jobs, which run one after the other: queue in queue.go.
