@@ -8,20 +8,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Accident is the error for an end of the cluster that nothing in the run has caused:
+// AccidentError is the error for an end of the cluster that nothing in the run has caused:
 //
 //	ErrDied   a kill, also by a kernel that lacks memory   it gets no event with SessionOptions.Restarts
 //	ErrHost   a full disk, or deleted files of a node      the debuggee withholds the instant of the failed write
 //
-// A run in virtual time then has only events that its commands give again. So Stored.Continue can start a new process for it.
-type Accident struct {
+// A run in virtual time then has only events that its commands give again. So StoredRun.Continue can start a new process for it.
+type AccidentError struct {
 	Kind   error // ErrDied or ErrHost
 	Reason string
 }
 
-func (a *Accident) Error() string { return a.Kind.Error() + ": " + a.Reason }
+func (a *AccidentError) Error() string { return a.Kind.Error() + ": " + a.Reason }
 
-func (a *Accident) Unwrap() error { return a.Kind }
+func (a *AccidentError) Unwrap() error { return a.Kind }
 
 // sentByKill matches the beginning of Go's report about a signal like SIGQUIT, if a program has sent it. The code is then SI_USER,
 // which is 0x10001 on the BSDs. A fault has another one, and so has abort.

@@ -35,7 +35,7 @@ func TestKilledRunContinues(t *testing.T) {
 			tier.SlowAfterFirst(t)
 			s := beforeDeath(t, SessionOptions{Restarts: true})
 			err := killedWith(t, s, signal)
-			if a, ok := errors.AsType[*Accident](err); !ok || a.Kind != ErrDied || s.Death().Stacks != "" {
+			if a, ok := errors.AsType[*AccidentError](err); !ok || a.Kind != ErrDied || s.Death().Stacks != "" {
 				t.Fatalf("got %v and %+v, expected an accident without stacks", err, s.Death())
 			}
 
@@ -96,7 +96,7 @@ func TestOwnDeathsAreNoAccidents(t *testing.T) {
 			for err == nil {
 				err = s.doLine("write leader set x 2 wait")
 			}
-			if errors.As(err, new(*Accident)) {
+			if errors.As(err, new(*AccidentError)) {
 				t.Errorf("got the accident %v", err)
 			}
 			dead(t, s, err, "")
@@ -107,13 +107,13 @@ func TestOwnDeathsAreNoAccidents(t *testing.T) {
 // While only this process is stopped, an app works on. That is no endless loop.
 func TestWorkDuringAPauseIsNotStuck(t *testing.T) {
 	s := beforeDeath(t, SessionOptions{})
-	s.patience = patience{asleep: time.Hour, busy: time.Second, growth: 1 << 40}
+	s.silenceLimits = silenceLimits{asleep: time.Hour, busy: time.Second, growth: 1 << 40}
 
 	synctest.Test(t, func(t *testing.T) {
 		watch := awake.Start()
 		defer watch.Stop()
 		for pause, want := range map[time.Duration]time.Duration{0: time.Second, time.Minute: 0} {
-			quiet := silence{length: lookEvery, first: activity{used: -time.Minute}}
+			quiet := silenceState{length: lookEvery, first: threadActivity{used: -time.Minute}}
 			time.Sleep(pause)
 			<-watch.Ticks()
 			if got := s.stuckFor(watch, &quiet); got != want {

@@ -10,7 +10,7 @@ import (
 )
 
 // activityOf reads the states of a process's threads.
-func activityOf(pid int) (a activity) {
+func activityOf(pid int) (a threadActivity) {
 	const state, userTime, systemTime, pages = 0, 11, 12, 21 // the fields after the name, see proc_pid_stat(5)
 	const tick = 10 * time.Millisecond
 	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid))

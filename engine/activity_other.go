@@ -3,4 +3,4 @@
 package engine
 
 // activityOf knows nothing on this system, so only real time shows that a debuggee is stuck.
-func activityOf(int) activity { return activity{} }
+func activityOf(int) threadActivity { return threadActivity{} }

@@ -11,46 +11,46 @@ import (
 	"raftscope/replay"
 )
 
-// restAfter is how long a moment must stay the same before Ahead prepares it. A user who holds a key
+// restAfter is how long a moment must stay the same before an EarlyResumer prepares it. A user who holds a key
 // passes many moments.
 const restAfter = 200 * time.Millisecond
 
-// Ahead resumes a run while the user still looks at its past, so that the session is ready when the
+// EarlyResumer resumes a run while the user still looks at its past, so that the session is ready when the
 // user acts. It prepares one moment at a time, and none whose commands read files. Its methods may be called from any goroutine.
-type Ahead struct {
+type EarlyResumer struct {
 	Options SessionOptions
 
 	mu      sync.Mutex
-	newest  *attempt // may be nil
-	taken   *attempt // the last one that Resume waited for; may be nil
+	newest  *resumeAttempt // may be nil
+	taken   *resumeAttempt // the last one that Resume waited for; may be nil
 	running sync.WaitGroup
 	closed  bool
 }
 
-// attempt is a Resume in the background.
-type attempt struct {
-	at       replay.View             // zero once it is taken
-	progress atomic.Pointer[headway] // nil until it begins
+// resumeAttempt is a Resume in the background.
+type resumeAttempt struct {
+	at       replay.View                    // zero once it is taken
+	progress atomic.Pointer[resumeProgress] // nil until it begins
 	cancel   context.CancelFunc
-	hurry    chan struct{} // closed when somebody waits for the session
-	done     chan resumed  // not buffered: if nobody takes the session, the attempt closes it
+	hurry    chan struct{}     // closed when somebody waits for the session
+	done     chan resumeResult // not buffered: if nobody takes the session, the attempt closes it
 	over     <-chan struct{}
 }
 
-type resumed struct {
+type resumeResult struct {
 	session *Session
 	err     error
 }
 
 // Prepare begins to resume a run at a moment, and returns at once. With the zero View, it only gives
 // up the moment before.
-func (a *Ahead) Prepare(at replay.View) {
+func (a *EarlyResumer) Prepare(at replay.View) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.prepare(at)
 }
 
-func (a *Ahead) prepare(at replay.View) {
+func (a *EarlyResumer) prepare(at replay.View) {
 	if at.Timeline() != nil {
 		at = momentOf(at)
 	}
@@ -65,13 +65,13 @@ func (a *Ahead) prepare(at replay.View) {
 		return
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	next := &attempt{at: at, cancel: cancel, hurry: make(chan struct{}), done: make(chan resumed), over: ctx.Done()}
+	next := &resumeAttempt{at: at, cancel: cancel, hurry: make(chan struct{}), done: make(chan resumeResult), over: ctx.Done()}
 	a.newest = next
 	a.running.Go(crash.Guard(func() { next.run(ctx, at, a.Options) }))
 }
 
 // Resume returns a session at a moment. It fails like JournalOf and Resume.
-func (a *Ahead) Resume(ctx context.Context, at replay.View) (*Session, error) {
+func (a *EarlyResumer) Resume(ctx context.Context, at replay.View) (*Session, error) {
 	a.mu.Lock()
 	a.prepare(at)
 	t := a.newest
@@ -96,7 +96,7 @@ func (a *Ahead) Resume(ctx context.Context, at replay.View) (*Session, error) {
 }
 
 // Progress returns how far Resume has come, from 0 to 1.
-func (a *Ahead) Progress() float64 {
+func (a *EarlyResumer) Progress() float64 {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.taken == nil {
@@ -106,7 +106,7 @@ func (a *Ahead) Progress() float64 {
 }
 
 // Close ends everything that is being prepared or resumed, and waits for that.
-func (a *Ahead) Close() {
+func (a *EarlyResumer) Close() {
 	a.mu.Lock()
 	a.closed = true
 	a.prepare(replay.View{})
@@ -118,7 +118,7 @@ func (a *Ahead) Close() {
 }
 
 // awaitStart waits until it is time to resume, or ctx ends. It reports whether somebody already waits for the session.
-func (t *attempt) awaitStart(ctx context.Context, at replay.View, standby *Standby) (isWanted bool) {
+func (t *resumeAttempt) awaitStart(ctx context.Context, at replay.View, standby *Standby) (isWanted bool) {
 	rested := time.After(restAfter)
 	for {
 		select {
@@ -135,7 +135,7 @@ func (t *attempt) awaitStart(ctx context.Context, at replay.View, standby *Stand
 }
 
 // awaitJournal returns the journal of a moment when it is time to run it.
-func (t *attempt) awaitJournal(ctx context.Context, at replay.View, standby *Standby) (*Journal, error) {
+func (t *resumeAttempt) awaitJournal(ctx context.Context, at replay.View, standby *Standby) (*Journal, error) {
 	isWanted := t.awaitStart(ctx, at, standby)
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -159,7 +159,7 @@ func (t *attempt) awaitJournal(ctx context.Context, at replay.View, standby *Sta
 	}
 }
 
-func (t *attempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
+func (t *resumeAttempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
 	var s *Session
 	j, err := t.awaitJournal(ctx, at, opt.Standby)
 	if ctx.Err() != nil {
@@ -171,7 +171,7 @@ func (t *attempt) run(ctx context.Context, at replay.View, opt SessionOptions) {
 		s, err = Resume(ctx, j, opt)
 	}
 	select {
-	case t.done <- resumed{s, err}:
+	case t.done <- resumeResult{s, err}:
 	case <-ctx.Done():
 		if s != nil {
 			s.Close()

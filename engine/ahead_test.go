@@ -16,13 +16,13 @@ import (
 	"raftscope/replay/window"
 )
 
-// isGuessed reports whether Ahead runs the commands up to a moment before anybody waits for them.
+// isGuessed reports whether an EarlyResumer runs the commands up to a moment before anybody waits for them.
 func isGuessed(t *testing.T, at replay.View) (guessed bool) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()
 
-		j, err := (&attempt{hurry: make(chan struct{})}).awaitJournal(ctx, at, nil)
+		j, err := (&resumeAttempt{hurry: make(chan struct{})}).awaitJournal(ctx, at, nil)
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			t.Fatal(err)
 		}
@@ -46,7 +46,7 @@ func TestAheadOnlyReadsFilesWhenItIsAsked(t *testing.T) {
 		t.Error("expected a guess only before the command that reads a file")
 	}
 
-	var a Ahead
+	var a EarlyResumer
 	defer a.Close()
 	a.Prepare(run.View())
 	if s, err := a.Resume(t.Context(), run.View()); err != nil || s.Close() != nil {

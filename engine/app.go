@@ -25,7 +25,7 @@ func appDir() string {
 }
 
 // appOf returns the app of a cluster, or nil for the built-in store. It fails if this program cannot run it.
-func appOf(c grammar.Cluster) (*app.Registered, error) {
+func appOf(c grammar.Cluster) (*app.RegisteredApp, error) {
 	if c.App == "" {
 		return nil, nil
 	}
@@ -50,7 +50,7 @@ func (s *Session) directToApp(cmd *exec.Cmd) {
 	cmd.WaitDelay = endAfter // a program that the app has started can keep standard output open
 	cmd.Env = append(cmd.Env, protocol.AppEnv+"="+s.app.Name, "GORACE="+os.Getenv("GORACE")+" atexit_sleep_ms=0")
 	// A debuggee exits in the middle of its test, so t.TempDir never cleans up. Checkpoints would need the files for longer.
-	if len(s.app.ChildArgs) > 0 && s.trail.link == nil {
+	if len(s.app.ChildArgs) > 0 && s.orders.link == nil {
 		s.tempDir, _ = os.MkdirTemp("", "sim-") // "" means the usual place
 		cmd.Env = append(cmd.Env, "GOTMPDIR="+s.tempDir)
 	}

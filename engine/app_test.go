@@ -197,7 +197,7 @@ func TestAppIsBlamed(t *testing.T) {
 			s := start(t, withApp(t), SessionOptions{})
 			do(t, s, "run until leader", `write n1 apply "print" wait`, fmt.Sprintf("write n1 apply %q", command))
 			if want.stuck {
-				s.patience = patience{4 * lookEvery, 4 * lookEvery, 1 << 30}
+				s.silenceLimits = silenceLimits{4 * lookEvery, 4 * lookEvery, 1 << 30}
 				if runtime.GOOS != "linux" {
 					s.opt.stuck = 3 * time.Second // only real time counts there
 				}
@@ -231,18 +231,18 @@ func TestAppIsNotBlamedForOthers(t *testing.T) {
 }
 
 func TestWaitingForAProcessorIsNotStuck(t *testing.T) {
-	var quiet silence
+	var quiet silenceState
 	for i := range time.Duration(100) {
-		if limit := quiet.exceeds(patience{time.Second, time.Second, 1}, time.Second, activity{used: time.Hour + i*time.Millisecond}); limit != 0 {
+		if limit := quiet.exceeds(silenceLimits{time.Second, time.Second, 1}, time.Second, threadActivity{used: time.Hour + i*time.Millisecond}); limit != 0 {
 			t.Fatalf("stuck at look %d", i)
 		}
 	}
 }
 
 func TestLoopThatAllocatesIsStuckSooner(t *testing.T) {
-	var quiet silence
-	p := patience{time.Hour, time.Hour, 100}
-	if quiet.exceeds(p, lookEvery, activity{memory: 500}) != 0 || quiet.exceeds(p, lookEvery, activity{memory: 600}) != 2*lookEvery {
+	var quiet silenceState
+	p := silenceLimits{time.Hour, time.Hour, 100}
+	if quiet.exceeds(p, lookEvery, threadActivity{memory: 500}) != 0 || quiet.exceeds(p, lookEvery, threadActivity{memory: 600}) != 2*lookEvery {
 		t.Errorf("got %+v, expected the second look to end it", quiet)
 	}
 }

@@ -49,7 +49,7 @@ var benchRuns = []struct {
 
 func benchDo(b *testing.B, s *Session, line string) {
 	for _, cmd := range enginetest.Commands(b, line) {
-		if err := unexpected(s.Do(cmd)); err != nil {
+		if err := fatalError(s.Do(cmd)); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -80,7 +80,7 @@ func BenchmarkStepBack(b *testing.B) {
 	eachRun(b, func(b *testing.B, play func(*testing.B, SessionOptions) *Session) {
 		for _, how := range []string{"repeat", "checkpoints", "undo", "ahead"} {
 			b.Run(how, func(b *testing.B) {
-				ahead := new(Ahead)
+				ahead := new(EarlyResumer)
 				if how != "repeat" {
 					ahead.Options.Checkpoints = NewCheckpoints()
 					defer ahead.Options.Checkpoints.Close()
@@ -117,7 +117,7 @@ func BenchmarkStepBack(b *testing.B) {
 	})
 }
 
-func stepBack(b *testing.B, ahead *Ahead, at replay.View) time.Duration {
+func stepBack(b *testing.B, ahead *EarlyResumer, at replay.View) time.Duration {
 	began := time.Now()
 	s, err := ahead.Resume(b.Context(), at)
 	if err != nil {

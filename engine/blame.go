@@ -42,12 +42,14 @@ func stackFirst(report string, f source.Frame) string {
 	return strings.Join(parts, "\n\n")
 }
 
-// blamed is an ErrDied that only says what the app has done.
-type blamed struct {
+// appDeathError is an ErrDied that only says what the app has done.
+type appDeathError struct {
 	*source.Blame
 	stuck bool
 }
 
-func (e blamed) Unwrap() error { return e.Blame }
+func (e appDeathError) Unwrap() error { return e.Blame }
 
-func (e blamed) Is(target error) bool { return target == ErrDied || e.stuck && target == ErrStuck }
+func (e appDeathError) Is(target error) bool {
+	return target == ErrDied || e.stuck && target == ErrStuck
+}

@@ -34,8 +34,8 @@ func (cs *Checkpoints) admits(size int64) bool {
 	return size <= budget
 }
 
-// yield gives back what large checkpoints have taken, because memory is full. cs may be nil.
-func (cs *Checkpoints) yield() {
+// freeMemory gives back what large checkpoints have taken, because memory is full. cs may be nil.
+func (cs *Checkpoints) freeMemory() {
 	if cs == nil {
 		return
 	}

@@ -46,11 +46,11 @@ type checkpoint struct {
 	at     cluster.Moment
 	digest sm.Digest
 	inside bool // it is in the middle of a command
-	setup  setup
+	setup  debuggeeSetup
 	work   time.Duration
 	bytes  int64
 
-	beforeAction bool // see protocol.Copy
+	beforeAction bool // see protocol.NewCheckpoint
 
 	// Guarded by Checkpoints.mu.
 	before  *checkpoint // the one before it in its run, or nil

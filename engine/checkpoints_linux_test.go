@@ -261,7 +261,7 @@ func TestCheckpointMemoryIsBounded(t *testing.T) {
 	for _, c := range opt.Checkpoints.list() {
 		c.bytes = usualBudget / 2
 	}
-	for last := s.trail.last; s.trail.last == last; {
+	for last := s.orders.last; s.orders.last == last; {
 		do(t, s, "advance 10s")
 	}
 	if got := bytesOf(opt.Checkpoints.list()); got > usualBudget {
@@ -276,9 +276,9 @@ func TestCheckpointsResumeAfterAPeak(t *testing.T) {
 	opt.Checkpoints.room = func() int64 { return room }
 	s := onCopy(t, quietRun(t, opt), opt)
 	leavesOne := func() bool {
-		last := s.trail.last
+		last := s.orders.last
 		do(t, s, "advance 1m ; advance 1s")
-		return s.trail.last != last
+		return s.orders.last != last
 	}
 
 	s.copies = 2 * usualBudget

@@ -13,14 +13,14 @@ import (
 // nodeWord matches the parts of a command that can be the name of a node.
 var nodeWord = regexp.MustCompile(`[^ >|:,=]+`)
 
-// Counterparts says which node of a run with other options has taken the place of a node of the old run. It is a permutation, and a node that
+// NodeMapping says which node of a run with other options has taken the place of a node of the old run. It is a permutation, and a node that
 // it lacks has kept its place.
-type Counterparts map[string]string
+type NodeMapping map[string]string
 
-func (c Counterparts) of(node string) string { return cmp.Or(c[node], node) }
+func (c NodeMapping) of(node string) string { return cmp.Or(c[node], node) }
 
 // pair gives the place of one node to another one. The two nodes that this displaces become a pair too.
-func (c Counterparts) pair(was, is string) {
+func (c NodeMapping) pair(was, is string) {
 	displaced := is
 	for c.of(displaced) != is {
 		displaced = c.of(displaced)
@@ -29,7 +29,7 @@ func (c Counterparts) pair(was, is string) {
 }
 
 // learn pairs the nodes that a fault has hit in the two runs, so that its repair can follow it.
-func (c Counterparts) learn(was, is []string) {
+func (c NodeMapping) learn(was, is []string) {
 	if len(was) != len(is) {
 		return
 	}
@@ -41,7 +41,7 @@ func (c Counterparts) learn(was, is []string) {
 }
 
 // firstFree returns the first node of is that has taken the place of no node of was. There must be one.
-func (c Counterparts) firstFree(was, is []string) string {
+func (c NodeMapping) firstFree(was, is []string) string {
 	isFree := func(node string) bool {
 		return !slices.ContainsFunc(was, func(old string) bool { return c.of(old) == node })
 	}
@@ -49,7 +49,7 @@ func (c Counterparts) firstFree(was, is []string) string {
 }
 
 // pickAgain returns the line that the user would have picked from the menu at a moment of the new run.
-func (c Counterparts) pickAgain(r request, now replay.View) string {
+func (c NodeMapping) pickAgain(r variationRequest, now replay.View) string {
 	if len(ActAt(r.old, r.commands).Targets()) == 0 {
 		return r.typed.Text
 	}
@@ -61,7 +61,7 @@ func (c Counterparts) pickAgain(r request, now replay.View) string {
 }
 
 // otherRepair says that a repair misses a node that has the fault in the new run, or returns "".
-func (c Counterparts) otherRepair(was, is []string) string {
+func (c NodeMapping) otherRepair(was, is []string) string {
 	for _, node := range was {
 		if other := c.of(node); other != node && !slices.Contains(is, other) {
 			return fmt.Sprintf("is about %s, but here %s has taken its place", node, other)

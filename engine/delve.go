@@ -98,7 +98,7 @@ func (d *Delve) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 	delves.Add(1)
 	defer delves.Add(-1)
 	var s *Session
-	var rest []Line
+	var rest []JournalLine
 	err := retryDiverged(func() (err error) {
 		s, rest, err = d.reach(untilCtrlC)
 		return err
@@ -119,8 +119,8 @@ func (d *Delve) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 }
 
 // reach returns a session whose debuggee waits for Delve, and the lines that it has not begun.
-func (d *Delve) reach(ctx context.Context) (s *Session, rest []Line, err error) {
-	if s, err = launch(d.journal.Cluster, d.opt, &repetition{journal: d.journal}); err != nil {
+func (d *Delve) reach(ctx context.Context) (s *Session, rest []JournalLine, err error) {
+	if s, err = launch(d.journal.Cluster, d.opt, &repeatChecker{journal: d.journal}); err != nil {
 		return nil, nil, err
 	}
 	s, err = s.drive(ctx, func() error {
@@ -142,7 +142,7 @@ const overtime = 10 * time.Second
 
 // feed sends the debuggee each line when it is ready for it, and returns when it has exited. Unlike Do, it has no
 // timeout and ignores the events, because the user may stop the process and set its variables.
-func (s *Session) feed(lines []Line) {
+func (s *Session) feed(lines []JournalLine) {
 	end, extended := s.again.journal.end.At, false
 	for r := range s.frames {
 		st, err := protocol.DecodeReport(r.status)

@@ -16,7 +16,7 @@
 // # Acting in the past
 //
 // [Resume] returns a session at an earlier moment. It repeats the commands so far in a new process, and compares every event.
-// [Ahead] starts that while the user is still looking.
+// [EarlyResumer] starts that while the user is still looking.
 //
 // On linux/amd64, Resume starts from a checkpoint: a paused fork of the process, with a copy of its files. It must be a fork,
 // because raft's state is in goroutines. Package forkproc says why a fork works here. trail.go orders the [Checkpoints],
@@ -25,7 +25,7 @@
 //
 // Without checkpoints, a [Standby] keeps one ordinary process shortly behind the user, and Resume takes that.
 //
-// [Results] remembers how commands have ended, which spares a saved scenario one re-execution.
+// [ResultCache] remembers how commands have ended, which spares a saved scenario one re-execution.
 //
 // A [Trial] runs commands whose events only count if the caller keeps them. Otherwise a new process resumes from before them.
 //

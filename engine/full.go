@@ -24,7 +24,7 @@ func (s *Session) checkRoom() error {
 		return nil
 	}
 	if errors.Is(err, memory.ErrFull) {
-		s.opt.Checkpoints.yield()
+		s.opt.Checkpoints.freeMemory()
 	}
 
 	err = fullError{err}
@@ -48,8 +48,8 @@ func noSpaceOn(system string, words func(syscall.Errno) string) *regexp.Regexp {
 	return regexp.MustCompile(`(/|mkdir )\S+: ` + words(syscall.ENOSPC))
 }
 
-// located adds to an error of this computer's disk where the nodes' files are.
-func located(st Status) Status {
+// withDataDir adds to an error of this computer's disk where the nodes' files are.
+func withDataDir(st Status) Status {
 	host := st.Class == protocol.ClassHost || noSpace.MatchString(st.Error)
 	if host && !st.Located {
 		where := " (" + datadir.Advice(st.Dir) + ")"

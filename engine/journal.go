@@ -23,30 +23,30 @@ var ErrReal = errors.New("real servers recorded this run, and only a simulated o
 // makes the timeline and the process from it.
 type Journal struct {
 	Cluster grammar.Cluster
-	Lines   []Line
+	Lines   []JournalLine
 
 	past     replay.View // a rerun drops it, because it keeps a timeline in memory
 	end      cluster.Moment
-	course   *protocol.Course // nil unless a rerun runs the journal
-	progress *headway
+	course   *protocol.RerunCourse // nil unless a rerun runs the journal
+	progress *resumeProgress
 	isGuess  bool                 // the user may never act at its end, so it must not use up the standby
 	inPlace  bool                 // the session appends to the run of past, and not to a branch of it
 	passes   func(cluster.Moment) // is told how far a repetition is, and may delay it; may be nil
 }
 
-// headway is how far Resume has come, in virtual time. It repeats the commands, and copies the past at the same time.
-type headway struct {
+// resumeProgress is how far Resume has come, in virtual time. It repeats the commands, and copies the past at the same time.
+type resumeProgress struct {
 	end              sm.Time
 	repeated, copied atomic.Int64
 }
 
-func newHeadway(end sm.Time) *headway {
-	p := &headway{end: end}
+func newResumeProgress(end sm.Time) *resumeProgress {
+	p := &resumeProgress{end: end}
 	p.copied.Store(int64(end)) // only Resume copies
 	return p
 }
 
-func (p *headway) share() float64 {
+func (p *resumeProgress) share() float64 {
 	if p == nil {
 		return 0
 	}
@@ -56,8 +56,8 @@ func (p *headway) share() float64 {
 // repeating names the stage in which a journal runs.
 const repeating = "re-executing the run"
 
-// Line is a command of a journal.
-type Line struct {
+// JournalLine is a command of a journal.
+type JournalLine struct {
 	Command grammar.Command
 	// Start and End are where it began and ended. A run does not say which commands were
 	// interrupted, but time only passes during commands. So each one ends where the next one begins.
@@ -72,7 +72,7 @@ func JournalOf(v replay.View) (*Journal, error) { return journalAfter(context.Ba
 func endOf(v replay.View) cluster.Moment { return cluster.Moment{At: v.Now(), Events: v.Events()} }
 
 // journalAfter is JournalOf for a run whose first lines are known, including that of the cluster.
-func journalAfter(ctx context.Context, lines []Line, v replay.View) (*Journal, error) {
+func journalAfter(ctx context.Context, lines []JournalLine, v replay.View) (*Journal, error) {
 	v = momentOf(v)
 	if err := Resumable(v); err != nil {
 		return nil, err
@@ -94,18 +94,18 @@ func journalAfter(ctx context.Context, lines []Line, v replay.View) (*Journal, e
 		if n := len(lines); n > 0 {
 			lines[n-1].End = start
 		}
-		lines = append(lines, Line{Command: c, Start: start})
+		lines = append(lines, JournalLine{Command: c, Start: start})
 	}
 	lines[len(lines)-1].End = endOf(v)
 	c, ok := lines[0].Command.(grammar.Cluster)
 	if !ok {
 		return nil, errors.New("the run does not begin with the command cluster")
 	}
-	return &Journal{Cluster: c, Lines: lines[1:], past: v, end: endOf(v), progress: newHeadway(v.Now())}, nil
+	return &Journal{Cluster: c, Lines: lines[1:], past: v, end: endOf(v), progress: newResumeProgress(v.Now())}, nil
 }
 
 // commandOnce is commandOf, but an unknown command is an error. It keeps the waits that it has parsed, by their texts.
-func commandOnce(ctx context.Context, t *replay.Timeline, e window.Command, waits map[string]grammar.Command) (grammar.Command, error) {
+func commandOnce(ctx context.Context, t *replay.Timeline, e window.CommandEvent, waits map[string]grammar.Command) (grammar.Command, error) {
 	if c := waits[e.Text]; c != nil {
 		return c, nil
 	}

@@ -9,8 +9,8 @@ import (
 	"raftscope/replay/window"
 )
 
-// answer answers a protocol.Question. If the debuggee is gone, wait notices that.
-func (s *Session) answer(request []byte) {
+// answerQuestion answers a protocol.Question. If the debuggee is gone, wait notices that.
+func (s *Session) answerQuestion(request []byte) {
 	answer, err := s.lend(request)
 
 	s.mu.Lock()

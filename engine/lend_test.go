@@ -22,7 +22,7 @@ func TestBorrowingDrawsEqually(t *testing.T) {
 	windowtest.Tiny(t, 1000)
 
 	const cluster = "cluster SnapshotInterval=3s SnapshotThreshold=20"
-	never := protocol.FormatTrap(peek.Point{Events: math.MaxInt32, At: math.MaxInt64})
+	never := protocol.FormatTrap(peek.ExecutionPoint{Events: math.MaxInt32, At: math.MaxInt64})
 	borrows := start(t, cluster, SessionOptions{})
 	builds := start(t, cluster, SessionOptions{trap: never}) // a process for Delve has no lender
 

@@ -37,7 +37,7 @@ func longRun(t *testing.T, opt SessionOptions) *Session {
 func TestLongRunResumesAnywhere(t *testing.T) {
 	tier.Slow(t)
 	s := longRun(t, SessionOptions{})
-	var a Ahead
+	var a EarlyResumer
 	defer a.Close()
 	for _, events := range []int{500, s.Timeline().Events() / 2, s.Timeline().Events()} {
 		at, err := s.Run().At(t.Context(), events)
@@ -83,7 +83,7 @@ func TestOldTimelinesAreGarbage(t *testing.T) {
 	tier.Slow(t)
 	s, l := longRun(t, SessionOptions{}), NewStackReader(SessionOptions{})
 	defer l.Close()
-	var a Ahead
+	var a EarlyResumer
 	defer a.Close()
 	old := func() weak.Pointer[replay.Timeline] {
 		nodeAt(t, l, presentOf(s), "n2")

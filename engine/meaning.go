@@ -12,7 +12,7 @@ import (
 
 // commandOf returns the command of an event in the run of a timeline, or nil if this version does not know it. The event's text
 // leaves out some facts: see grammar.EventText. It fails like window.Events.
-func commandOf(ctx context.Context, t *replay.Timeline, e window.Command) (_ grammar.Command, err error) {
+func commandOf(ctx context.Context, t *replay.Timeline, e window.CommandEvent) (_ grammar.Command, err error) {
 	switch c := grammar.Recorded(e.Text).(type) {
 	case grammar.Stop:
 		c.Abrupt, err = isAbrupt(ctx, t, e.Event)

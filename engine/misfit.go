@@ -33,8 +33,8 @@ func withoutAdvice(err error) error {
 	return errors.New(human.WithoutAdvice(err))
 }
 
-// Act is what one typed command stood for in a run, and the cluster that it met.
-type Act struct {
+// ResolvedCommand is what one typed command stood for in a run, and the cluster that it met.
+type ResolvedCommand struct {
 	Commands []grammar.Command
 	Cluster  *grammar.Cluster
 	Roster   []string
@@ -42,14 +42,14 @@ type Act struct {
 }
 
 // ActAt returns the act of commands that begin at a moment.
-func ActAt(at replay.View, commands []grammar.Command) Act {
+func ActAt(at replay.View, commands []grammar.Command) ResolvedCommand {
 	cluster, _ := at.Timeline().Options()
-	return Act{commands, cluster, at.Roster(), at.NewestLeader()}
+	return ResolvedCommand{commands, cluster, at.Roster(), at.NewestLeader()}
 }
 
 // Compare returns the Misfit.What of an act in a run with other options, or "" if it fits. Call it for all acts in order, because
 // it learns which nodes the faults have hit.
-func (c Counterparts) Compare(was, is Act) string {
+func (c NodeMapping) Compare(was, is ResolvedCommand) string {
 	remarks := []string{otherLeader(was, is)}
 	switch grammar.ClassOf(was.Commands[0].String()) {
 	case grammar.FaultClass:
@@ -65,7 +65,7 @@ func (c Counterparts) Compare(was, is Act) string {
 }
 
 // Targets returns the nodes that the commands act on, in the order in which they name them. Of a partition, that is the smaller side.
-func (a Act) Targets() (nodes []string) {
+func (a ResolvedCommand) Targets() (nodes []string) {
 	for _, c := range a.Commands {
 		named := nodeWord.FindAllString(c.String(), -1)
 		switch c := grammar.Plain(c).(type) {
@@ -105,7 +105,7 @@ func isAnother(r cond.Ref, old, now replay.View) bool {
 }
 
 // otherLeader says that the leader has another part among the targets of an act, or returns "".
-func otherLeader(was, is Act) string {
+func otherLeader(was, is ResolvedCommand) string {
 	leader := is.Leader
 	then, here := slices.Index(was.Targets(), was.Leader), slices.Index(is.Targets(), leader)
 	_, isRule := grammar.Plain(was.Commands[0]).(grammar.Fault)

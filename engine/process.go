@@ -21,8 +21,8 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// setup is what a debuggee learns at its start. Its copies keep it.
-type setup struct {
+// debuggeeSetup is what a debuggee learns at its start. Its copies keep it.
+type debuggeeSetup struct {
 	base  string
 	pause time.Duration
 
@@ -32,12 +32,12 @@ type setup struct {
 // deletedDir stands for a working directory whose name is lost. With a relative base, a debuggee would read the nodes' own files.
 const deletedDir = "/(deleted directory)"
 
-func (opt SessionOptions) setup(c grammar.Cluster) setup {
+func (opt SessionOptions) setup(c grammar.Cluster) debuggeeSetup {
 	base := fsutil.Absolute(opt.Base)
 	if !filepath.IsAbs(base) {
 		base = deletedDir
 	}
-	return setup{base, opt.Pause, c.Compat, c.SendReads}
+	return debuggeeSetup{base, opt.Pause, c.Compat, c.SendReads}
 }
 
 // bytesRead estimates the size of the files in Reads.
@@ -80,7 +80,7 @@ func (s *Session) startProgram(wall bool) error {
 	if !wall && s.opt.Checkpoints.wanted() {
 		if link, far, err := forkproc.NewLink(); err == nil { // the session also works without
 			defer far.Close()
-			s.trail.link, cmd.ExtraFiles, every = link, []*os.File{far}, s.opt.Checkpoints.Every
+			s.orders.link, cmd.ExtraFiles, every = link, []*os.File{far}, s.opt.Checkpoints.Every
 		}
 	}
 	cmd.Env = append(os.Environ(), protocol.DebuggeeEnv+"=1", protocol.AppEnv+"=", protocol.DirEnv+"="+string(dir), protocol.BaseEnv+"="+s.setup.base,
@@ -168,7 +168,7 @@ func (s *Session) startCopy(ctx context.Context, from *checkpoint, limit string)
 		io.Copy(&s.stderr, stderr)
 	}()
 	go receive(out, s.frames)
-	s.in, s.dir, s.trail.link = in, c.Dir(), c.Link
+	s.in, s.dir, s.orders.link = in, c.Dir(), c.Link
 	s.reap = func() *os.ProcessState {
 		<-said
 		closeFiles(near)

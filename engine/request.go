@@ -14,17 +14,17 @@ import (
 	"raftscope/replay/window"
 )
 
-// request is one thing that the user asked of the old run of a Variation.
-type request struct {
+// variationRequest is one thing that the user asked of the old run of a Variation.
+type variationRequest struct {
 	typed      save.Typed        // zero if only its recorded command is known
 	commands   []grammar.Command // what it stood for, at least one
 	start, end Moment
 	old        replay.View // at its start
-	result     Result      // of its last command
+	result     LineResult  // of its last command
 }
 
 // requestAt returns the request that begins with the first of some lines of a run. It fails like window.LoadBetween.
-func requestAt(ctx context.Context, run replay.View, lines []Line, typed save.Typed) (request, error) {
+func requestAt(ctx context.Context, run replay.View, lines []JournalLine, typed save.Typed) (variationRequest, error) {
 	n := 1
 	for n < len(lines) && lines[n].Start.Events < typed.To && isRepeated(lines[n]) {
 		n++
@@ -32,9 +32,9 @@ func requestAt(ctx context.Context, run replay.View, lines []Line, typed save.Ty
 	start := lines[0].Start
 	part, err := window.LoadBetween(ctx, run, start.Events, start.Events+1)
 	if err != nil {
-		return request{}, err
+		return variationRequest{}, err
 	}
-	r := request{typed: typed, start: start, old: part.Timeline().At(start.Events)}
+	r := variationRequest{typed: typed, start: start, old: part.Timeline().At(start.Events)}
 	if typed.Text == "" || !r.gives(lines[:n]) {
 		r.typed, n = save.Typed{}, 1
 	}
@@ -46,30 +46,30 @@ func requestAt(ctx context.Context, run replay.View, lines []Line, typed save.Ty
 
 // gives reports whether the typed words mean exactly these lines in the old run. They do not if the user has interrupted them,
 // and those from a file can be anything.
-func (r request) gives(lines []Line) bool {
+func (r variationRequest) gives(lines []JournalLine) bool {
 	parsed, err := r.parse(r.old)
 	var standard []grammar.Command
 	for _, c := range parsed {
 		more, unresolved := resolve.Command(r.old, c)
 		standard, err = append(standard, more...), cmp.Or(err, unresolved)
 	}
-	return err == nil && slices.EqualFunc(standard, lines, func(c grammar.Command, line Line) bool {
+	return err == nil && slices.EqualFunc(standard, lines, func(c grammar.Command, line JournalLine) bool {
 		return c.String() == line.Command.String()
 	})
 }
 
 // String returns the request in the user's words, if they are known.
-func (r request) String() string {
+func (r variationRequest) String() string {
 	if r.typed.Text != "" {
 		return r.typed.Text
 	}
 	return r.commands[0].String()
 }
 
-func (r request) class() grammar.Class { return grammar.ClassOf(r.commands[0].String()) }
+func (r variationRequest) class() grammar.VerbClass { return grammar.ClassOf(r.commands[0].String()) }
 
 // parse returns the commands of the request for the nodes at a moment. Their roles are not resolved yet.
-func (r request) parse(at replay.View) (all []grammar.Command, err error) {
+func (r variationRequest) parse(at replay.View) (all []grammar.Command, err error) {
 	switch {
 	case r.typed.Text != "":
 		parser := grammar.Parser{Nodes: at.Roster(), Kinds: grammar.Kinds(), App: new(at.Timeline().App())}
@@ -87,7 +87,7 @@ func (r request) parse(at replay.View) (all []grammar.Command, err error) {
 }
 
 // allows says why a command must not run for the request at a moment of the new run, or returns nil.
-func (r request) allows(c grammar.Command, now replay.View) error {
+func (r variationRequest) allows(c grammar.Command, now replay.View) error {
 	for _, path := range grammar.FilesRead([]grammar.Command{c}) {
 		if !slices.Contains(grammar.FilesRead(r.commands), path) { // the user has only agreed to those
 			return errors.New("it would read another file")

@@ -13,11 +13,11 @@ import (
 	"raftscope/sm"
 )
 
-// rerun is a session that repeats a run piece by piece, for a StackReader or a Standby. It only moves forward.
-type rerun struct {
+// rerunSession is a session that repeats a run piece by piece, for a StackReader or a Standby. It only moves forward.
+type rerunSession struct {
 	session   *Session
 	journal   *Journal // up to its moment
-	traceFrom int      // see protocol.Course
+	traceFrom int      // see protocol.RerunCourse
 	peeks     int
 }
 
@@ -31,7 +31,7 @@ const (
 )
 
 // newRerun returns a rerun at a moment. It has the stacks from the first instant on that begins at traceFrom or later.
-func newRerun(ctx context.Context, at replay.View, traceFrom int, opt SessionOptions) (*rerun, error) {
+func newRerun(ctx context.Context, at replay.View, traceFrom int, opt SessionOptions) (*rerunSession, error) {
 	j, err := journalAfter(ctx, nil, at)
 	if err != nil {
 		return nil, err
@@ -40,33 +40,33 @@ func newRerun(ctx context.Context, at replay.View, traceFrom int, opt SessionOpt
 }
 
 // startRerun is newRerun for the end of a journal, which it takes over.
-func startRerun(ctx context.Context, j *Journal, traceFrom int, opt SessionOptions) (*rerun, error) {
-	j.course = &protocol.Course{Goal: j.end, TraceFrom: traceFrom}
-	s, err := j.reach(ctx, opt)
+func startRerun(ctx context.Context, j *Journal, traceFrom int, opt SessionOptions) (*rerunSession, error) {
+	j.course = &protocol.RerunCourse{Goal: j.end, TraceFrom: traceFrom}
+	s, err := j.sessionAtEnd(ctx, opt)
 	if err != nil {
 		return nil, err
 	}
 	j.past = replay.View{}
-	return &rerun{session: s, journal: j, traceFrom: traceFrom}, nil
+	return &rerunSession{session: s, journal: j, traceFrom: traceFrom}, nil
 }
 
-// near reports whether the rerun should advance to a moment.
-func (sh *rerun) near(to cluster.Moment) bool {
+// shouldAdvance reports whether the rerun should advance to a moment.
+func (sh *rerunSession) shouldAdvance(to cluster.Moment) bool {
 	at := sh.journal.end
 	events, passed := to.Events-at.Events, to.At-at.At
 	return 0 <= events && events <= nearEvents && 0 <= passed && passed <= nearTime && sh.peeks < peeksMax
 }
 
 // lines returns the lines so far, for journalAfter. sh may be nil.
-func (sh *rerun) lines() []Line {
+func (sh *rerunSession) lines() []JournalLine {
 	if sh == nil {
 		return nil
 	}
-	return append([]Line{{Command: sh.journal.Cluster}}, sh.journal.Lines...)
+	return append([]JournalLine{{Command: sh.journal.Cluster}}, sh.journal.Lines...)
 }
 
 // advance continues to a later moment of the same run. If it fails, the rerun is closed.
-func (sh *rerun) advance(ctx context.Context, to replay.View) error {
+func (sh *rerunSession) advance(ctx context.Context, to replay.View) error {
 	j, err := journalAfter(ctx, sh.lines(), to)
 	if err != nil {
 		return errors.Join(err, sh.session.Close())
@@ -75,21 +75,21 @@ func (sh *rerun) advance(ctx context.Context, to replay.View) error {
 }
 
 // pauseAfter is advance for the end of a journal, which it takes over.
-func (sh *rerun) pauseAfter(ctx context.Context, j *Journal) error {
+func (sh *rerunSession) pauseAfter(ctx context.Context, j *Journal) error {
 	_, err := sh.run(ctx, j, j.end)
 	j.past = replay.View{}
 	return err
 }
 
-// release is Journal.reach for a rerun on the journal's way that was never looked into. Its last command ends instead of pausing.
-func (sh *rerun) release(ctx context.Context, j *Journal) (*Session, error) {
+// release is Journal.sessionAtEnd for a rerun on the journal's way that was never looked into. Its last command ends instead of pausing.
+func (sh *rerunSession) release(ctx context.Context, j *Journal) (*Session, error) {
 	return sh.run(ctx, j, cluster.Moment{})
 }
 
-// run runs the rest of a longer journal. goal is that of a protocol.Course.
-func (sh *rerun) run(ctx context.Context, j *Journal, goal cluster.Moment) (*Session, error) {
+// run runs the rest of a longer journal. goal is that of a protocol.RerunCourse.
+func (sh *rerunSession) run(ctx context.Context, j *Journal, goal cluster.Moment) (*Session, error) {
 	s, begun := sh.session, len(sh.journal.Lines)
-	c := protocol.Course{Goal: goal, TraceFrom: sh.traceFrom}
+	c := protocol.RerunCourse{Goal: goal, TraceFrom: sh.traceFrom}
 	if begun > 0 {
 		c.Limit = j.Lines[begun-1].End
 	}
@@ -99,7 +99,7 @@ func (sh *rerun) run(ctx context.Context, j *Journal, goal cluster.Moment) (*Ses
 		if err := s.again.take(rest); err != nil {
 			return err
 		}
-		if err := unexpected(s.doLine(c.String())); err != nil {
+		if err := fatalError(s.doLine(c.String())); err != nil {
 			return err
 		}
 		return runLines(s, j.Lines[begun:], nil)
@@ -107,7 +107,7 @@ func (sh *rerun) run(ctx context.Context, j *Journal, goal cluster.Moment) (*Ses
 }
 
 // addSight keeps what a debuggee has reported. more may be nil.
-func (s *Session) addSight(more *protocol.Sight) {
+func (s *Session) addSight(more *protocol.Inspection) {
 	if more != nil {
 		s.seen.Trace.Stacks = append(s.seen.Trace.Stacks, more.Trace.Stacks...)
 		s.seen.Trace.Sites = append(s.seen.Trace.Sites, more.Trace.Sites...)

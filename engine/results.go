@@ -10,9 +10,9 @@ import (
 	"raftscope/sm"
 )
 
-// Result is a line of a journal, and how it ended.
-type Result struct {
-	Line
+// LineResult is a line of a journal, and how it ended.
+type LineResult struct {
+	JournalLine
 	Failed      bool   // it was refused, or it timed out
 	Refused     bool   // it failed, but not by a timeout
 	Interrupted bool   // by the user, or by the end of the journal
@@ -20,22 +20,22 @@ type Result struct {
 }
 
 // isCutShort reports whether the line has failed, or the user, a breakpoint or the end of the run has stopped it.
-func (r Result) isCutShort() bool { return r.Failed || r.Interrupted || r.Breakpoint != "" }
+func (r LineResult) isCutShort() bool { return r.Failed || r.Interrupted || r.Breakpoint != "" }
 
 // resultOf returns the result of the line that the session has just run.
-func (s *Session) resultOf(line Line, err error) Result {
-	r := Result{Line: line, Failed: errors.As(err, new(*CommandError)), Refused: isRefusal(err), Interrupted: errors.Is(err, ErrInterrupted)}
+func (s *Session) resultOf(line JournalLine, err error) LineResult {
+	r := LineResult{JournalLine: line, Failed: errors.As(err, new(*CommandError)), Refused: isRefusal(err), Interrupted: errors.Is(err, ErrInterrupted)}
 	if stop := s.Stop(); stop != nil && stop.Break > 0 {
 		r.Breakpoint = stop.Cond
 	}
 	return r
 }
 
-// Results remembers how the commands of some sessions have ended. Their events do not say that, so it would take a re-execution
+// ResultCache remembers how the commands of some sessions have ended. Their events do not say that, so it would take a re-execution
 // of the whole run to find out. The zero value is ready, and may be used from any goroutine.
-type Results struct {
+type ResultCache struct {
 	mu     sync.Mutex
-	byLine map[lineKey]Result
+	byLine map[lineKey]LineResult
 }
 
 // lineKey identifies a line in all branches that share it.
@@ -45,40 +45,40 @@ type lineKey struct {
 	command string
 }
 
-func keyOf(before sm.Digest, l Line) lineKey {
+func keyOf(before sm.Digest, l JournalLine) lineKey {
 	return lineKey{before, l.Start.At, l.Command.String()}
 }
 
 // add accepts a nil receiver.
-func (all *Results) add(before sm.Digest, r Result) {
+func (all *ResultCache) add(before sm.Digest, r LineResult) {
 	if all == nil {
 		return
 	}
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.byLine == nil {
-		all.byLine = map[lineKey]Result{}
+		all.byLine = map[lineKey]LineResult{}
 	}
 
 	// The user can interrupt the same line sooner in another branch. The longer result also serves the shorter line.
-	key := keyOf(before, r.Line)
+	key := keyOf(before, r.JournalLine)
 	if known, ok := all.byLine[key]; !ok || !r.Interrupted || r.End.At > known.End.At {
 		all.byLine[key] = r
 	}
 }
 
-func (all *Results) find(before sm.Digest, line Line) (Result, bool) {
+func (all *ResultCache) find(before sm.Digest, line JournalLine) (LineResult, bool) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 
 	known, ok := all.byLine[keyOf(before, line)]
 	switch {
 	case !ok || line.End.At > known.End.At:
-		return Result{}, false
+		return LineResult{}, false
 	case line.End.At < known.End.At:
-		return Result{Line: line, Interrupted: true}, true
+		return LineResult{JournalLine: line, Interrupted: true}, true
 	}
-	known.Line = line
+	known.JournalLine = line
 	return known, true
 }
 
@@ -88,7 +88,7 @@ var (
 )
 
 // of returns the results of a run's first lines. It fails with errUnknownResult, or like window.Events.
-func (all *Results) of(ctx context.Context, run replay.View, lines []Line) (results []Result, err error) {
+func (all *ResultCache) of(ctx context.Context, run replay.View, lines []JournalLine) (results []LineResult, err error) {
 	if all == nil {
 		return nil, errUnknownResult
 	}
@@ -120,7 +120,7 @@ func (all *Results) of(ctx context.Context, run replay.View, lines []Line) (resu
 }
 
 // Results returns how each line has ended. If opt.Results does not know that, it is Rerun.
-func (j *Journal) Results(ctx context.Context, opt SessionOptions) ([]Result, error) {
+func (j *Journal) Results(ctx context.Context, opt SessionOptions) ([]LineResult, error) {
 	results, err := opt.Results.of(ctx, j.past, j.Lines)
 	if errors.Is(err, errUnknownResult) {
 		return j.Rerun(ctx, opt)

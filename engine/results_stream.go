@@ -10,26 +10,26 @@ import (
 
 // resultStream is Journal.Results for a reader who works meanwhile, and only needs some lines.
 type resultStream struct {
-	results chan Result // closed after the last one, or after an error
-	err     error       // valid once results is closed
+	results chan LineResult // closed after the last one, or after an error
+	err     error           // valid once results is closed
 	running sync.WaitGroup
 	cancel  context.CancelFunc
 }
 
 // streamResults finds the results of the wanted lines in the background. It does not run what follows the last of them, which is often
 // most of a run. The caller must close the stream.
-func (j *Journal) streamResults(ctx context.Context, opt SessionOptions, isWanted func(Line) bool) *resultStream {
+func (j *Journal) streamResults(ctx context.Context, opt SessionOptions, isWanted func(JournalLine) bool) *resultStream {
 	lines := j.Lines
 	for len(lines) > 0 && !isWanted(lines[len(lines)-1]) {
 		lines = lines[:len(lines)-1]
 	}
 
-	s := &resultStream{results: make(chan Result, len(lines))}
+	s := &resultStream{results: make(chan LineResult, len(lines))}
 	ctx, s.cancel = context.WithCancel(ctx)
 	s.running.Go(crash.Guard(func() {
 		defer close(s.results)
-		s.err = j.eachResult(ctx, opt, lines, func(r Result) {
-			if isWanted(r.Line) {
+		s.err = j.eachResult(ctx, opt, lines, func(r LineResult) {
+			if isWanted(r.JournalLine) {
 				s.results <- r
 			}
 		})
@@ -38,11 +38,11 @@ func (j *Journal) streamResults(ctx context.Context, opt SessionOptions, isWante
 }
 
 // next waits for the result of the next wanted line. It fails like Resume.
-func (s *resultStream) next() (Result, error) {
+func (s *resultStream) next() (LineResult, error) {
 	if r, ok := <-s.results; ok {
 		return r, nil
 	}
-	return Result{}, s.err
+	return LineResult{}, s.err
 }
 
 func (s *resultStream) close() {
@@ -52,7 +52,7 @@ func (s *resultStream) close() {
 
 // eachResult reports the results of a journal's first lines, and runs them unless opt.Results knows them. Unlike Rerun, it accepts
 // that the cluster dies again in the journal's last line.
-func (j *Journal) eachResult(ctx context.Context, opt SessionOptions, lines []Line, report func(Result)) error {
+func (j *Journal) eachResult(ctx context.Context, opt SessionOptions, lines []JournalLine, report func(LineResult)) error {
 	if known, err := opt.Results.of(ctx, j.past, lines); !errors.Is(err, errUnknownResult) {
 		for _, r := range known {
 			report(r)
@@ -61,7 +61,7 @@ func (j *Journal) eachResult(ctx context.Context, opt SessionOptions, lines []Li
 	}
 
 	opt.Out, opt.Checkpoints = nil, nil
-	s, err := launch(j.Cluster, opt, &repetition{journal: j})
+	s, err := launch(j.Cluster, opt, &repeatChecker{journal: j})
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (j *Journal) eachResult(ctx context.Context, opt SessionOptions, lines []Li
 		if diedAgain := i == len(j.Lines)-1 && (errors.Is(err, ErrDied) || errors.Is(err, ErrBroken)); diedAgain {
 			err = ErrInterrupted
 		}
-		if err := unexpected(err); err != nil {
+		if err := fatalError(err); err != nil {
 			return err
 		}
 		report(s.resultOf(line, err))

@@ -14,14 +14,14 @@ import (
 func doAny(t *testing.T, s *Session, text string) {
 	t.Helper()
 	for _, cmd := range enginetest.Commands(t, text) {
-		if err := unexpected(s.Do(cmd)); err != nil {
+		if err := fatalError(s.Do(cmd)); err != nil {
 			t.Fatalf("%s: %v", cmd, err)
 		}
 	}
 }
 
 // wantResultsOfRerun checks that all knows the results up to a moment, and that a re-execution gives the same.
-func wantResultsOfRerun(t *testing.T, all *Results, v replay.View) {
+func wantResultsOfRerun(t *testing.T, all *ResultCache, v replay.View) {
 	t.Helper()
 	j, err := JournalOf(v)
 	if err != nil {
@@ -37,7 +37,7 @@ func wantResultsOfRerun(t *testing.T, all *Results, v replay.View) {
 }
 
 func TestResultsAreThoseOfARerun(t *testing.T) {
-	opt := SessionOptions{Results: new(Results)}
+	opt := SessionOptions{Results: new(ResultCache)}
 	s := start(t, "cluster seed=7", opt)
 	doAny(t, s, "run until leader ; crash n3 ; crash n3 ; run until last n1 = 99 timeout=300ms")
 	doAny(t, s, "break kind:append state:writing node:n1 ; write leader set x 1 ; run ; delete all")
@@ -64,7 +64,7 @@ func TestResultsAreThoseOfARerun(t *testing.T) {
 }
 
 func TestVariationIsTheSameWithKnownResults(t *testing.T) {
-	opt := SessionOptions{Results: new(Results)}
+	opt := SessionOptions{Results: new(ResultCache)}
 	s := start(t, "cluster seed=7", opt)
 	doAny(t, s, "run until leader ; crash n3 ; crash n3 ; run until last n1 = 99 timeout=300ms ; write leader set x 1 wait ; advance 1s")
 	j := journalAtEnd(t, s)
@@ -87,7 +87,7 @@ func TestVariationIsTheSameWithKnownResults(t *testing.T) {
 }
 
 func TestResultsOfAnotherRunDoNotCount(t *testing.T) {
-	opt := SessionOptions{Results: new(Results)}
+	opt := SessionOptions{Results: new(ResultCache)}
 	doAny(t, start(t, "cluster seed=7", opt), "run until leader")
 	other := start(t, "cluster seed=8", SessionOptions{})
 	doAny(t, other, "run until leader")

@@ -64,7 +64,7 @@ func TestDiverged(t *testing.T) {
 		events[200].Text += "!"
 		forged.Append(events)
 	}
-	var a Ahead
+	var a EarlyResumer
 	defer a.Close()
 	if _, err := a.Resume(t.Context(), forged.View()); !errors.Is(err, ErrDiverged) || !strings.Contains(err.Error(), "from event 201 on") {
 		t.Errorf("after the forged event: %v", err)
@@ -77,7 +77,7 @@ func TestDiverged(t *testing.T) {
 // Whatever was prepared, Resume gives the moment that it is asked for. Close leaves no session behind.
 func TestAhead(t *testing.T) {
 	run := pastRun(t, "advance 30s ; write leader set y 2 wait")
-	var a Ahead
+	var a EarlyResumer
 	for _, prepared := range []replay.View{run.At(150), run.At(10), {}} {
 		a.Prepare(prepared)
 		s, err := a.Resume(t.Context(), run.At(150))
@@ -112,7 +112,7 @@ func TestEndlessWaitGivesUpAndRepeats(t *testing.T) {
 	if race.Enabled { // Go's scheduler picks at random
 		return
 	}
-	var a Ahead
+	var a EarlyResumer
 	defer a.Close()
 	if again, err := a.Resume(t.Context(), s.Timeline().View().Later(s.Now())); err != nil || again.Close() != nil {
 		t.Errorf("it does not repeat: %v", err)

@@ -257,7 +257,7 @@ func dead(t *testing.T, s *Session, err error, reason string) {
 	}
 	enginetest.Expect(t, tl, "told exec@1 ok")
 	var tree strings.Builder
-	if err := tl.View().Tree(tl.View().Exec(1).Machine, replay.Options{}).Text(&tree, replay.Style{}); err != nil || !strings.Contains(tree.String(), "append#") {
+	if err := tl.View().Tree(tl.View().Exec(1).Machine, replay.Options{}).Text(&tree, replay.TreeStyle{}); err != nil || !strings.Contains(tree.String(), "append#") {
 		t.Errorf("the tree of the write before is %q, %v", tree.String(), err)
 	}
 	if err := s.Do(grammar.Advance{Duration: time.Second}); !errors.Is(err, ErrDied) {
@@ -308,7 +308,7 @@ func TestStuck(t *testing.T) {
 }
 
 func TestTail(t *testing.T) {
-	var tl tail
+	var tl outputTail
 	long := strings.Repeat("x", tailMax)
 	for _, chunk := range []string{"panic: the reason\n", "\ngoroutine 1:\n", long, long, long, long, "the end"} {
 		if n, err := tl.Write([]byte(chunk)); n != len(chunk) || err != nil {
@@ -335,7 +335,7 @@ func TestReason(t *testing.T) {
 		"SIGABRT: abort\nPC=0x4\n":                                                                 "SIGABRT: abort",
 		"some text of a library\n":                                                                 "",
 	} {
-		var tl tail
+		var tl outputTail
 		tl.Write([]byte(stderr))
 		if got := tl.reason(); got != want {
 			t.Errorf("%q: reason %q, want %q", stderr, got, want)

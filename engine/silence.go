@@ -20,30 +20,30 @@ const patienceEnv = "RAFTSCOPE_PATIENCE"
 // lookEvery is how often a session looks at a debuggee that is silent.
 const lookEvery = awake.Tick
 
-// patience is how long the debuggee of an app may be silent. Waiting for a processor or a disk counts toward no
+// silenceLimits is how long the debuggee of an app may be silent. Waiting for a processor or a disk counts toward no
 // limit, so they can be short even on a loaded machine. With the zero value, only SessionOptions.stuck counts.
-type patience struct {
+type silenceLimits struct {
 	asleep time.Duration // with all threads blocked
 	busy   time.Duration // of processor time
 	growth int64         // in bytes. Garbage is only collected between instants, so an endless loop can fill the memory.
 }
 
-func appPatience() (patience, error) {
+func appPatience() (silenceLimits, error) {
 	if text := os.Getenv(patienceEnv); text != "" {
 		d, err := time.ParseDuration(text)
 		if err != nil || d <= 0 {
-			return patience{}, fmt.Errorf("%s is %q, expected a duration like 30s", patienceEnv, text)
+			return silenceLimits{}, fmt.Errorf("%s is %q, expected a duration like 30s", patienceEnv, text)
 		}
-		return patience{d, d, math.MaxInt64}, nil
+		return silenceLimits{d, d, math.MaxInt64}, nil
 	}
 	asleep := 2 * time.Second
 	if !runtimeseed.CanIdleMutexes() {
 		asleep = 500 * time.Millisecond // any lock can stop virtual time, so say that soon
 	}
 	if detectsRaces() {
-		return patience{asleep, protocol.StuckAfter, 4 << 30}, nil
+		return silenceLimits{asleep, protocol.StuckAfter, 4 << 30}, nil
 	}
-	return patience{asleep, 5 * time.Second, 1 << 30}, nil
+	return silenceLimits{asleep, 5 * time.Second, 1 << 30}, nil
 }
 
 var detectsRaces = sync.OnceValue(func() bool {
@@ -51,22 +51,22 @@ var detectsRaces = sync.OnceValue(func() bool {
 	return ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
 })
 
-// activity is what the threads of a process are doing.
-type activity struct {
+// threadActivity is what the threads of a process are doing.
+type threadActivity struct {
 	used    time.Duration // processor time so far
 	memory  int64         // resident bytes
 	asleep  bool          // all of them are blocked
 	running int           // the number of one that runs, or zero
 }
 
-// silence is what an app's debuggee has done since its last frame.
-type silence struct {
+// silenceState is what an app's debuggee has done since its last frame.
+type silenceState struct {
 	length, asleep time.Duration
-	first          activity
+	first          threadActivity
 }
 
 // exceeds adds a look that came d after the last one. If a limit is reached, it returns the time that took, and otherwise zero.
-func (s *silence) exceeds(p patience, d time.Duration, a activity) time.Duration {
+func (s *silenceState) exceeds(p silenceLimits, d time.Duration, a threadActivity) time.Duration {
 	if s.length == 0 {
 		s.first = a
 	}
@@ -85,18 +85,18 @@ func (s *silence) exceeds(p patience, d time.Duration, a activity) time.Duration
 }
 
 // stuckFor counts a look, and returns the limit that a silence has reached, or zero.
-func (s *Session) stuckFor(watch *awake.Stopwatch, quiet *silence) time.Duration {
+func (s *Session) stuckFor(watch *awake.Stopwatch, quiet *silenceState) time.Duration {
 	length, paused := watch.Count()
 	if length >= s.opt.stuck {
 		return s.opt.stuck
 	}
 
-	watchesApp := s.patience != patience{} && s.greeted // before the first frame, the user's own setup runs
+	watchesApp := s.silenceLimits != silenceLimits{} && s.greeted // before the first frame, the user's own setup runs
 	if !watchesApp {
 		return 0
 	}
 	if paused { // the debuggee has kept working, and its frames are still in the pipe
-		*quiet = silence{}
+		*quiet = silenceState{}
 	}
-	return quiet.exceeds(s.patience, lookEvery, activityOf(s.process.Pid))
+	return quiet.exceeds(s.silenceLimits, lookEvery, activityOf(s.process.Pid))
 }

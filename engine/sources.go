@@ -16,38 +16,38 @@ import (
 	"raftscope/sm"
 )
 
-// Sources remembers what the files of forge from= have contained. A re-execution reads them again, and equal events do not prove
+// SourceChecksums remembers what the files of forge from= have contained. A re-execution reads them again, and equal events do not prove
 // that they are the same: a snapshot or an old entry only shows once a node applies it.
 // The zero value is ready, and may be used from any goroutine.
-type Sources struct {
+type SourceChecksums struct {
 	mu   sync.Mutex
-	sums map[reading]checksum
+	sums map[sourceRead]sourceChecksum
 }
 
-// reading is a path, and the digest of the run before the command that has read it. A zero digest stands for the newest one.
-type reading struct {
+// sourceRead is a path, and the digest of the run before the command that has read it. A zero digest stands for the newest one.
+type sourceRead struct {
 	path  string
 	after sm.Digest
 }
 
-type checksum [sha256.Size]byte
+type sourceChecksum [sha256.Size]byte
 
-func (all *Sources) add(r reading, sum checksum) {
+func (all *SourceChecksums) add(r sourceRead, sum sourceChecksum) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.sums == nil {
-		all.sums = map[reading]checksum{}
+		all.sums = map[sourceRead]sourceChecksum{}
 	}
 	all.sums[r] = sum
-	all.sums[reading{path: r.path}] = sum
+	all.sums[sourceRead{path: r.path}] = sum
 }
 
 // find falls back on the newest reading of the path, because a run with other options has other digests.
-func (all *Sources) find(r reading) (sum checksum, ok bool) {
+func (all *SourceChecksums) find(r sourceRead) (sum sourceChecksum, ok bool) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if sum, ok = all.sums[r]; !ok {
-		sum, ok = all.sums[reading{path: r.path}]
+		sum, ok = all.sums[sourceRead{path: r.path}]
 	}
 	return sum, ok
 }
@@ -59,7 +59,7 @@ func (s *Session) doReading(cmd grammar.Command, line string, again bool) error 
 		return s.doLine(line)
 	}
 
-	r := reading{forge.From, s.digest}
+	r := sourceRead{forge.From, s.digest}
 	if !filepath.IsAbs(r.path) {
 		r.path = filepath.Join(s.setup.base, r.path)
 	}
@@ -85,16 +85,16 @@ func (s *Session) doReading(cmd grammar.Command, line string, again bool) error 
 }
 
 // checksumOf covers the names and contents of all files that belong to the server at a path.
-func checksumOf(path string) (checksum, error) {
+func checksumOf(path string) (sourceChecksum, error) {
 	parts, err := store.Parts(context.Background(), path)
 	if err != nil {
-		return checksum{}, err
+		return sourceChecksum{}, err
 	}
 
 	hash := sha256.New()
 	for _, part := range parts {
 		if part, err = filepath.EvalSymlinks(part); err != nil {
-			return checksum{}, err
+			return sourceChecksum{}, err
 		}
 		err := filepath.WalkDir(part, func(file string, _ fs.DirEntry, err error) error {
 			if err != nil {
@@ -103,10 +103,10 @@ func checksumOf(path string) (checksum, error) {
 			return hashFile(hash, file, file[len(part):])
 		})
 		if err != nil {
-			return checksum{}, err
+			return sourceChecksum{}, err
 		}
 	}
-	return checksum(hash.Sum(nil)), nil
+	return sourceChecksum(hash.Sum(nil)), nil
 }
 
 // hashFile writes a name and the file's contents, if it is a regular file.

@@ -19,7 +19,7 @@ func TestChangedSourceIsNotReadAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	var warnings []string
-	opt := SessionOptions{Base: t.TempDir(), Sources: new(Sources), Warn: func(text string) { warnings = append(warnings, text) }}
+	opt := SessionOptions{Base: t.TempDir(), Sources: new(SourceChecksums), Warn: func(text string) { warnings = append(warnings, text) }}
 	write := func(data []byte) {
 		if err := os.WriteFile(filepath.Join(opt.Base, "a.db"), data, 0o600); err != nil {
 			t.Fatal(err)
@@ -47,7 +47,7 @@ func TestChangedSourceIsNotReadAgain(t *testing.T) {
 		t.Errorf("with the old file: got %v and the warnings %q", err, warnings)
 	}
 
-	opt.Sources = new(Sources) // as for a recording
+	opt.Sources = new(SourceChecksums) // as for a recording
 	if _, err := j.Rerun(t.Context(), opt); err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], "not checked") {
 		t.Errorf("without a checksum: got %v and the warnings %q", err, warnings)
 	}

@@ -34,17 +34,17 @@ type StackReader struct {
 	turn   chan struct{} // a lock that a context can stop waiting for; guards what follows
 
 	run     *window.Run
-	reruns  []*rerun // the one that was used last is at the end
-	sites   map[int]site
+	reruns  []*rerunSession // the one that was used last is at the end
+	sites   map[int]eventSite
 	moments map[cluster.Moment][]source.Node
 }
 
 var _ source.Target = (*StackReader)(nil)
 
-// site is where an event was recorded.
-type site struct {
+// eventSite is where an event was recorded.
+type eventSite struct {
 	stack source.Stack
-	point peek.Point
+	point peek.ExecutionPoint
 }
 
 // NewStackReader returns a StackReader, which starts its first process when it is asked. The caller must close it.
@@ -69,7 +69,7 @@ func (l *StackReader) Stack(ctx context.Context, in replay.View, event int) (sou
 }
 
 // site fails like Stack.
-func (l *StackReader) site(ctx context.Context, in replay.View, event int) (s site, err error) {
+func (l *StackReader) site(ctx context.Context, in replay.View, event int) (s eventSite, err error) {
 	if event < 0 || event >= in.Events() {
 		return s, fmt.Errorf("there is no event %d, expected 1 to %d", event+1, in.Events())
 	}
@@ -138,7 +138,7 @@ func (l *StackReader) nodes(ctx context.Context, at replay.View) ([]source.Node,
 
 // goesBack reports whether a moment is shortly before one that the user has seen, and no rerun can advance to it.
 func (l *StackReader) goesBack(to cluster.Moment) bool {
-	if slices.ContainsFunc(l.reruns, func(sh *rerun) bool { return sh.near(to) }) {
+	if slices.ContainsFunc(l.reruns, func(sh *rerunSession) bool { return sh.shouldAdvance(to) }) {
 		return false
 	}
 	for seen := range l.moments {
@@ -162,7 +162,7 @@ func stepsUpTo(at replay.View) []replay.View {
 }
 
 // peekAt advances the rerun that was used last to a moment, and remembers its nodes there.
-func (l *StackReader) peekAt(sh *rerun, at replay.View) error {
+func (l *StackReader) peekAt(sh *rerunSession, at replay.View) error {
 	if sh.journal.end != endOf(momentOf(at)) {
 		if err := sh.advance(l.closed, at); err != nil {
 			l.reruns = l.reruns[:len(l.reruns)-1]
@@ -208,11 +208,11 @@ func (l *StackReader) reset(run *window.Run) {
 	for _, sh := range l.reruns {
 		sh.session.Close() // if its folder stays, the next run removes it
 	}
-	l.run, l.reruns, l.sites, l.moments = run, nil, map[int]site{}, map[cluster.Moment][]source.Node{}
+	l.run, l.reruns, l.sites, l.moments = run, nil, map[int]eventSite{}, map[cluster.Moment][]source.Node{}
 }
 
 // rerunAt returns a rerun at a moment. The StackReader then has the sites of the events from first up to there.
-func (l *StackReader) rerunAt(ctx context.Context, at replay.View, first int) (sh *rerun, err error) {
+func (l *StackReader) rerunAt(ctx context.Context, at replay.View, first int) (sh *rerunSession, err error) {
 	// A short way is not canceled, because the next question is likely to need the rerun.
 	if sh = l.takeNearest(endOf(at), first); sh == nil || sh.advance(l.closed, at) != nil {
 		if len(l.reruns) == rerunsMax {
@@ -231,24 +231,24 @@ func (l *StackReader) rerunAt(ctx context.Context, at replay.View, first int) (s
 }
 
 // takeSites keeps the sites that a rerun has passed since the last call.
-func (l *StackReader) takeSites(sh *rerun) {
+func (l *StackReader) takeSites(sh *rerunSession) {
 	if len(l.sites) > sitesMax {
 		clear(l.sites)
 	}
 	trace := &sh.session.seen.Trace
 	for _, s := range trace.Sites {
-		l.sites[s.Event] = site{trace.Stacks[s.Stack], s.Point}
+		l.sites[s.Event] = eventSite{trace.Stacks[s.Stack], s.Point}
 	}
 	trace.Sites = nil
 }
 
 // takeNearest removes the rerun with the shortest way to a moment that passes the event first. It may return nil.
-func (l *StackReader) takeNearest(to cluster.Moment, first int) (best *rerun) {
+func (l *StackReader) takeNearest(to cluster.Moment, first int) (best *rerunSession) {
 	for _, sh := range l.reruns {
-		if at := sh.journal.end; sh.near(to) && at.Events <= first && (best == nil || at.At > best.journal.end.At) {
+		if at := sh.journal.end; sh.shouldAdvance(to) && at.Events <= first && (best == nil || at.At > best.journal.end.At) {
 			best = sh
 		}
 	}
-	l.reruns = slices.DeleteFunc(l.reruns, func(sh *rerun) bool { return sh == best })
+	l.reruns = slices.DeleteFunc(l.reruns, func(sh *rerunSession) bool { return sh == best })
 	return best
 }

@@ -162,7 +162,7 @@ func TestSteppingBackWithoutCheckpoints(t *testing.T) {
 	s, direct := lookedAt(t, "client rate=100 ; advance 200ms ; write n1 set x 1 wait ; advance 100ms")
 	l := NewStackReader(SessionOptions{})
 	defer l.Close()
-	run, events, repetitions := s.Timeline(), s.Timeline().Events(), map[*rerun]bool{}
+	run, events, repetitions := s.Timeline(), s.Timeline().Events(), map[*rerunSession]bool{}
 	for step := range 2 * peekedBefore {
 		events, _ = run.NextVisible(events, -1)
 		if _, err := l.Stack(t.Context(), run.View(), events-1); err != nil && !errors.Is(err, source.ErrNoFrame) {

@@ -27,13 +27,13 @@ const (
 )
 
 // Standby takes the place of checkpoints where there are none. It keeps one process shortly before an anchor: the user's last action
-// if that is recent, and otherwise the present. Resume and Stored.Continue take that process if their moment is on its way, and a new one
+// if that is recent, and otherwise the present. Resume and StoredRun.Continue take that process if their moment is on its way, and a new one
 // then catches up. A Standby may be used from any goroutine.
 type Standby struct {
 	opt     SessionOptions
 	lag     int
 	room    func() int64
-	brake   *brake
+	brake   *readerBrake
 	closed  context.Context
 	close   context.CancelFunc
 	asked   chan struct{} // ready after a call of Follow that matters
@@ -41,7 +41,7 @@ type Standby struct {
 
 	mu     sync.Mutex
 	anchor replay.View // zero once it is dealt with, because it keeps a timeline in memory
-	last   following
+	last   followRequest
 
 	turn     chan struct{}   // a lock that a context can stop waiting for; guards what follows
 	process  *standbyProcess // may be nil
@@ -49,8 +49,8 @@ type Standby struct {
 	failures int // on that run
 }
 
-// following is a call of Follow, with its moments as efforts.
-type following struct {
+// followRequest is a call of Follow, with its moments as efforts.
+type followRequest struct {
 	run             *window.Run
 	anchor, present int
 }
@@ -93,7 +93,7 @@ func (t *Standby) Follow(present, action replay.View) {
 	if anchorParts*(effort(present)-effort(action)) <= effort(present) {
 		anchor = action
 	}
-	now := following{window.RunOf(present.Timeline()), effort(anchor), effort(present)}
+	now := followRequest{window.RunOf(present.Timeline()), effort(anchor), effort(present)}
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -223,7 +223,7 @@ func (t *Standby) serves(ctx context.Context, at replay.View) bool {
 	return t.process != nil && t.process.leadsTo(ctx, at)
 }
 
-// take is Journal.reach with the trailing process. It returns nil if there is none on the journal's way, or if that fails. t may be nil.
+// take is Journal.sessionAtEnd with the trailing process. It returns nil if there is none on the journal's way, or if that fails. t may be nil.
 func (t *Standby) take(ctx context.Context, j *Journal) *Session {
 	onlyLooks := j.course != nil || j.isGuess
 	if t == nil || onlyLooks || !t.awaitTurn(ctx) {
@@ -255,7 +255,7 @@ func (t *Standby) forgetRequest() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.anchor = replay.View{}
-	t.last = following{}
+	t.last = followRequest{}
 }
 
 func (t *Standby) fail() {

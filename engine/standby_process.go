@@ -15,7 +15,7 @@ import (
 // standbyProcess is the process of a Standby: a rerun that takes no stacks, and moves in the background.
 type standbyProcess struct {
 	opt    SessionOptions
-	brake  *brake
+	brake  *readerBrake
 	ctx    context.Context
 	cancel context.CancelFunc
 
@@ -25,15 +25,15 @@ type standbyProcess struct {
 	arrived chan struct{} // closed when it is at the goal, or has failed
 
 	// These belong to the background until it has arrived.
-	rerun *rerun // nil before the first move
-	err   error  // why its process has ended
+	rerun *rerunSession // nil before the first move
+	err   error         // why its process has ended
 
-	repeated atomic.Int64            // events so far
-	awaited  atomic.Pointer[headway] // the progress of a journal that waits for it, or nil
+	repeated atomic.Int64                   // events so far
+	awaited  atomic.Pointer[resumeProgress] // the progress of a journal that waits for it, or nil
 }
 
 // newStandbyProcess returns one that starts with the first move.
-func newStandbyProcess(ctx context.Context, opt SessionOptions, b *brake) *standbyProcess {
+func newStandbyProcess(ctx context.Context, opt SessionOptions, b *readerBrake) *standbyProcess {
 	sp := &standbyProcess{opt: opt, brake: b, arrived: make(chan struct{})}
 	sp.ctx, sp.cancel = context.WithCancel(ctx)
 	close(sp.arrived)
@@ -106,7 +106,7 @@ func (sp *standbyProcess) pass(m cluster.Moment) {
 }
 
 // await waits until it has arrived, and shows its way in p. It returns how many events needed no wait, and only fails if ctx ends.
-func (sp *standbyProcess) await(ctx context.Context, p *headway) (skipped int, err error) {
+func (sp *standbyProcess) await(ctx context.Context, p *resumeProgress) (skipped int, err error) {
 	skipped = int(sp.repeated.Load())
 	sp.awaited.Store(p)
 	defer sp.awaited.Store(nil)

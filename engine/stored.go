@@ -13,15 +13,15 @@ import (
 	"raftscope/sm"
 )
 
-// Stored is a run that has its events, but needs no process until it continues.
-type Stored struct {
+// StoredRun is a run that has its events, but needs no process until it continues.
+type StoredRun struct {
 	run    *window.Run
 	events *window.Appender // nil while they are only in the file
 	kinds  []sm.KindSpec
 }
 
 // ReadStored keeps the events that read passes to its argument. It fails with the error of read, or if memory or the disk is full.
-func ReadStored(kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
+func ReadStored(kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*StoredRun, error) {
 	events := SessionOptions{}.newAppender()
 	if err := events.AddKinds(kinds); err != nil {
 		return nil, err
@@ -30,7 +30,7 @@ func ReadStored(kinds []sm.KindSpec, read func(take func([]sm.Event) error) erro
 }
 
 // BranchStored is ReadStored for a run that shares the events of another one up to a view. read passes only the later ones.
-func BranchStored(ctx context.Context, past replay.View, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
+func BranchStored(ctx context.Context, past replay.View, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*StoredRun, error) {
 	opt, end := copying(ctx, "reading the shared past", past.Now(), kinds)
 	events, err := window.Branch(ctx, past, opt)
 	end()
@@ -41,7 +41,7 @@ func BranchStored(ctx context.Context, past replay.View, kinds []sm.KindSpec, re
 }
 
 // LoadStored returns the run on a disk run. doing names that work for the user. It fails like window.Branch.
-func LoadStored(ctx context.Context, doing string, diskRun *window.DiskRun) (*Stored, error) {
+func LoadStored(ctx context.Context, doing string, diskRun *window.DiskRun) (*StoredRun, error) {
 	opt, end := copying(ctx, doing, diskRun.End().At, diskRun.Kinds())
 	defer end()
 
@@ -49,7 +49,7 @@ func LoadStored(ctx context.Context, doing string, diskRun *window.DiskRun) (*St
 	if err != nil {
 		return nil, err
 	}
-	return &Stored{run: events.Run(), events: events, kinds: diskRun.Kinds()}, nil
+	return &StoredRun{run: events.Run(), events: events, kinds: diskRun.Kinds()}, nil
 }
 
 // copying returns the options for a branch that begins at a time. It shows the progress until end is called.
@@ -66,21 +66,21 @@ func copying(ctx context.Context, doing string, until sm.Time, kinds []sm.KindSp
 }
 
 // Stored returns the run of a session that is closed.
-func (s *Session) Stored() *Stored {
-	return &Stored{run: s.Run(), events: s.events, kinds: KindSpecs()}
+func (s *Session) Stored() *StoredRun {
+	return &StoredRun{run: s.Run(), events: s.events, kinds: KindSpecs()}
 }
 
 // OpenStored returns the run of a recording, and reads nothing. end must have its last event. ok is false if only Resume can
 // continue it.
-func OpenStored(end *replay.Timeline, kinds []sm.KindSpec) (_ *Stored, ok bool) {
+func OpenStored(end *replay.Timeline, kinds []sm.KindSpec) (_ *StoredRun, ok bool) {
 	run := window.RunOf(end)
 	if !canContinue(end, kinds) || !run.Reopen(end) {
 		return nil, false
 	}
-	return &Stored{run: run, kinds: kinds}, true
+	return &StoredRun{run: run, kinds: kinds}, true
 }
 
-func fillStored(events *window.Appender, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*Stored, error) {
+func fillStored(events *window.Appender, kinds []sm.KindSpec, read func(take func([]sm.Event) error) error) (*StoredRun, error) {
 	defer events.EndInstant()
 
 	var guard memory.Guard
@@ -88,15 +88,15 @@ func fillStored(events *window.Appender, kinds []sm.KindSpec, read func(take fun
 	if err != nil {
 		return nil, err
 	}
-	return &Stored{run: events.Run(), events: events, kinds: kinds}, nil
+	return &StoredRun{run: events.Run(), events: events, kinds: kinds}, nil
 }
 
 // Timeline returns the timeline with the newest events.
-func (r *Stored) Timeline() *replay.Timeline { return r.run.Newest() }
+func (r *StoredRun) Timeline() *replay.Timeline { return r.run.Newest() }
 
 // CanContinue reports whether the run has all its events, and knows the kinds and states of the events that a cluster would add.
 // A run that ends with a kill cannot, because the next event needs that number.
-func (r *Stored) CanContinue() bool { return canContinue(r.Timeline(), r.kinds) }
+func (r *StoredRun) CanContinue() bool { return canContinue(r.Timeline(), r.kinds) }
 
 func canContinue(end *replay.Timeline, kinds []sm.KindSpec) bool {
 	sameState := func(a, b sm.StateSpec) bool { return a.Name == b.Name }
@@ -107,7 +107,7 @@ func canContinue(end *replay.Timeline, kinds []sm.KindSpec) bool {
 }
 
 // Continue returns a session that adds its events to the run. now is the time at which the run has ended. It fails like Resume.
-func (r *Stored) Continue(ctx context.Context, now sm.Time, opt SessionOptions) (*Session, error) {
+func (r *StoredRun) Continue(ctx context.Context, now sm.Time, opt SessionOptions) (*Session, error) {
 	if r.events != nil {
 		return continueRun(ctx, r.events, now, opt)
 	}

@@ -10,9 +10,9 @@ import (
 	"raftscope/replay/window"
 )
 
-// trail is a session's part in leaving checkpoints. The debuggee decides when one is due, but it
+// checkpointOrders is a session's part in leaving checkpoints. The debuggee decides when one is due, but it
 // needs an order. So the session always keeps one order open, and owns that copy until it is reported.
-type trail struct {
+type checkpointOrders struct {
 	link *forkproc.Link // nil if the session leaves no checkpoints
 	open *forkproc.Copy // may be nil
 	last *checkpoint    // the newest one of this run; may be nil
@@ -21,8 +21,8 @@ type trail struct {
 }
 
 // extendTrail is called for each status. report may be nil. memory is that of the debuggee, in bytes.
-func (s *Session) extendTrail(report *protocol.Copy, memory int64) {
-	t, cs := &s.trail, s.opt.Checkpoints
+func (s *Session) extendTrail(report *protocol.NewCheckpoint, memory int64) {
+	t, cs := &s.orders, s.opt.Checkpoints
 	if report != nil && t.open != nil {
 		c := &checkpoint{
 			copy: t.open, at: cluster.Moment{At: s.status.At, Events: report.Events}, digest: s.digest, inside: report.Inside,
@@ -59,7 +59,7 @@ func wouldBeThinned(last, now, end int) bool {
 }
 
 // close must be called after the debuggee has exited, which drops an order that it has not taken.
-func (t *trail) close() {
+func (t *checkpointOrders) close() {
 	if t.link != nil {
 		t.link.Close()
 	}

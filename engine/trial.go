@@ -37,7 +37,7 @@ type Trial struct {
 // Try begins a trial in virtual time. All commands belong to it until Keep or Discard. If the session ends meanwhile, it keeps
 // the trial, because that is the evidence.
 func (s *Session) Try() *Trial {
-	t := &Trial{session: s, before: s.status, from: s.Timeline().Events(), base: s.trail.last}
+	t := &Trial{session: s, before: s.status, from: s.Timeline().Events(), base: s.orders.last}
 	t.now.Store(int64(s.status.At))
 	s.opt.Checkpoints.pin(t.base, true)
 	s.trial = t
@@ -54,7 +54,7 @@ func (t *Trial) View() (replay.View, error) {
 	}
 
 	t.copy.EndInstant()
-	t.copy.Timeline().Reach(t.Now())
+	t.copy.Timeline().AdvanceTo(t.Now())
 	return t.copy.Timeline().View().Later(t.Now()), nil
 }
 
@@ -76,7 +76,7 @@ func (t *Trial) Discard(ctx context.Context) (*Session, error) {
 	}
 
 	t.end()
-	s.opt.Checkpoints.dropAfter(s.trail.last, t.from)
+	s.opt.Checkpoints.dropAfter(s.orders.last, t.from)
 	s.status = t.before
 	s.shutDown() // if its folder stays, the next run removes it
 	return next, err
@@ -99,12 +99,12 @@ func (s *Session) keepTrial() (err error) {
 	case t.copy != nil:
 		t.copy.EndInstant()
 		all := t.copy.Timeline()
-		err = window.Events(context.Background(), all.At(all.Events()), t.from, s.keep)
+		err = window.Events(context.Background(), all.At(all.Events()), t.from, s.addEvents)
 	case len(t.held) > 0:
-		err = s.keep(t.held)
+		err = s.addEvents(t.held)
 	}
 	s.events.EndInstant()
-	s.reach(t.Now())
+	s.noteTime(t.Now())
 	return err
 }
 
@@ -150,7 +150,7 @@ func (t *Trial) copyRun() error {
 	if err != nil {
 		return fullError{err}
 	}
-	run.Timeline().Reach(t.before.At)
+	run.Timeline().AdvanceTo(t.before.At)
 	if err := cmp.Or(run.AppendPart(t.held), run.Store()); err != nil {
 		return fullError{err}
 	}

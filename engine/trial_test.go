@@ -40,7 +40,7 @@ func TestLongTrialIsKeptWhole(t *testing.T) {
 
 func TestTrialStaysOpenIfTheRunDoesNotRepeat(t *testing.T) {
 	tier.Slow(t)
-	opt := SessionOptions{Base: t.TempDir(), Sources: new(Sources)}
+	opt := SessionOptions{Base: t.TempDir(), Sources: new(SourceChecksums)}
 	source := filepath.Join(opt.Base, "a.db")
 	data, err := os.ReadFile("../testdata/stores/alpha.db")
 	if err := cmp.Or(err, os.WriteFile(source, data, 0o600)); err != nil {

@@ -96,7 +96,7 @@ func (s *stepper) must(line string) {
 	}
 }
 
-func (s *stepper) stake() (facts.Stake, replay.View) {
+func (s *stepper) stake() (facts.EntryAtRisk, replay.View) {
 	v, _, err := window.With(s.Context(), s.view(), s.write)
 	if err != nil {
 		s.Fatal(err)

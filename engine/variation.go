@@ -33,7 +33,7 @@ type Variation struct {
 	journal *Journal
 	cluster grammar.Cluster
 	typed   map[int]save.Typed // in the old run, by From
-	nodes   Counterparts
+	nodes   NodeMapping
 	isTrial bool // see Fits
 	session atomic.Pointer[Session]
 	late    atomic.Int64 // how far the new run is behind the old one, in virtual time; negative if it is ahead
@@ -43,7 +43,7 @@ type Variation struct {
 func (j *Journal) With(c grammar.Cluster, typed ...save.Typed) *Variation {
 	// The commands of an old share token keep their meaning.
 	c.Compat, c.SendReads = c.Compat || j.Cluster.Compat, c.SendReads && j.Cluster.SendReads
-	v := &Variation{journal: j, cluster: c, typed: map[int]save.Typed{}, nodes: Counterparts{}}
+	v := &Variation{journal: j, cluster: c, typed: map[int]save.Typed{}, nodes: NodeMapping{}}
 	for _, t := range typed {
 		v.typed[t.From] = t
 	}
@@ -103,17 +103,17 @@ func (v *Variation) runLines(ctx context.Context, opt SessionOptions) error {
 		}
 	}
 	if !v.isTrial {
-		v.reach(v.journal.end.At)
+		v.advanceTo(v.journal.end.At)
 	}
 	return nil
 }
 
 // repeat runs a request at its time, and notes whether it fits.
-func (v *Variation) repeat(r request, faultFollows bool) {
+func (v *Variation) repeat(r variationRequest, faultFollows bool) {
 	if r.result.Refused && r.end.Events == r.start.Events+1 { // it did nothing, and here it might
 		return
 	}
-	if v.reach(r.start.At); v.Ended != nil {
+	if v.advanceTo(r.start.At); v.Ended != nil {
 		return
 	}
 	s := v.session.Load()
@@ -142,7 +142,7 @@ func (v *Variation) repeat(r request, faultFollows bool) {
 }
 
 // carryOut runs what a request means in the new run, and returns those commands. The error is a Misfit.What.
-func (v *Variation) carryOut(r request) (ran []grammar.Command, _ error) {
+func (v *Variation) carryOut(r variationRequest) (ran []grammar.Command, _ error) {
 	s, limit := v.session.Load(), endless
 	if r.result.isCutShort() {
 		limit.At = v.timeOf(r.end.At)
@@ -177,8 +177,8 @@ func (v *Variation) carryOut(r request) (ran []grammar.Command, _ error) {
 // timeOf returns the time in the new run for one of the old run.
 func (v *Variation) timeOf(old sm.Time) sm.Time { return old + sm.Time(v.late.Load()) }
 
-// reach lets time pass up to a time of the old run.
-func (v *Variation) reach(old sm.Time) {
+// advanceTo lets time pass up to a time of the old run.
+func (v *Variation) advanceTo(old sm.Time) {
 	for s, goal := v.session.Load(), v.timeOf(old); s.Now() < goal && v.Ended == nil; {
 		left := min(max(time.Duration(goal-s.Now()), grammar.DurationMin), grammar.DurationMax)
 		v.do(grammar.Advance{Duration: left}, cluster.Moment{At: goal})
@@ -196,7 +196,7 @@ func (v *Variation) do(c grammar.Command, limit cluster.Moment) error {
 	if isRefusal(err) && s.Timeline().Events() == before+1 {
 		v.Refused = append(v.Refused, before)
 	}
-	v.Ended = unexpected(err)
+	v.Ended = fatalError(err)
 	return err
 }
 
@@ -209,13 +209,13 @@ func isRefusal(err error) bool {
 }
 
 // isRepeated reports whether a variation runs a line again.
-func isRepeated(line Line) bool {
+func isRepeated(line JournalLine) bool {
 	return !onlyPassesTime(line) && !grammar.AboutBreakpoints(line.Command)
 }
 
 // onlyPassesTime reports whether all that matters about a line is when it ended. Steps differ from run to run, and so do the
 // numbers of the operations that a user watches finish.
-func onlyPassesTime(line Line) bool {
+func onlyPassesTime(line JournalLine) bool {
 	switch c := line.Command.(type) {
 	case grammar.Advance, grammar.Step, grammar.Run:
 		return true
@@ -226,7 +226,7 @@ func onlyPassesTime(line Line) bool {
 }
 
 // faultAt reports whether one of the next lines began or ended a fault at a time.
-func faultAt(at sm.Time, next []Line) bool {
+func faultAt(at sm.Time, next []JournalLine) bool {
 	for _, line := range next {
 		if line.Start.At > at {
 			break

@@ -29,7 +29,7 @@ func vary(t *testing.T, options, text string) (v *Variation, repeated *Journal) 
 	}
 	defer old.Close()
 	for _, c := range all[1:] {
-		if err := unexpected(old.Do(c)); err != nil {
+		if err := fatalError(old.Do(c)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -58,7 +58,7 @@ func journalAtEnd(t *testing.T, s *Session) *Journal {
 
 // startOf returns when the first command with a prefix began, or -1.
 func startOf(j *Journal, prefix string) sm.Time {
-	if i := slices.IndexFunc(j.Lines, func(l Line) bool { return strings.HasPrefix(l.Command.String(), prefix) }); i >= 0 {
+	if i := slices.IndexFunc(j.Lines, func(l JournalLine) bool { return strings.HasPrefix(l.Command.String(), prefix) }); i >= 0 {
 		return j.Lines[i].Start.At
 	}
 	return -1

@@ -22,7 +22,7 @@ func (s *Session) Follow(ctx context.Context, reported func()) error {
 			if !ok || r.err != nil {
 				return s.died(r.err)
 			}
-			if _, err := s.take(r); err != nil {
+			if _, err := s.handleFrame(r); err != nil {
 				return errors.Join(err, s.Close())
 			}
 			if err := s.checkRoom(); err != nil {

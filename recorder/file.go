@@ -56,7 +56,7 @@ type File struct {
 	opt FileOptions
 
 	mu       sync.Mutex
-	file     output
+	file     fileOutput
 	enc      *Encoder
 	strip    *strip.Stripper // nil: payload is kept
 	timer    *time.Timer     // calls Flush; runs while events are pending
@@ -71,8 +71,8 @@ type File struct {
 	closed   bool
 }
 
-// output is the part of os.File that File uses.
-type output interface {
+// fileOutput is the part of os.File that File uses.
+type fileOutput interface {
 	io.WriteCloser
 	Sync() error
 	Truncate(size int64) error
@@ -126,7 +126,7 @@ func create(path string, force bool) (*os.File, error) {
 // whyNotCreated returns the cause of an error from creating a file, without the file's name.
 func whyNotCreated(path string, err error) error { return fsutil.WhyNotCreated(path, err) }
 
-func newFile(file output, opt FileOptions) (*File, error) {
+func newFile(file fileOutput, opt FileOptions) (*File, error) {
 	f := &File{opt: opt, file: file}
 	f.enc = NewPackingEncoder(frameWriter{f})
 	f.enc.plain = opt.Plain

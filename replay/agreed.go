@@ -5,11 +5,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// agreed is a range of indexes in which two logs were found equal after n events: at each index,
+// equalRange is a range of indexes in which two logs were found equal after n events: at each index,
 // both had the same entry or both had none. It never changes. To compare the two logs at another
 // event, it is enough to look at the indexes that changed in between.
-type agreed struct {
-	with     *life
+type equalRange struct {
+	with     *nodeLife
 	n        uint32
 	from, to uint64 // indexes, both included
 }
@@ -24,22 +24,22 @@ const eventsPerEntry = 12
 
 // agreement returns a range in which the two logs are known to be equal. ok is false if there is
 // none.
-func (t *Timeline) agreement(a, b lifeView) (known agreed, ok bool) {
+func (t *Timeline) agreement(a, b lifeView) (known equalRange, ok bool) {
 	p := b.agreed.Load()
-	if p == nil || p.with != a.life {
-		return agreed{}, false
+	if p == nil || p.with != a.nodeLife {
+		return equalRange{}, false
 	}
 	known = *p
 	from, to := min(known.n, a.n), max(known.n, a.n)
 	if uint64(to-from)/eventsPerEntry > known.to-known.from { // comparing the logs again is faster
-		return agreed{}, false
+		return equalRange{}, false
 	}
 	for i := from; i < to; i++ {
-		index, touched := t.touches(i, a.life, b.life)
+		index, touched := t.touches(i, a.nodeLife, b.nodeLife)
 		switch {
 		case !touched || index < known.from || index > known.to:
 		case known.from == known.to:
-			return agreed{}, false
+			return equalRange{}, false
 		case index-known.from < known.to-index:
 			known.from = index + 1
 		default:
@@ -51,7 +51,7 @@ func (t *Timeline) agreement(a, b lifeView) (known agreed, ok bool) {
 
 // touches returns the index at which an event changed one of the logs of two lives. ok is false if
 // it changed neither.
-func (t *Timeline) touches(event uint32, a, b *life) (index uint64, ok bool) {
+func (t *Timeline) touches(event uint32, a, b *nodeLife) (index uint64, ok bool) {
 	r := t.rows.at(event)
 	if !r.entersState() {
 		return 0, false
@@ -69,9 +69,9 @@ func keepAgreed(a, b lifeView, from, to uint64) {
 		return
 	}
 	p := b.agreed.Load()
-	if p != nil && p.with == a.life && p.from == from && max(p.n, a.n)-min(p.n, a.n) < agreedWorth &&
+	if p != nil && p.with == a.nodeLife && p.from == from && max(p.n, a.n)-min(p.n, a.n) < agreedWorth &&
 		max(p.to, to)-min(p.to, to) < agreedWorth {
 		return
 	}
-	b.agreed.Store(&agreed{a.life, a.n, from, to})
+	b.agreed.Store(&equalRange{a.nodeLife, a.n, from, to})
 }

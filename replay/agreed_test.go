@@ -90,7 +90,7 @@ func (t *Timeline) forget() {
 func TestAgreed(t *testing.T) {
 	tier.OneShard(t)
 	type found struct {
-		d    difference
+		d    nodeDifference
 		same bool
 	}
 	nodes := []string{"n1", "n2", "n3"}
@@ -105,7 +105,7 @@ func TestAgreed(t *testing.T) {
 			}
 			v, a, b := tl.At(at), nodes[rnd.IntN(3)], nodes[rnd.IntN(3)]
 			x, y := v.life(a), v.life(b)
-			if a == b || x.life == nil || y.life == nil {
+			if a == b || x.nodeLife == nil || y.nodeLife == nil {
 				continue
 			}
 			if _, ok := tl.agreement(x, y); ok {

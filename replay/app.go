@@ -31,7 +31,7 @@ func (v View) AppViolation() (found rules.Violation, ok bool) {
 	if v.t.App() == "" {
 		return found, false
 	}
-	for _, b := range v.broken() {
+	for _, b := range v.violationsSoFar() {
 		if b.value.App {
 			return b.value, true
 		}
@@ -41,15 +41,15 @@ func (v View) AppViolation() (found rules.Violation, ok bool) {
 
 // appHistory is what an app's state machine has held in one life.
 type appHistory struct {
-	hashed  list[step[*Machine]] // entries and restores after which the state has a hash
-	differs list[step[uint64]]   // see View.DiffersSince
-	changes list[step[string]]   // see catalog.AttrChanges
+	hashed  appendList[valueStep[*Machine]] // entries and restores after which the state has a hash
+	differs appendList[valueStep[uint64]]   // see View.DiffersSince
+	changes appendList[valueStep[string]]   // see catalog.AttrChanges
 
 	// Most runs never show a state, so readers parse the changes on demand. The writer never takes this lock.
 	mu     sync.Mutex
 	parsed int
-	fields map[string][]step[string] // by path
-	gaps   []step[bool]              // changes that are not all recorded; true if --payload has cut them
+	fields map[string][]valueStep[string] // by path
+	gaps   []valueStep[bool]              // changes that are not all recorded; true if --payload has cut them
 }
 
 // appAttribute follows the state of an app.
@@ -89,11 +89,11 @@ func (v View) DiffersSince(node string) uint64 {
 // hash of its app's state is recorded for that entry.
 func (v View) AfterApply(node string, index uint64) (then View, hash string, ok bool) {
 	l := v.life(node)
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return v, "", false
 	}
 	all := stepsBefore(items(&l.app.hashed), v.n)
-	i, ok := slices.BinarySearchFunc(all, index, func(s step[*Machine], index uint64) int { return cmp.Compare(s.value.key.Index, index) })
+	i, ok := slices.BinarySearchFunc(all, index, func(s valueStep[*Machine], index uint64) int { return cmp.Compare(s.value.key.Index, index) })
 	if !ok {
 		return v, "", false
 	}
@@ -112,7 +112,7 @@ type AppState struct {
 // AppState returns the state of a node's app in its newest life.
 func (v View) AppState(node string) (s AppState) {
 	l := v.life(node)
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return s
 	}
 	h, since := &l.app, uint32(0)
@@ -140,16 +140,16 @@ func (v View) AppState(node string) (s AppState) {
 // parse adds the changes of the first n events to the fields.
 func (h *appHistory) parse(n uint32) {
 	if h.fields == nil {
-		h.fields = map[string][]step[string]{}
+		h.fields = map[string][]valueStep[string]{}
 	}
 	for all := stepsBefore(items(&h.changes), n); h.parsed < len(all); h.parsed++ {
 		s := all[h.parsed]
 		changes, ok := catalog.ParseChanges(s.value)
 		if _, clipped := catalog.ParseClipped(s.value); !ok || changes.More > 0 {
-			h.gaps = append(h.gaps, step[bool]{s.event, clipped})
+			h.gaps = append(h.gaps, valueStep[bool]{s.event, clipped})
 		}
 		for _, c := range changes.List {
-			h.fields[c.Path] = append(h.fields[c.Path], step[string]{s.event, c.New})
+			h.fields[c.Path] = append(h.fields[c.Path], valueStep[string]{s.event, c.New})
 		}
 	}
 }

@@ -47,8 +47,8 @@ func (v View) fsmApplies(entry *Machine) (all []MachineView) {
 }
 
 // applyHop returns which copy an fsm-apply has read: the last one that its node has written, or else the oldest one of any node.
-func (m MachineView) applyHop() hop {
-	h := hop{to: m.Machine, role: linkApplied}
+func (m MachineView) applyHop() copyHop {
+	h := copyHop{to: m.Machine, role: linkApplied}
 	for c := range (View{t: m.t(), n: m.born}).eachCopy(m.Machine) {
 		h.from = c.Machine
 		if c.life.node == m.life.node && !c.isLoaded() {

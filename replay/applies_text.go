@@ -10,7 +10,7 @@ import (
 )
 
 // applies prints what the logs of real servers cannot show: the commands and answers of a test, and the first wrong apply.
-func (v *logView) applies() (text string) {
+func (v *logsTable) applies() (text string) {
 	var t human.Table
 	t.Add(slices.Concat([]string{"entry", "command"}, v.names)...)
 	commands := v.commands()
@@ -21,7 +21,7 @@ func (v *logView) applies() (text string) {
 		text = "\nWhat each FSM returned:\n" + t.String()
 	}
 
-	for _, b := range v.broken() {
+	for _, b := range v.violationsSoFar() {
 		if b.value.Reason.Cause == catalog.WrongApply {
 			return text + "\n" + human.Sentence(human.Clean(b.value.Sentence)) + "\n"
 		}
@@ -30,7 +30,7 @@ func (v *logView) applies() (text string) {
 }
 
 // commands returns a copy of each entry with a recorded command that a log has had in one of the columns.
-func (v *logView) commands() (all []*Machine) {
+func (v *logsTable) commands() (all []*Machine) {
 	if !v.t.inTest.Load() {
 		return nil
 	}
@@ -51,7 +51,7 @@ func (v *logView) commands() (all []*Machine) {
 }
 
 // answerRow returns an entry with its answers on each node. A replay only appears if it has another answer.
-func (v *logView) answerRow(entry *Machine) []string {
+func (v *logsTable) answerRow(entry *Machine) []string {
 	answers := map[string][]string{}
 	for _, m := range v.Applies(entry) {
 		answers[m.Node()] = append(answers[m.Node()], human.Clean(human.Clip(cmp.Or(m.Answer(), "?"), aboutMax)))

@@ -33,7 +33,7 @@ type Attr struct {
 
 // Attr returns the value of the attribute key.
 func (m MachineView) Attr(key string) (v Value, ok bool) {
-	event, ok := m.newest(m.events(), topic{sm.Attributed, key})
+	event, ok := m.newest(m.events(), eventTopic{sm.Attributed, key})
 	if !ok {
 		return Value{}, false
 	}
@@ -56,7 +56,7 @@ func (m MachineView) Number(key string) uint64 {
 	return uint64(v.Num)
 }
 
-func (m MachineView) value(w *row) Value {
+func (m MachineView) value(w *eventRow) Value {
 	return Value{Text: m.t().strings.get(w.text), Num: w.aux, IsText: w.bits&rowIsText != 0}
 }
 

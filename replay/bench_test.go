@@ -82,7 +82,7 @@ func BenchmarkTree(b *testing.B) {
 	t := build(b, decoded(b, 1<<16))
 	for b.Loop() {
 		var out strings.Builder
-		if err := t.View().Tree(t.View().Exec(100).Machine, replay.Options{}).Text(&out, replay.Style{}); err != nil {
+		if err := t.View().Tree(t.View().Exec(100).Machine, replay.Options{}).Text(&out, replay.TreeStyle{}); err != nil {
 			b.Fatal(err)
 		}
 	}

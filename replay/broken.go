@@ -7,8 +7,8 @@ import (
 	"raftscope/replay/rules"
 )
 
-// brokenAt is a violation and the event at which it was found. A liveness rule breaks between two events, and has the later one.
-type brokenAt = step[rules.Violation]
+// foundViolation is a violation and the event at which it was found. A liveness rule breaks between two events, and has the later one.
+type foundViolation = valueStep[rules.Violation]
 
 // noteBroken keeps the newest n violations. They were found at the newest event.
 func (t *Timeline) noteBroken(n int) {
@@ -19,7 +19,7 @@ func (t *Timeline) noteBroken(n int) {
 	all := t.watcher.Violations()
 	n = min(n, len(all)-len(items(&t.broken)))
 	for _, v := range all[len(all)-max(0, n):] {
-		t.found(findingOf(v, at))
+		t.addFinding(findingOf(v, at))
 	}
 	t.markNotable(at)
 }
@@ -31,14 +31,14 @@ func (t *Timeline) noteOverdue(v rules.Violation) {
 	}
 	next := uint32(t.rows.length)
 	kept := t.watcher.Violations() // the watcher may have added to the sentence
-	t.found(findingOf(kept[len(kept)-1], next))
+	t.addFinding(findingOf(kept[len(kept)-1], next))
 	t.overdue.Store(int64(v.At))
 }
 
 // BrokenRules returns the violations found so far, in order. Package rules keeps only the first
 // rules.KeptMax.
 func (v View) BrokenRules() []rules.Violation {
-	all := v.broken()
+	all := v.violationsSoFar()
 	out := make([]rules.Violation, len(all))
 	for i := range all {
 		out[i] = all[i].value
@@ -46,8 +46,8 @@ func (v View) BrokenRules() []rules.Violation {
 	return out
 }
 
-// broken returns the violations at the events so far, and those in the time since the last one.
-func (v View) broken() []brokenAt {
+// violationsSoFar returns the violations at the events so far, and those in the time since the last one.
+func (v View) violationsSoFar() []foundViolation {
 	n, all := len(v.t.brokenBefore(v.n)), items(&v.t.broken)
 	for n < len(all) && all[n].event == v.n && all[n].value.At <= v.late && rules.IsLiveness(all[n].value.Rule) {
 		n++
@@ -56,7 +56,7 @@ func (v View) broken() []brokenAt {
 }
 
 // brokenBefore returns the violations found before the event at position n.
-func (t *Timeline) brokenBefore(n uint32) []brokenAt { return stepsBefore(items(&t.broken), n) }
+func (t *Timeline) brokenBefore(n uint32) []foundViolation { return stepsBefore(items(&t.broken), n) }
 
 // BrokenRules returns the violations found so far, see View.BrokenRules.
 func (t *Timeline) BrokenRules() []rules.Violation { return t.View().BrokenRules() }
@@ -75,7 +75,7 @@ func (t *Timeline) BrokenAt(i int) (found []rules.Violation) {
 
 // CountBroken counts the violations of a rule, or of all rules if rule is empty.
 func (v View) CountBroken(rule string) (n int) {
-	all := v.broken()
+	all := v.violationsSoFar()
 	if rule == "" {
 		return len(all)
 	}
@@ -91,10 +91,10 @@ func (v View) CountBroken(rule string) (n int) {
 // different entries. It returns 0 if there is none.
 func (v View) Mismatch(node, other string) (first uint64) {
 	a, b := v.life(node), v.life(other)
-	if a.life == nil || b.life == nil {
+	if a.nodeLife == nil || b.nodeLife == nil {
 		return 0
 	}
-	for _, broken := range v.broken() {
+	for _, broken := range v.violationsSoFar() {
 		if broken.value.Rule != rules.LogMatching && broken.value.Rule != rules.OneConfiguration {
 			continue
 		}
@@ -111,9 +111,9 @@ func (v View) Mismatch(node, other string) (first uint64) {
 	return first
 }
 
-// sawBroken describes the violations of a rule, or of all rules if rule is empty.
-func (v View) sawBroken(rule string) string {
-	for _, b := range v.broken() {
+// describeViolations describes the violations of a rule, or of all rules if rule is empty.
+func (v View) describeViolations(rule string) string {
+	for _, b := range v.violationsSoFar() {
 		if rule == "" || b.value.Rule == rule {
 			return fmt.Sprintf("%d violations, the first: %s", v.CountBroken(rule), b.value)
 		}
@@ -129,7 +129,7 @@ func (v View) BrokenBy(m *Machine) (found rules.Violation, ok bool) {
 	if m == nil {
 		return found, false
 	}
-	for _, b := range slices.Backward(v.broken()) {
+	for _, b := range slices.Backward(v.violationsSoFar()) {
 		if slices.Contains(b.value.Machines, m.ID()) {
 			return b.value, true
 		}

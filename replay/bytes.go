@@ -39,17 +39,17 @@ func (m MachineView) neverLeaves(due sm.Time) bool {
 	return p.Rate > 0 && p.Wire == 0 && time.Duration(due-m.Born()) > options.RPCTimeout+afterWrite && p.Time() > options.RPCTimeout
 }
 
-// long returns from which time on bytes can explain a stall: they take a second, or they make a request miss its deadline.
-func (w window) long() time.Duration {
+// slowBytesThreshold returns from which time on bytes can explain a stall: they take a second, or they make a request miss its deadline.
+func (w quietPeriod) slowBytesThreshold() time.Duration {
 	t := w.now.timing()
 	return min(time.Duration(hungAfter), t.RPCTimeout-t.request())
 }
 
 // overlaps reports whether an operation was open at some time in the window.
-func (w window) overlaps(op MachineView) bool { return op.Open() || op.Since() > w.then.Now() }
+func (w quietPeriod) overlaps(op MachineView) bool { return op.Open() || op.Since() > w.then.Now() }
 
 // movesBytes reports whether a node's raft has waited in the window for a disk operation with many bytes.
-func (w window) movesBytes(node string) bool {
+func (w quietPeriod) movesBytes(node string) bool {
 	options, _ := w.now.t.Options()
 	if options.DiskRate == 0 {
 		return false
@@ -58,7 +58,7 @@ func (w window) movesBytes(node string) bool {
 		for op := range w.now.Recent(kind, node, busyKept) {
 			why := op.Text(catalog.AttrWhy)
 			inBackground := kind == catalog.Snapshot && why != catalog.WhyInstall && why != catalog.WhyBackup && !options.SharedDisk
-			if w.overlaps(op) && !inBackground && !op.IsHeld() && op.Payload().Time() >= w.long() {
+			if w.overlaps(op) && !inBackground && !op.IsHeld() && op.Payload().Time() >= w.slowBytesThreshold() {
 				return true
 			}
 		}
@@ -67,7 +67,7 @@ func (w window) movesBytes(node string) bool {
 }
 
 // isOccupied reports whether bytes have kept a node from voting or campaigning in the window.
-func (w window) isOccupied(node string) bool {
+func (w quietPeriod) isOccupied(node string) bool {
 	install := w.now.Newest(catalog.Install, node)
 	streams := install.Known() && w.overlaps(install) && w.isSlowRequest(install.cause(catalog.ArrivesAs))
 	return streams || w.movesBytes(node)
@@ -75,7 +75,7 @@ func (w window) isOccupied(node string) bool {
 
 // isFed reports whether bytes explain that a follower has got nothing in the window. They are on their way, or they miss their
 // deadline, which is a matter of settings.
-func (w window) isFed(leader, follower string) bool {
+func (w quietPeriod) isFed(leader, follower string) bool {
 	options, _ := w.now.t.Options()
 	if !w.now.t.HasRates() && options.SnapshotSize == 0 {
 		return false
@@ -90,7 +90,7 @@ func (w window) isFed(leader, follower string) bool {
 }
 
 // readsSnapshot reports whether a leader is reading a large snapshot for a follower.
-func (w window) readsSnapshot(leader, follower string) bool {
+func (w quietPeriod) readsSnapshot(leader, follower string) bool {
 	return slices.ContainsFunc(w.now.Unfinished(catalog.Replication), func(m MachineView) bool {
 		from, to, _ := m.Ends()
 		return from == leader && to == follower && m.Payload().Time() > 0
@@ -98,24 +98,24 @@ func (w window) readsSnapshot(leader, follower string) bool {
 }
 
 // isSlowRequest reports whether a request was open in the window, and slow because of its bytes. It may be the zero view.
-func (w window) isSlowRequest(request MachineView) bool {
+func (w quietPeriod) isSlowRequest(request MachineView) bool {
 	if !request.Known() || !w.overlaps(request) {
 		return false
 	}
 	p := request.Payload()
 	_, took := w.now.Motion(request)
 	if request.model() == catalog.InstallRPC { // its deadline grows with its size
-		return p.Known() && (request.Open() || time.Duration(took) >= w.long())
+		return p.Known() && (request.Open() || time.Duration(took) >= w.slowBytesThreshold())
 	}
 	onWire := p.Wire
 	if p.Rate > 0 && p.Wire == 0 {
 		onWire = max(p.Time(), time.Duration(took))
 	}
-	return onWire+w.now.clusterLine().DiskRate.Time(p.Size) >= w.long()
+	return onWire+w.now.clusterLine().DiskRate.Time(p.Size) >= w.slowBytesThreshold()
 }
 
 // isRefusedAgain reports whether the last two answers to some requests reject the same one. More bytes will not help then.
-func (w window) isRefusedAgain(requests []*Machine) bool {
+func (w quietPeriod) isRefusedAgain(requests []*Machine) bool {
 	ended := slices.DeleteFunc(slices.Clone(requests), func(m *Machine) bool { return w.now.Of(m).Open() })
 	if len(ended) < 2 {
 		return false

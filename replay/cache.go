@@ -10,16 +10,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// caches is what the notes say about disks that do not sync. See catalog.NoteCache.
-type caches struct {
-	steps       list[step[[]nodeCache]] // of all nodes that have ever stopped syncing
-	cuts        list[rules.PowerCut]
-	reelections list[reelection]
+// cacheHistory is what the notes say about disks that do not sync. See catalog.NoteCache.
+type cacheHistory struct {
+	steps       appendList[valueStep[[]nodeCache]] // of all nodes that have ever stopped syncing
+	cuts        appendList[rules.PowerCut]
+	reelections appendList[repeatedElection]
 }
 
 type nodeCache struct {
 	node string
-	rules.Cache
+	rules.DiskCache
 }
 
 // noteCache must precede forged, which replaces the node's log.
@@ -34,11 +34,11 @@ func (t *Timeline) noteCache(e *sm.Event, event uint32) {
 	command, _ := lastItem(&t.commands)
 	switch note.Change {
 	case catalog.CacheOn:
-		c = rules.Cache{NoSync: true, Command: int(command)}
+		c = rules.DiskCache{NoSync: true, Command: int(command)}
 	case catalog.CacheOff:
-		c = rules.Cache{}
+		c = rules.DiskCache{}
 	case catalog.CacheFlushes, catalog.CacheGone:
-		c = rules.Cache{NoSync: c.NoSync, Command: c.Command}
+		c = rules.DiskCache{NoSync: c.NoSync, Command: c.Command}
 	case catalog.CacheFills:
 		if !c.IsDirty {
 			c.Since = int(event)
@@ -59,7 +59,7 @@ func (t *Timeline) noteCache(e *sm.Event, event uint32) {
 }
 
 // afterPowerCut gives the life that replaces a node's last one what the entries do not say, if the note e is that of a power cut.
-func (t *Timeline) afterPowerCut(l *life, e *sm.Event, event uint32) {
+func (t *Timeline) afterPowerCut(l *nodeLife, e *sm.Event, event uint32) {
 	cut, ok := t.powerCutAt(event)
 	if !ok {
 		return
@@ -76,13 +76,13 @@ func (t *Timeline) afterPowerCut(l *life, e *sm.Event, event uint32) {
 func (v View) allCaches() []nodeCache { return stepAt(&v.t.caches.steps, v.n) }
 
 // Cache returns the write cache of a node's disk. The node may be down.
-func (v View) Cache(node string) rules.Cache {
+func (v View) Cache(node string) rules.DiskCache {
 	for _, c := range v.allCaches() {
 		if c.node == node {
-			return c.Cache
+			return c.DiskCache
 		}
 	}
-	return rules.Cache{}
+	return rules.DiskCache{}
 }
 
 // PowerCuts returns those that have taken writes, the oldest first.

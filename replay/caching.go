@@ -17,22 +17,22 @@ import (
 //	write n1 set y 2   entry 4 is APPLIED, and InCache
 //	crash n2 power     entry 4 stays APPLIED, but is Forgotten. Entry 3 gets a second machine, which only lists what is left
 
-// Caching returns what has become of a copy that was stored without a sync. It follows the copy as Departure does, and is zero for
+// CachedCopy returns what has become of a copy that was stored without a sync. It follows the copy as Departure does, and is zero for
 // other machines.
-func (v View) Caching(entry *Machine) Caching {
+func (v View) CachedCopy(entry *Machine) CachedCopy {
 	if len(v.allCaches()) == 0 {
-		return Caching{}
+		return CachedCopy{}
 	}
-	return v.own(entry).caching()
+	return v.own(entry).cachedCopy()
 }
 
-func (m MachineView) caching() Caching {
+func (m MachineView) cachedCopy() CachedCopy {
 	if !m.Known() || !m.isRaftEntry() || len(m.view().allCaches()) == 0 {
-		return Caching{}
+		return CachedCopy{}
 	}
 	stored, _, isStored := m.Entered(catalog.EntryStored)
 	if _, isListed := m.listedBy(); !isStored || isListed {
-		return Caching{}
+		return CachedCopy{}
 	}
 
 	v := m.view()
@@ -42,14 +42,14 @@ func (m MachineView) caching() Caching {
 		return isFlushedBy(event) || !cache.Holds(m.key.Index, v.t.At(event+1).Node(m.Node()).Snapshot)
 	}
 	if isDurableBy(stored) {
-		return Caching{}
+		return CachedCopy{}
 	}
 
 	end := v.Events()
 	switch left := v.departure(m); left.Way {
 	case NotLeft:
 	case LeftByPowerCut:
-		return Caching{State: Forgotten, Event: left.Event}
+		return CachedCopy{State: Forgotten, Event: left.Event}
 	default:
 		end = max(stored, left.Event)
 	}
@@ -57,13 +57,13 @@ func (m MachineView) caching() Caching {
 	synced := stored + sort.Search(end-stored, func(i int) bool { return isDurableBy(stored + i) })
 	switch {
 	case synced == v.Events():
-		return Caching{State: InCache}
+		return CachedCopy{State: InCache}
 	case synced == end:
-		return Caching{State: Discarded}
+		return CachedCopy{State: Discarded}
 	case !v.t.IsLoaded(synced) && !v.hasSnapshotsSince(m.Node(), stored) && !isFlushedBy(synced):
-		return Caching{State: Synced}
+		return CachedCopy{State: Synced}
 	}
-	return Caching{State: Synced, Event: synced}
+	return CachedCopy{State: Synced, Event: synced}
 }
 
 // hasSnapshotsSince reports whether a timeline has all snapshots of a node from a position on. A keyframe only carries the newest.
@@ -74,7 +74,7 @@ func (v View) hasSnapshotsSince(node string, position int) bool {
 
 // forgottenAt returns when a power cut took a copy.
 func (m MachineView) forgottenAt() (_ sm.Time, ok bool) {
-	c := m.caching()
+	c := m.cachedCopy()
 	if c.State != Forgotten {
 		return 0, false
 	}

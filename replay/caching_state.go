@@ -1,19 +1,19 @@
 package replay
 
-// Caching says what has become of a copy of an entry that was stored without a sync. It is zero for any other copy.
-type Caching struct {
-	State CachingState
+// CachedCopy says what has become of a copy of an entry that was stored without a sync. It is zero for any other copy.
+type CachedCopy struct {
+	State CachedCopyState
 	Event int // the position of what has made it Synced or Forgotten; 0 if a long run no longer has that
 }
 
-// CachingState is the state of a Caching.
-type CachingState uint8
+// CachedCopyState is the state of a [CachedCopy].
+type CachedCopyState uint8
 
 // The states.
 const (
-	NeverCached CachingState = iota
-	InCache                  // a power cut would take it
-	Synced                   // by a flush, or in a snapshot
-	Forgotten                // in a power cut
-	Discarded                // raft has removed it before either
+	NeverCached CachedCopyState = iota
+	InCache                     // a power cut would take it
+	Synced                      // by a flush, or in a snapshot
+	Forgotten                   // in a power cut
+	Discarded                   // raft has removed it before either
 )

@@ -35,14 +35,14 @@ type CallTally struct {
 
 	timedOut      map[int]int // calls, by client
 	retried       bool        // a write
-	twice, untold doubtful
+	twice, untold doubtfulWrites
 }
 
 // listedMax is how many writes of a group Text names.
 const listedMax = 5
 
-// doubtful counts some writes, and has the first ones.
-type doubtful struct {
+// doubtfulWrites counts some writes, and has the first ones.
+type doubtfulWrites struct {
 	count int
 	first []Call
 }
@@ -85,7 +85,7 @@ func (t *CallTally) Add(c Call) {
 	}
 }
 
-func (d *doubtful) add(c Call) {
+func (d *doubtfulWrites) add(c Call) {
 	d.count, d.first = d.count+1, append(d.first, c)
 	slices.SortFunc(d.first, func(a, b Call) int { return cmp.Compare(a.Order, b.Order) })
 	d.first = d.first[:min(d.count, listedMax)]
@@ -113,7 +113,7 @@ func (t *CallTally) Text() string {
 }
 
 // text prints a line about the writes. The word one is for a single write, several for more.
-func (d *doubtful) text(b *strings.Builder, one, several string) {
+func (d *doubtfulWrites) text(b *strings.Builder, one, several string) {
 	switch {
 	case d.count == 0:
 		return

@@ -12,8 +12,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// calm knows since when the cluster has been left alone.
-type calm struct {
+// disturbanceTracker tracks when a command or a fault last disturbed the cluster.
+type disturbanceTracker struct {
 	since sm.Time // the end of the last disturbance; in the future while a delay lasts
 	seq   uint64  // the event that began it
 	lost  bool    // a fault could not be read, so it may still be at work
@@ -21,28 +21,28 @@ type calm struct {
 }
 
 // disturb restarts the wait at the end of a disturbance that begins with e.
-func (c *calm) disturb(e *sm.Event, lasts time.Duration) {
+func (c *disturbanceTracker) disturb(e *sm.Event, lasts time.Duration) {
 	if until := e.At + sm.Time(min(max(lasts, 0), durationMax)); until >= c.since {
 		c.since, c.seq = until, e.Seq
 	}
 }
 
 // command handles a command that disturbs the cluster. Clients, snapshots and the passing of time are its normal work.
-func (c *calm) command(e *sm.Event, cmd grammar.RecordedCommand) {
+func (c *disturbanceTracker) command(e *sm.Event, cmd grammar.RecordedCommand) {
 	c.lost = c.lost || cmd.Class == grammar.FaultClass && cmd.Typed == nil
 	c.forge = c.forge || cmd.Class == grammar.EditClass
 	c.disturb(e, 0)
 }
 
 // attribute handles the attributes that show a hold or a duplicate at work.
-func (c *calm) attribute(e *sm.Event) {
+func (c *disturbanceTracker) attribute(e *sm.Event) {
 	if e.Key == catalog.AttrHeld || e.Key == catalog.AttrCopy {
 		c.disturb(e, 0)
 	}
 }
 
 // hit handles the fault of an operation.
-func (c *calm) hit(e *sm.Event, f catalog.Fault) {
+func (c *disturbanceTracker) hit(e *sm.Event, f catalog.Fault) {
 	delay, _ := time.ParseDuration(f.How)
 	c.disturb(e, delay)
 }
@@ -55,16 +55,16 @@ func (v View) hasRule(node string) bool {
 	})
 }
 
-// health is what is left of a cluster whose faults are healed. Nodes may still be down, or have a disk that hangs.
-type health struct {
+// clusterHealth is what is left of a cluster whose faults are healed. Nodes may still be down, or have a disk that hangs.
+type clusterHealth struct {
 	healthy []string               // the nodes that run without any fault
 	hung    map[string]MachineView // by node: the oldest disk operation that is held
 }
 
-func (h health) has(node string) bool { return slices.Contains(h.healthy, node) }
+func (h clusterHealth) has(node string) bool { return slices.Contains(h.healthy, node) }
 
 // health returns the state of the nodes. healed is false if there is a fault that raft does not have to overcome.
-func (c *calm) health(v View) (h health, healed bool) {
+func (c *disturbanceTracker) health(v View) (h clusterHealth, healed bool) {
 	if c.lost || len(v.cuts().links) > 0 || v.hasRule(cond.AllNodes) {
 		return h, false
 	}

@@ -30,14 +30,14 @@ func (t *Timeline) noteCapture(e *sm.Event, m *Machine, event uint32) (slow bool
 
 // Captures returns the calls of FSM.Snapshot that overlap a time. They hold up its entries, because raft
 // applies none during that call (runFSM). A simulated run only has them with the option fsm-snapshot.
-func (v View) Captures(node string, from, to sm.Time) (calls Holds) {
+func (v View) Captures(node string, from, to sm.Time) (calls HoldPeriods) {
 	n := v.t.node(node)
 	if n == nil {
 		return nil
 	}
-	uses := v.uses(&n.captures)
+	uses := v.waitChanges(&n.captures)
 	for i := max(0, usesUntil(uses, from)-1); i < len(uses) && uses[i].at < to && len(calls) < holdsMax; i++ {
-		call := Hold{uses[i].at, to}
+		call := HoldPeriod{uses[i].at, to}
 		if i+1 < len(uses) {
 			call.To = uses[i+1].at
 		}

@@ -49,7 +49,7 @@ func (t *Timeline) noteCatchUp(m *Machine, event uint32) bool {
 		if !restarted && q.snapshot == 0 && commit < has+farBehind {
 			return false
 		}
-		c = CatchUp{First: m, From: lifeView{l, m.born}.reach() + 1}
+		c = CatchUp{First: m, From: lifeView{l, m.born}.lastCoveredIndex() + 1}
 		if q.snapshot == 0 {
 			c.From = q.prev + 1
 		}
@@ -71,7 +71,7 @@ func hasOnlyFollowed(node MachineView) bool {
 // CatchUp returns the newest catch-up of a real server since its start, or since a gap in its recording. ok is false if there
 // was none.
 func (v View) CatchUp(node string) (c CatchUp, ok bool) {
-	if l := v.life(node); l.life != nil {
+	if l := v.life(node); l.nodeLife != nil {
 		c = stepAt(&l.catchUps, v.n)
 	}
 	return c, c.First != nil

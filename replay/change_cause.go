@@ -10,7 +10,7 @@ import (
 
 // changers are the kinds of machines that change a field of their node, the most telling one first. No link says which
 // one did, but it moves in the same instant.
-var changers = map[Field][]*sm.Kind{
+var changers = map[NodeField][]*sm.Kind{
 	FieldTerm:     {catalog.Meta, catalog.Vote, catalog.AppendFollower, catalog.Install, catalog.Election},
 	FieldVote:     {catalog.Meta},
 	FieldRole:     roleChangers,
@@ -27,7 +27,7 @@ var roleChangers = []*sm.Kind{
 
 // CauseSince returns the message, the election or the request that has changed one of a node's fields since the
 // beginning of v's instant, which is before. It is the zero view if none has changed, or if the events do not say why.
-func (v View) CauseSince(before View, node string, fields []Field) MachineView {
+func (v View) CauseSince(before View, node string, fields []NodeField) MachineView {
 	if before.Node(node).Life != v.Node(node).Life || !v.Node(node).Up {
 		return MachineView{} // a start or a crash changes everything
 	}
@@ -49,7 +49,7 @@ func (v View) CauseSince(before View, node string, fields []Field) MachineView {
 
 // causeOfMove returns what made a machine change a field. A follower applies an entry because of the request with the commit index,
 // which is often a later one than that with the entry.
-func (v View) causeOfMove(m MachineView, f Field) MachineView {
+func (v View) causeOfMove(m MachineView, f NodeField) MachineView {
 	asker := v.askedBy(m)
 	if f != FieldApplied || m.model() != catalog.Entry || v.Node(m.Node()).Role == catalog.Leader {
 		return asker
@@ -66,7 +66,7 @@ func (v View) causeOfMove(m MachineView, f Field) MachineView {
 	}
 
 	instant := v.t.At(min(v.t.EndOfInstant(committed), v.Events()))
-	return instant.CauseSince(v.t.At(committed+1).beforeStep(), m.Node(), []Field{FieldCommit})
+	return instant.CauseSince(v.t.At(committed+1).beforeStep(), m.Node(), []NodeField{FieldCommit})
 }
 
 // serves are the links from what a node was asked to do, to its work for that.

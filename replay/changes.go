@@ -35,14 +35,14 @@ func (m MachineView) LastChange() (c Change, ok bool) {
 // An entry moved there, a snapshot covered the empty index, or a new life began without the entry.
 // ok is false if the log never had anything there.
 func (v View) CellChange(node string, index uint64) (c Change, ok bool) {
-	for l := v.life(node); l.life != nil; {
+	for l := v.life(node); l.nodeLife != nil; {
 		if c, ok = l.cellChange(index); ok {
 			return c, true
 		}
 		began := lastStep(&l.node.lives, l.n)
-		loaded := lifeView{l.life, max(l.n, uint32(v.t.EndOfInstant(began)))}.slot(index)
-		if l = v.t.At(began).life(node); l.life != nil && l.slot(index) != nil && !l.slot(index).same(loaded) {
-			return Change{began, began, l.slot(index)}, true
+		loaded := lifeView{l.nodeLife, max(l.n, uint32(v.t.EndOfInstant(began)))}.entryAt(index)
+		if l = v.t.At(began).life(node); l.nodeLife != nil && l.entryAt(index) != nil && !l.entryAt(index).same(loaded) {
+			return Change{began, began, l.entryAt(index)}, true
 		}
 	}
 	return Change{}, false
@@ -58,7 +58,7 @@ func (l lifeView) cellChange(index uint64) (c Change, ok bool) {
 	}
 	for _, s := range items(&l.snapshots) {
 		if s.event < l.n && s.value.Index >= index {
-			if int(s.event) > c.Event && (lifeView{l.life, s.event}).slot(index) == nil {
+			if int(s.event) > c.Event && (lifeView{l.nodeLife, s.event}).entryAt(index) == nil {
 				c.Event, c.Of = int(s.event), nil
 			}
 			break
@@ -68,23 +68,23 @@ func (l lifeView) cellChange(index uint64) (c Change, ok bool) {
 	return c, c.Event >= 0
 }
 
-// Field is a part of a node's state. Its value is the word that users type.
-type Field string
+// NodeField is a part of a node's state. Its value is the word that users type.
+type NodeField string
 
 // The fields.
 const (
-	FieldRole     Field = "role"
-	FieldTerm     Field = "term"
-	FieldVote     Field = "vote"
-	FieldLeader   Field = "leader"
-	FieldLast     Field = "last"
-	FieldCommit   Field = "commit"
-	FieldApplied  Field = "applied"
-	FieldSnapshot Field = "snapshot"
+	FieldRole     NodeField = "role"
+	FieldTerm     NodeField = "term"
+	FieldVote     NodeField = "vote"
+	FieldLeader   NodeField = "leader"
+	FieldLast     NodeField = "last"
+	FieldCommit   NodeField = "commit"
+	FieldApplied  NodeField = "applied"
+	FieldSnapshot NodeField = "snapshot"
 )
 
 // Noun returns what a field is called in a sentence: "commit index".
-func (f Field) Noun() string {
+func (f NodeField) Noun() string {
 	switch f {
 	case FieldLast, FieldCommit, FieldApplied, FieldSnapshot:
 		return string(f) + " index"
@@ -93,15 +93,15 @@ func (f Field) Noun() string {
 }
 
 // Field returns a field of a node as text: "leader", "3", "n1 in term 2", "none".
-func (v View) Field(node string, f Field) string {
+func (v View) Field(node string, f NodeField) string {
 	value, _ := v.field(node, f)
 	return cmp.Or(value, "none")
 }
 
 // field returns a field, and the position of the last event that may have changed it, or -1.
-func (v View) field(node string, f Field) (value string, event int) {
+func (v View) field(node string, f NodeField) (value string, event int) {
 	l := v.life(node)
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return "", -1
 	}
 	var n uint64
@@ -170,7 +170,7 @@ func (v View) writtenVote(node string) (value string, event int) {
 // FieldChange returns the last change of any of a node's fields. The events of an instant count as
 // one change, so a truncation of ten entries changes the last index once. ok is false if there is
 // no change.
-func (v View) FieldChange(node string, fields []Field) (c Change, ok bool) {
+func (v View) FieldChange(node string, fields []NodeField) (c Change, ok bool) {
 	for {
 		c.Event = -1
 		for _, f := range fields {
@@ -182,7 +182,7 @@ func (v View) FieldChange(node string, fields []Field) (c Change, ok bool) {
 		}
 		before := v.t.At(c.Event + 1).beforeStep()
 		c.From = before.Events()
-		if slices.ContainsFunc(fields, func(f Field) bool { return before.Field(node, f) != v.Field(node, f) }) {
+		if slices.ContainsFunc(fields, func(f NodeField) bool { return before.Field(node, f) != v.Field(node, f) }) {
 			return c, true
 		}
 		v = before
@@ -200,7 +200,7 @@ func (t *Timeline) IsSettled(cursor int) bool {
 }
 
 // lastStep returns the position of the last step among n events, or -1.
-func lastStep[T any](steps *list[step[T]], n uint32) int {
+func lastStep[T any](steps *appendList[valueStep[T]], n uint32) int {
 	if all := stepsBefore(items(steps), n); len(all) > 0 {
 		return int(all[len(all)-1].event)
 	}

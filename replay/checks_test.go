@@ -14,7 +14,7 @@ import (
 func TestEveryFieldOfTheChecksPersists(t *testing.T) {
 	tier.OneShard(t)
 	watcher := rules.NewWatcher() // its package has the same test
-	fields := func(s *checks, c *persist.Codec) {
+	fields := func(s *invariantChecks, c *persist.Codec) {
 		s.watcher = watcher
 		s.persist(c)
 	}

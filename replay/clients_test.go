@@ -123,11 +123,11 @@ func TestAnsweredWhileRetrying(t *testing.T) {
 	for at, want := range map[int]bool{quiet: true, pause: false, pause + 1: false, tl.Events(): true} {
 		for _, c := range []cond.Cond{cond.Answered{}, cond.Idle{}} {
 			if got := tl.At(at).Holds(c); got != want {
-				t.Errorf("after %d events %s holds: %v, want %v; saw %s", at, c, got, want, tl.At(at).Saw(c))
+				t.Errorf("after %d events %s holds: %v, want %v; saw %s", at, c, got, want, tl.At(at).DescribeActual(c))
 			}
 		}
 	}
-	if saw := tl.At(pause).Saw(cond.Answered{}); saw != "1 failed calls are to be made again" {
+	if saw := tl.At(pause).DescribeActual(cond.Answered{}); saw != "1 failed calls are to be made again" {
 		t.Errorf("saw %q", saw)
 	}
 }
@@ -150,7 +150,7 @@ func TestClientsOfNonsense(t *testing.T) {
 	}
 	var out strings.Builder
 	tl.View().OutcomesText(&out)
-	tl.View().Saw(cond.Idle{})
+	tl.View().DescribeActual(cond.Idle{})
 }
 
 // The narration and the notable events only mention a background client's error if the write may

@@ -7,7 +7,7 @@ import (
 )
 
 // commit records that the node knows an index to be committed.
-func (l *life) commit(event uint32, index uint64) {
+func (l *nodeLife) commit(event uint32, index uint64) {
 	if index > lastValue(&l.commitPeaks) && !l.commitRecorded { // the FSM may still apply entries from before a fall
 		raise(&l.commits, event, index)
 	}
@@ -15,7 +15,7 @@ func (l *life) commit(event uint32, index uint64) {
 
 // recordCommit handles a commit index that a node reports. A simulated node only does so once the derived one is wrong, and then
 // at each change.
-func (t *Timeline) recordCommit(l *life, event uint32, index uint64) {
+func (t *Timeline) recordCommit(l *nodeLife, event uint32, index uint64) {
 	if t.Records().ExternalNodes {
 		l.commit(event, index)
 		return
@@ -60,7 +60,7 @@ func (v View) commitTerm() (term uint64) {
 	return term
 }
 
-func (v View) sawCommitTerm() string {
+func (v View) describeCommitTerm() string {
 	if term := v.commitTerm(); term > 0 {
 		return fmt.Sprintf("the newest committed entry has term %d", term)
 	}

@@ -25,7 +25,7 @@ func (v View) holds(c cond.Cond, of MachineView) bool {
 		return v.holds(c.A, of) || v.holds(c.B, of)
 	case cond.NodeIs, cond.KindIs, cond.StateIs, cond.MoveIs, cond.TypeIs, cond.Slow, cond.HasAttr, cond.Says:
 		if of.Known() {
-			return of.fits(c)
+			return of.meetsCondition(c)
 		}
 		return v.n > 0 && v.t.eventFits(v.n-1, c)
 	case cond.Changed:
@@ -34,7 +34,7 @@ func (v View) holds(c cond.Cond, of MachineView) bool {
 		return v.holdsLeader(c)
 	case cond.NodeState:
 		l := v.life(c.Node)
-		return l.life != nil && strings.EqualFold(l.role(), c.Role)
+		return l.nodeLife != nil && strings.EqualFold(l.role(), c.Role)
 	case cond.Index:
 		return v.holdsIndex(c)
 	case cond.CommitTerm:
@@ -50,7 +50,7 @@ func (v View) holds(c cond.Cond, of MachineView) bool {
 	case cond.Answered:
 		return v.unanswered() == 0
 	case cond.Idle:
-		return v.unanswered() == 0 && v.open(busyKinds) == 0
+		return v.unanswered() == 0 && v.countOpen(busyKinds) == 0
 	case cond.Violation:
 		return v.CountBroken(c.Rule) > 0
 	case cond.Violations:
@@ -72,7 +72,7 @@ func (v View) holdsMachine(c cond.Cond) bool {
 		return cond.Compare(uint64(v.countOn(c.Kind, c.Node, c.State)), c.Op, c.N)
 	case cond.Told:
 		m := v.Find(c.Machine)
-		return m.Known() && v.told(m) == c.What
+		return m.Known() && v.clientAnswer(m) == c.What
 	case cond.Fate:
 		m := v.Find(c.Machine)
 		return m.Known() && sameFate(v.outcome(m).Fate, c.Fate)
@@ -86,27 +86,27 @@ func (v View) holdsMachine(c cond.Cond) bool {
 	return false
 }
 
-// Saw describes what c asks about: "n2 has committed 3". It makes sense whether or not c holds.
-func (v View) Saw(c cond.Cond) string {
+// DescribeActual describes what c asks about: "n2 has committed 3". It makes sense whether or not c holds.
+func (v View) DescribeActual(c cond.Cond) string {
 	switch c := c.(type) {
 	case cond.Not:
-		return v.Saw(c.C)
+		return v.DescribeActual(c.C)
 	case cond.And:
-		return v.sawBoth(c)
+		return v.describeAnd(c)
 	case cond.Or:
-		return bothSaw(v.Saw(c.A), v.Saw(c.B))
+		return bothSaw(v.DescribeActual(c.A), v.DescribeActual(c.B))
 	case cond.Changed:
-		return v.sawChanged(c)
+		return v.describeChanged(c)
 	case cond.Leader:
-		return v.sawLeader(c)
+		return v.describeLeader(c)
 	case cond.NodeState:
-		return v.sawRole(c.Node)
+		return v.describeRole(c.Node)
 	case cond.Index:
-		return v.sawIndex(c)
+		return v.describeIndex(c)
 	case cond.CommitTerm:
-		return v.sawCommitTerm()
+		return v.describeCommitTerm()
 	case cond.CanWin:
-		return v.sawCanWin(c)
+		return v.describeCanWin(c)
 	case cond.LogsEqual:
 		if equal, why := v.LogsEqual(); !equal {
 			return why
@@ -118,51 +118,51 @@ func (v View) Saw(c cond.Cond) string {
 		}
 		return "the states are equal"
 	case cond.Answered:
-		return v.sawOpen("every request has its response", catalog.UserRequestKinds())
+		return v.describeOpen("every request has its response", catalog.UserRequestKinds())
 	case cond.Idle:
-		return v.sawOpen("nothing is in flight", slices.Concat(catalog.UserRequestKinds(), busyKinds))
+		return v.describeOpen("nothing is in flight", slices.Concat(catalog.UserRequestKinds(), busyKinds))
 	case cond.Violation:
-		return v.sawBroken(c.Rule)
+		return v.describeViolations(c.Rule)
 	case cond.Violations:
-		return v.sawBroken(c.Rule)
+		return v.describeViolations(c.Rule)
 	}
-	return v.sawMachine(c)
+	return v.describeMachine(c)
 }
 
-func (v View) sawMachine(c cond.Cond) string {
+func (v View) describeMachine(c cond.Cond) string {
 	switch c := c.(type) {
 	case cond.MachineIs:
-		return v.saw(c.Machine, func(m MachineView) string { return m.Name() + " is " + m.StateName() })
+		return v.describeRef(c.Machine, func(m MachineView) string { return m.Name() + " is " + m.StateName() })
 	case cond.Attr:
-		return v.saw(c.Machine, func(m MachineView) string { return m.sawAttr(c.Key) })
+		return v.describeRef(c.Machine, func(m MachineView) string { return m.describeAttr(c.Key) })
 	case cond.Count:
 		return fmt.Sprintf("there are %d", v.countOn(c.Kind, c.Node, c.State))
 	case cond.Told:
-		return v.saw(c.Machine, v.sawTold)
+		return v.describeRef(c.Machine, v.describeTold)
 	case cond.Fate:
-		return v.saw(c.Machine, func(m MachineView) string {
+		return v.describeRef(c.Machine, func(m MachineView) string {
 			if fate := v.shownFate(v.outcome(m)); fate != "" {
 				return fmt.Sprintf("the entry of %s is %s", m.Name(), fate)
 			}
 			return m.Name() + " has no entry"
 		})
 	case cond.Safe:
-		return v.sawSafe(c)
+		return v.describeSafe(c)
 	case cond.Spent:
-		return v.saw(c.Machine, func(m MachineView) string { return v.sawSpent(m, c.Part) })
+		return v.describeRef(c.Machine, func(m MachineView) string { return v.describeSpent(m, c.Part) })
 	case cond.Order:
-		return v.sawOrder(c)
+		return v.describeOrder(c)
 	case cond.HasAttr:
-		return v.sawEventAttr(c.Key)
+		return v.describeEventAttr(c.Key)
 	}
 	if cond.AboutEvent(c) {
-		return v.sawEvent()
+		return v.describeNewestEvent()
 	}
 	return "a condition of an unknown form"
 }
 
-// mark returns the number that a condition compares.
-func (l lifeView) mark(what cond.Mark) uint64 {
+// comparedNumber returns the number that a condition compares.
+func (l lifeView) comparedNumber(what cond.NodeNumber) uint64 {
 	switch what {
 	case cond.Commit:
 		return l.commit()
@@ -183,7 +183,7 @@ func (l lifeView) mark(what cond.Mark) uint64 {
 	return uint64(len(m.Voters))
 }
 
-var markWords = map[cond.Mark]string{
+var markWords = map[cond.NodeNumber]string{
 	cond.Commit: "committed", cond.Applied: "applied", cond.Last: "last entry", cond.Term: "term",
 	cond.Config: "configuration", cond.Voters: "voters:",
 }

@@ -47,13 +47,13 @@ func (v View) Configuration() Configuration {
 	if of.membersNow() == nil {
 		of = v.newestConfigured(true)
 	}
-	if of.life == nil {
+	if of.nodeLife == nil {
 		of = v.newestConfigured(false)
 	}
-	if of.life == nil {
+	if of.nodeLife == nil {
 		of = v.configuredBefore()
 	}
-	if of.life != nil {
+	if of.nodeLife != nil {
 		c := Configuration{of.membersNow(), stepAt(&of.members.committed, v.n)}
 		if c.Pending() && v.wasCommitted(c.Newest) {
 			c.Committed = c.Newest
@@ -81,7 +81,7 @@ func (v View) wasCommitted(m *Members) bool {
 func (v View) newestConfigured(up bool) (newest lifeView) {
 	for l := range v.eachLife {
 		m := l.membersNow()
-		if m != nil && m.Index > 0 && (l.up() || !up) && (newest.life == nil || v.configuredLater(l, newest)) {
+		if m != nil && m.Index > 0 && (l.up() || !up) && (newest.nodeLife == nil || v.configuredLater(l, newest)) {
 			newest = l
 		}
 	}
@@ -95,7 +95,7 @@ func (v View) configuredBefore() (newest lifeView) {
 		for _, earlier := range slices.Backward(items(&l.node.lives)) {
 			old := lifeView{earlier.value, v.n}
 			if m := old.membersNow(); earlier.event < v.n && m != nil && m.Index > 0 {
-				if newest.life == nil || v.configuredLater(old, newest) {
+				if newest.nodeLife == nil || v.configuredLater(old, newest) {
 					newest = old
 				}
 				break

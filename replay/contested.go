@@ -49,11 +49,11 @@ func (v View) isContested(entry *Machine) bool {
 func (v View) mayBeSkipped(entry *Machine) bool {
 	for rival := range v.rivalsOf(entry) {
 		l, index := lifeView{rival.life, v.n}, entry.key.Index
-		isRunning := v.life(l.node.name).life == l.life && v.Node(l.node.name).Up
+		isRunning := v.life(l.node.name).nodeLife == l.nodeLife && v.Node(l.node.name).Up
 		outlivesProcess := l.snapshot().Index >= index || v.clusterLine() != nil && v.clusterLine().DataOnDisk
 
 		// A deposed leader can still commit its entry, by counting a forgotten copy.
-		mayCommit := isRunning && l.slot(index) == rival.Machine
+		mayCommit := isRunning && l.entryAt(index) == rival.Machine
 		if mayCommit || rival.history().committed && (isRunning || outlivesProcess) {
 			return true
 		}
@@ -70,7 +70,7 @@ func (v View) fateInSnapshots(entry *Machine) string {
 		own := v.inSnapshot(l.node, entry.key.Index)
 		isKept = isKept || own.same(entry)
 		if own == nil {
-			own = l.slot(entry.key.Index)
+			own = l.entryAt(entry.key.Index)
 		}
 		if own != nil && !own.same(entry) && voters.HasVote(l.node.name) {
 			others++
@@ -98,7 +98,7 @@ func (v View) snapshotHasRival(n *node, entry *Machine) bool {
 // inSnapshot returns the entry whose effect a node's snapshot has at an index. It is nil if the snapshot ends before, or if the
 // events do not say.
 func (v View) inSnapshot(n *node, index uint64) *Machine {
-	if n == nil || v.life(n.name).life == nil {
+	if n == nil || v.life(n.name).nodeLife == nil {
 		return nil
 	}
 	end := v.life(n.name).snapshot()
@@ -124,7 +124,7 @@ func (v View) inSnapshot(n *node, index uint64) *Machine {
 }
 
 // inData is inSnapshot for the FSM of a life that has applied an index.
-func (v View) inData(l *life, index uint64) *Machine {
+func (v View) inData(l *nodeLife, index uint64) *Machine {
 	for restore := range v.Recent(catalog.Restore, l.node.name, installsBack) {
 		if restore.life != l {
 			break
@@ -147,7 +147,7 @@ func (v View) inData(l *life, index uint64) *Machine {
 
 // firstCommitted returns the oldest committed entry at an index, among those that were in the log at a position or came later.
 func (l lifeView) firstCommitted(index uint64, from uint32) (first *Machine) {
-	then := lifeView{l.life, from}.slot(index)
+	then := lifeView{l.nodeLife, from}.entryAt(index)
 	for entry := range l.everAt(index) {
 		counts := (entry == then || entry.born > from) && MachineView{entry, l.n}.history().committed
 		if counts && (first == nil || entry.born < first.born) {

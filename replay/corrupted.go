@@ -25,7 +25,7 @@ func (v View) Corruptions() []Corruption {
 }
 
 // noteCorruption handles catalog.AttrCorrupted.
-func (t *Timeline) noteCorruption(l *life, e *sm.Event, event uint32) {
+func (t *Timeline) noteCorruption(l *nodeLife, e *sm.Event, event uint32) {
 	set(&l.corrupted, event, true)
 	if change, ok := raftvar.ParseChange(e.Text); ok {
 		push(&t.corruptions, Corruption{Change: change, Node: l.node.name, Life: l.number, Event: int(event), At: e.At})
@@ -46,7 +46,7 @@ func (l lifeView) termOfReplication(began uint32) uint64 {
 
 // pipelineDiffers reports whether a replication is a pipeline whose own next index may differ from raft's field. It copies the
 // field when it begins, and is ahead of it by the entries in flight.
-func (v View) pipelineDiffers(replication MachineView, p Progress) bool {
+func (v View) pipelineDiffers(replication MachineView, p PeerProgress) bool {
 	if replication.State() != catalog.ReplicationPipelining {
 		return false
 	}
@@ -118,7 +118,7 @@ func (v View) MissingFor(leader, peer string) uint64 {
 
 	log := v.LogSpan(leader)
 	for index := max(previous, log.Covered()+1, log.Untracked.Last+1); index <= last; index++ {
-		if l.slot(index) == nil && l.forgottenTerm(index) == 0 {
+		if l.entryAt(index) == nil && l.forgottenTerm(index) == 0 {
 			return index
 		}
 	}

@@ -37,7 +37,7 @@ func screen(w io.Writer, v replay.View) {
 	if exec := v.LastExec(); exec.Known() {
 		o := v.Outcome(exec.Machine)
 		fmt.Fprintln(w, exec.Name(), exec.StateName(), o.Told, o.Fate, len(v.Phases(exec.Machine)))
-		_ = v.Tree(exec.Machine, replay.Options{}).Text(w, replay.Style{Moves: true})
+		_ = v.Tree(exec.Machine, replay.Options{}).Text(w, replay.TreeStyle{Moves: true})
 	}
 	for _, p := range v.Pending() {
 		fmt.Fprintln(w, p.Machine.Name(), p.What, p.Due)

@@ -4,15 +4,15 @@ package replay
 // changes.
 type cutSet struct {
 	lines int
-	links map[link]bool
+	links map[networkLink]bool
 }
 
-// link is one direction between two nodes.
-type link struct{ from, to string }
+// networkLink is one direction between two nodes.
+type networkLink struct{ from, to string }
 
 // IsCut reports whether the link from one node to another was cut, in this direction. The cut and
 // heal commands tell: no machine knows about a cut link until a message is lost on it.
-func (v View) IsCut(from, to string) bool { return v.cuts().links[link{from, to}] }
+func (v View) IsCut(from, to string) bool { return v.cuts().links[networkLink{from, to}] }
 
 // CutOff reports whether a node was cut off from a majority of the voters that it knows. A voter
 // counts as reachable if messages pass both ways.
@@ -34,9 +34,9 @@ func (v View) cuts() *cutSet {
 	if kept := v.t.cuts.Load(); kept != nil && kept.lines == len(all) {
 		return kept
 	}
-	s := &cutSet{lines: len(all), links: map[link]bool{}}
+	s := &cutSet{lines: len(all), links: map[networkLink]bool{}}
 	for _, l := range v.Injected().CutLinks() {
-		s.links[link{l.Node, l.Peer}] = true
+		s.links[networkLink{l.Node, l.Peer}] = true
 	}
 	v.t.cuts.Store(s)
 	return s

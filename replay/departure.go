@@ -19,11 +19,11 @@ import (
 //
 // So neither a copy's state nor the index of a snapshot proves that a node has an entry. This file finds when it has left.
 
-// rewrite is a note that a user or a power cut has replaced a node's log or its snapshots. A keyframe carries all notes, so a
+// diskRewrite is a note that a user or a power cut has replaced a node's log or its snapshots. A keyframe carries all notes, so a
 // long run knows every rewrite.
-type rewrite struct {
+type diskRewrite struct {
 	event    uint32
-	way      Way
+	way      DepartureWay
 	command  uint32 // its position
 	life     uint32 // the number of the node's last life, in which the entries of the new log are born
 	snapshot uint64 // the last index in the newest snapshot afterwards
@@ -37,7 +37,7 @@ func (t *Timeline) noteRewrite(e *sm.Event, event uint32, snapshot uint64) {
 		if _, ok := t.powerCutAt(event); ok {
 			way = LeftByPowerCut
 		}
-		push(&n.rewrites, rewrite{event: event, way: way, command: command, life: e.Life, snapshot: snapshot})
+		push(&n.rewrites, diskRewrite{event: event, way: way, command: command, life: e.Life, snapshot: snapshot})
 	}
 }
 
@@ -52,7 +52,7 @@ func (v View) Rewrites() (count int) {
 
 // erasure returns the first rewrite that has taken an entry from a node. holder is how the node got it: a copy, or the install
 // or restore of a snapshot.
-func (v View) erasure(entry, holder *Machine) (_ rewrite, ok bool) {
+func (v View) erasure(entry, holder *Machine) (_ diskRewrite, ok bool) {
 	n := holder.life.node
 	all := items(&n.rewrites)
 	for i, r := range all {
@@ -72,7 +72,7 @@ func (v View) erasure(entry, holder *Machine) (_ rewrite, ok bool) {
 			return r, true
 		}
 	}
-	return rewrite{}, false
+	return diskRewrite{}, false
 }
 
 func (v View) isErased(entry, holder *Machine) bool {
@@ -82,7 +82,7 @@ func (v View) isErased(entry, holder *Machine) bool {
 
 // keepsInSnapshot reports whether a rewrite has left the node its own snapshot, and that covers an entry. An invented or
 // copied snapshot only has the same indexes.
-func (v View) keepsInSnapshot(r rewrite, n *node, entry *Machine) bool {
+func (v View) keepsInSnapshot(r diskRewrite, n *node, entry *Machine) bool {
 	if r.snapshot < entry.key.Index {
 		return false
 	}
@@ -94,7 +94,7 @@ func (v View) keepsInSnapshot(r rewrite, n *node, entry *Machine) bool {
 }
 
 // keepsInLog reports whether an entry is in the log that a rewrite has left on a node.
-func (v View) keepsInLog(r rewrite, n *node, entry *Machine) bool {
+func (v View) keepsInLog(r diskRewrite, n *node, entry *Machine) bool {
 	for c := range v.eachCopy(entry) {
 		if c.life.node == n && c.life.number == r.life && c.born > r.event {
 			return true
@@ -148,7 +148,7 @@ func (v View) departure(own MachineView) (first Departure) {
 	if backup := v.undoneOn(n, index, own.born); backup != nil {
 		consider(v.Of(backup).departs(LeftByBackup))
 	}
-	for _, restore := range append(v.firstInstalled(own), v.installed(n, index)...) {
+	for _, restore := range append(v.firstInstalled(own), v.installsCovering(n, index)...) {
 		if restore.born > own.born && v.isSentWithout(restore, own.Machine) {
 			consider(restore.departs(LeftBySnapshot))
 		}
@@ -160,7 +160,7 @@ func (v View) departure(own MachineView) (first Departure) {
 // the newest ones come long after the entry has left.
 func (v View) firstInstalled(own MachineView) (all []MachineView) {
 	restores := v.ByKindOn(catalog.Restore, own.Node())
-	later := restores[len(born(restores, own.born)):]
+	later := restores[len(bornBefore(restores, own.born)):]
 	for _, m := range later[:min(len(later), installsBack)] {
 		if r := v.Of(m); r.hasInstalled(own.key.Index) {
 			all = append(all, r)
@@ -173,7 +173,7 @@ func (v View) firstInstalled(own MachineView) (all []MachineView) {
 }
 
 // departs returns a departure at the machine's last move.
-func (m MachineView) departs(way Way) Departure {
+func (m MachineView) departs(way DepartureWay) Departure {
 	return Departure{Way: way, Event: int(m.lastMove()), Machine: m.ID()}
 }
 
@@ -192,12 +192,12 @@ func (v View) isSentWith(restore MachineView, entry *Machine, installs int) bool
 		return false
 	}
 
-	var room [8]copies
+	var room [8]nodeCopies
 	then := View{t: v.t, n: restore.born}
 	had := copiesOn(then.copiesOf(entry, room[:0]), from)
 
 	// A copy that is only stored is in no snapshot of the leader's own. But the leader may have got a snapshot itself.
 	gotSnapshot := func(r MachineView) bool { return r.born > had.newest.born }
-	mayHave := had == nil || had.committed || slices.ContainsFunc(then.installed(from, entry.key.Index), gotSnapshot)
-	return mayHave && then.has(from, entry, had, installs-1)
+	mayHave := had == nil || had.committed || slices.ContainsFunc(then.installsCovering(from, entry.key.Index), gotSnapshot)
+	return mayHave && then.stillHas(from, entry, had, installs-1)
 }

@@ -24,7 +24,7 @@ func (t *Timeline) appendDescription(b []byte, i int, real bool) []byte {
 	case sm.Log:
 		return appendAll(b, e.Node, " log ", e.Key, ": ", e.Text)
 	}
-	m := t.named(e.Machine)
+	m := t.machineOrStub(e.Machine)
 	if m == nil {
 		b = appendAll(b, e.Type.String(), " of operation ")
 		return strconv.AppendUint(b, uint64(e.Machine), 10)
@@ -56,7 +56,7 @@ func (t *Timeline) appendWhat(b []byte, m *Machine, e *sm.Event, real bool) []by
 		return human.AppendClip(append(b, ": "...), e.Text, reasonMax)
 	case sm.Linked:
 		b = append(b, "caused by "...)
-		if c := t.named(e.Other); c != nil {
+		if c := t.machineOrStub(e.Other); c != nil {
 			b = c.appendName(b)
 		} else {
 			b = strconv.AppendUint(append(b, "operation "...), uint64(e.Other), 10)
@@ -107,7 +107,7 @@ func (t *Timeline) What(i int, real bool, width int) string {
 	width = max(0, width-1)
 	e.Text, e.Key = human.Clip(e.Text, width), human.Clip(e.Key, width) // a value can have a million characters
 	b := make([]byte, 0, 128)
-	switch m := t.named(e.Machine); {
+	switch m := t.machineOrStub(e.Machine); {
 	case e.Type == sm.Note || e.Type == sm.Command:
 		b = appendAll(b, e.Type.String(), ": ", e.Text)
 	case e.Type == sm.Log:

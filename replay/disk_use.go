@@ -7,8 +7,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// use is a moment at which a node's raft began or stopped waiting for its disk, or for FSM.Snapshot.
-type use struct {
+// waitChange is a moment at which a node's raft began or stopped waiting for its disk, or for FSM.Snapshot.
+type waitChange struct {
 	at     sm.Time
 	waited sm.Time // in total, until then
 	open   int32   // operations from then on
@@ -26,12 +26,12 @@ func (t *Timeline) noteDisk(m *Machine, event uint32, change int32) {
 	addUse(&m.life.node.disk, t.now, event, change)
 }
 
-func addUse(uses *list[use], at sm.Time, event uint32, change int32) {
+func addUse(uses *appendList[waitChange], at sm.Time, event uint32, change int32) {
 	last, _ := lastItem(uses)
-	push(uses, use{at, last.waitedUntil(at), max(0, last.open+change), event})
+	push(uses, waitChange{at, last.waitedUntil(at), max(0, last.open+change), event})
 }
 
-func (u use) waitedUntil(at sm.Time) sm.Time {
+func (u waitChange) waitedUntil(at sm.Time) sm.Time {
 	if u.open > 0 {
 		return u.waited + at - u.at
 	}
@@ -44,7 +44,7 @@ func (v View) DiskTime(node string, from, to sm.Time) sm.Time {
 	if n == nil || from >= to {
 		return 0
 	}
-	uses := v.uses(&n.disk)
+	uses := v.waitChanges(&n.disk)
 	until := func(at sm.Time) sm.Time {
 		if i := usesUntil(uses, at); i > 0 {
 			return uses[i-1].waitedUntil(at)
@@ -54,12 +54,12 @@ func (v View) DiskTime(node string, from, to sm.Time) sm.Time {
 	return until(to) - until(from)
 }
 
-func (v View) uses(all *list[use]) []use {
-	return firstOf(items(all), v.n, func(u use) uint32 { return u.event })
+func (v View) waitChanges(all *appendList[waitChange]) []waitChange {
+	return firstOf(items(all), v.n, func(u waitChange) uint32 { return u.event })
 }
 
 // usesUntil returns how many uses are at or before a time.
-func usesUntil(uses []use, at sm.Time) int {
+func usesUntil(uses []waitChange, at sm.Time) int {
 	return sort.Search(len(uses), func(i int) bool { return uses[i].at > at })
 }
 
@@ -67,7 +67,7 @@ func usesUntil(uses []use, at sm.Time) int {
 func (v View) ByKindOn(kind AnyKind, node string) []*Machine { return v.on(kind.Name(), node) }
 
 // Pauses returns when the whole process of a node was paused, as far as that overlaps a time.
-func (v View) Pauses(node string, from, to sm.Time) (all Holds) {
+func (v View) Pauses(node string, from, to sm.Time) (all HoldPeriods) {
 	n := v.t.node(node)
 	if n == nil {
 		return nil
@@ -82,7 +82,7 @@ func (v View) Pauses(node string, from, to sm.Time) (all Holds) {
 			if !steps[i].value {
 				continue
 			}
-			pause := Hold{at(steps[i].event), to}
+			pause := HoldPeriod{at(steps[i].event), to}
 			if i+1 < len(steps) {
 				pause.To = at(steps[i+1].event)
 			} else if m := (lifeView{lives[k].value, v.n}).machine(); m.Known() && !m.Open() {

@@ -73,7 +73,7 @@ func (m MachineView) certainCopies(yield func(MachineView) bool) {
 }
 
 // createdRole returns the role of an entry that is CREATED. It stays there until its node applies it.
-func (m MachineView) createdRole() role {
+func (m MachineView) createdRole() entryRole {
 	if m.key != nil && m.key.Index <= (lifeView{m.life, m.n}).commit() {
 		return roleCommitted
 	}

@@ -9,23 +9,23 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// elector derives the logs that one node can vote with.
-type elector struct {
+// voterLogs derives the logs that one node can vote with.
+type voterLogs struct {
 	NodeState
 	v      View
 	life   lifeView         // zero if it has never started
 	first  *firstLog        // nil once it has read its log
-	entry  stake            // in question, or zero
+	entry  entryAtRisk      // in question, or zero
 	stored catalog.Position // see endOnDisk
 }
 
-func (v View) elector(node string, entry stake) elector {
-	e := elector{NodeState: v.Node(node), v: v, life: v.life(node), first: v.firstLog(node), entry: entry}
+func (v View) voterLogs(node string, entry entryAtRisk) voterLogs {
+	e := voterLogs{NodeState: v.Node(node), v: v, life: v.life(node), first: v.firstLog(node), entry: entry}
 	e.stored = e.endOnDisk()
 	return e
 }
 
-func (e elector) node() election.Node {
+func (e voterLogs) node() election.Node {
 	newest, fallback := e.members()
 	logTo := func(end catalog.Position) election.Log {
 		has, _ := e.hasUpTo(end)
@@ -72,7 +72,7 @@ func (e elector) node() election.Node {
 
 // members returns the node's newest configuration, and the one before it if that can come back. A node that is starting has
 // those of the life that wrote its log. Both are nil for an empty disk.
-func (e elector) members() (newest, fallback *Members) {
+func (e voterLogs) members() (newest, fallback *Members) {
 	switch isEmbedded := e.v.clusterLine() != nil; {
 	case e.first != nil && e.stored.Index > 0:
 		return &e.v.clusterLine().first, nil
@@ -80,8 +80,8 @@ func (e elector) members() (newest, fallback *Members) {
 		return nil, nil
 	}
 
-	if e.life.life != nil {
-		disk := e.life.disk()
+	if e.life.nodeLife != nil {
+		disk := e.life.lifeOnDisk()
 		newest = disk.membersNow()
 		fallback = stepAt(&disk.members.committed, e.v.n)
 	}
@@ -95,11 +95,11 @@ func (e elector) members() (newest, fallback *Members) {
 }
 
 // lacksEntryOf reports whether a configuration is only in memory. A leader also uses one that it has failed to store.
-func (e elector) lacksEntryOf(m *Members) bool {
-	if m == nil || e.life.life == nil || m.Index <= max(e.Snapshot, 1) {
+func (e voterLogs) lacksEntryOf(m *Members) bool {
+	if m == nil || e.life.nodeLife == nil || m.Index <= max(e.Snapshot, 1) {
 		return false
 	}
-	stored := e.life.slot(m.Index)
+	stored := e.life.entryAt(m.Index)
 	return m.Index > e.Last || stored != nil && !isConfiguration(stored)
 }
 
@@ -109,7 +109,7 @@ func isConfiguration(entry *Machine) bool {
 }
 
 // configBetween returns the newest configuration in the last write, after one index and up to another.
-func (e elector) configBetween(after, last uint64, otherwise election.Config) election.Config {
+func (e voterLogs) configBetween(after, last uint64, otherwise election.Config) election.Config {
 	first := max(after, last-min(last, bounds.BatchMax)) + 1
 	var room [64]*Machine
 	for _, entry := range slices.Backward(e.v.AppendLog(room[:0], e.Name, first, last)) {
@@ -124,7 +124,7 @@ func (e elector) configBetween(after, last uint64, otherwise election.Config) el
 }
 
 // endOnDisk returns the end of the log without the entries that are still being written.
-func (e elector) endOnDisk() catalog.Position {
+func (e voterLogs) endOnDisk() catalog.Position {
 	switch span := e.v.LogSpan(e.Name); {
 	case e.first != nil && !e.first.unknown:
 		return e.first.end()
@@ -144,11 +144,11 @@ const failuresBack = 16
 
 // endInMemory is RaftEnd, also where the probe has not reported a difference. It only compares indexes, and only after a
 // request has ended. But a write that reports an error never changes raft's memory.
-func (e elector) endInMemory() catalog.Position {
+func (e voterLogs) endInMemory() catalog.Position {
 	then := e.v
 	agreesWithDisk := e.RaftLast == 0 && e.v.beforeReplacing(e.Name).n == e.v.n
 	for write := range e.v.Recent(catalog.Append, e.Name, failuresBack) {
-		if write.life != e.life.life || write.StateName() == catalog.Done || !e.v.t.IsLoaded(write.BornEvent()) {
+		if write.life != e.life.nodeLife || write.StateName() == catalog.Done || !e.v.t.IsLoaded(write.BornEvent()) {
 			break
 		}
 		then = e.v.t.At(write.BornEvent())
@@ -161,7 +161,7 @@ func (e elector) endInMemory() catalog.Position {
 	term, index := then.RaftEnd(e.Name)
 	switch {
 	case index == 0: // a window can lack the entry
-		return then.elector(e.Name, stake{}).stored
+		return then.voterLogs(e.Name, entryAtRisk{}).stored
 	case index < e.Snapshot:
 		return e.life.snapshot()
 	}
@@ -169,13 +169,13 @@ func (e elector) endInMemory() catalog.Position {
 }
 
 // hasUpTo reports whether the node's log has the entry if it ends at a position.
-func (e elector) hasUpTo(end catalog.Position) (has, known bool) {
+func (e voterLogs) hasUpTo(end catalog.Position) (has, known bool) {
 	switch at := e.entry.Position; {
 	case !e.entry.exists():
 		return false, true
 	case e.first != nil:
 		return e.first.termAt(at.Index) == at.Term, true
-	case e.life.life == nil, e.Unseen:
+	case e.life.nodeLife == nil, e.Unseen:
 		return false, true
 	case end.Index < at.Index || end.Term < at.Term, e.v.hasTwin(e.Name, e.entry.machine):
 		return false, true
@@ -194,12 +194,12 @@ func (e elector) hasUpTo(end catalog.Position) (has, known bool) {
 
 // isOverwritten reports whether another entry is in the entry's place. The end of the log can hide that, if it is left over from
 // a failed write.
-func (e elector) isOverwritten() bool {
-	return e.entry.machine != nil && e.life.life != nil && e.entry.Index > e.Snapshot && e.life.contradicts(e.entry.machine)
+func (e voterLogs) isOverwritten() bool {
+	return e.entry.machine != nil && e.life.nodeLife != nil && e.entry.Index > e.Snapshot && e.life.contradicts(e.entry.machine)
 }
 
 // isKnown reports whether the events say if the node has the entry.
-func (e elector) isKnown() bool {
+func (e voterLogs) isKnown() bool {
 	isUnread := e.v.t.Records().LogsAsFound && e.Up && e.Last == 0 && e.life.membersNow() == nil // a real server that is starting
 	if e.Unseen || isUnread || e.first != nil && e.first.unknown {
 		return false
@@ -208,8 +208,8 @@ func (e elector) isKnown() bool {
 	return known
 }
 
-// committed returns the newest entry that the node knows to be committed. Its term is 0 if the events do not say.
-func (e elector) committed() catalog.Position {
+// newestCommitted returns the newest entry that the node knows to be committed. Its term is 0 if the events do not say.
+func (e voterLogs) newestCommitted() catalog.Position {
 	if e.Commit <= e.Snapshot {
 		return catalog.Position{Term: e.SnapTerm, Index: e.Snapshot}
 	}
@@ -217,15 +217,15 @@ func (e elector) committed() catalog.Position {
 }
 
 // termAt also knows the entries that a window has forgotten. It returns 0 if the events do not say.
-func (e elector) termAt(index uint64) uint64 {
+func (e voterLogs) termAt(index uint64) uint64 {
 	switch {
 	case e.first != nil:
 		return e.first.termAt(index)
-	case e.life.life == nil:
+	case e.life.nodeLife == nil:
 		return 0
 	}
 
-	if stored := e.life.slot(index); stored != nil {
+	if stored := e.life.entryAt(index); stored != nil {
 		return stored.key.Term
 	}
 	return e.life.forgottenTerm(index)

@@ -12,16 +12,16 @@ import (
 
 // Electorate returns the logs of all nodes, and which of them have an entry. That may be nil.
 func (v View) Electorate(entry *Machine) *election.Cluster {
-	return v.electorate(stakeOf(v.t.own(entry)))
+	return v.electorate(entryAtRiskOf(v.t.own(entry)))
 }
 
 // Terms returns a node's log, also before its first start. A term is 0 if the events do not say.
 func (v View) Terms(node string) func(index uint64) (term uint64) {
-	return v.elector(node, stake{}).termAt
+	return v.voterLogs(node, entryAtRisk{}).termAt
 }
 
 // electorate returns all nodes as they bear on an entry, which may be zero.
-func (v View) electorate(entry stake) *election.Cluster {
+func (v View) electorate(entry entryAtRisk) *election.Cluster {
 	members := v.Configuration()
 	roster := v.Roster()
 	c := &election.Cluster{Nodes: make([]election.Node, 0, len(roster)), Incomplete: members.Newest == nil || v.Missing() > 0}
@@ -34,12 +34,12 @@ func (v View) electorate(entry stake) *election.Cluster {
 
 	var newestTerm uint64
 	for _, name := range withNodes(slices.Clip(roster), voters...) {
-		e := v.elector(name, entry)
+		e := v.voterLogs(name, entry)
 		c.Nodes = append(c.Nodes, e.withPower(e.node()))
 		if slices.Contains(voters, name) && !e.isKnown() {
 			c.Incomplete = true
 		}
-		if committed := e.committed(); committed.Compare(c.Committed) > 0 {
+		if committed := e.newestCommitted(); committed.Compare(c.Committed) > 0 {
 			c.Committed = committed
 		}
 		newestTerm = max(newestTerm, e.Term)
@@ -59,7 +59,7 @@ func (v View) electorate(entry stake) *election.Cluster {
 
 // rivalRequests returns the logs of later leaders without an entry, as long as their requests or the truncations for them are in
 // flight. By now, the sender may have another log.
-func (v View) rivalRequests(entry stake) (logs []election.Log) {
+func (v View) rivalRequests(entry entryAtRisk) (logs []election.Log) {
 	for _, kind := range []*sm.Kind{catalog.AppendRPC, catalog.AppendFollower} {
 		for _, request := range v.Unfinished(kind) {
 			term := request.Number(catalog.AttrTerm)
@@ -68,7 +68,7 @@ func (v View) rivalRequests(entry stake) (logs []election.Log) {
 			}
 
 			sender, _, _ := request.Ends()
-			if log := v.t.At(request.BornEvent()).elector(sender, entry).node().Written; !log.Has {
+			if log := v.t.At(request.BornEvent()).voterLogs(sender, entry).node().Written; !log.Has {
 				logs = append(logs, log)
 			}
 		}
@@ -78,7 +78,7 @@ func (v View) rivalRequests(entry stake) (logs []election.Log) {
 
 // rivalCampaigns returns the logs that candidates without an entry get if they win. A voter that has the entry now may have
 // granted its vote earlier, and then got the entry in an even later term.
-func (v View) rivalCampaigns(c *election.Cluster, entry stake) (logs []election.Log) {
+func (v View) rivalCampaigns(c *election.Cluster, entry entryAtRisk) (logs []election.Log) {
 	for _, campaign := range v.Unfinished(catalog.Election) {
 		log := c.Node(campaign.Node()).Written
 		term := v.Node(campaign.Node()).Term
@@ -87,7 +87,7 @@ func (v View) rivalCampaigns(c *election.Cluster, entry stake) (logs []election.
 		}
 
 		mayHaveGranted := func(voter string) bool {
-			then := v.t.At(campaign.BornEvent()).elector(voter, entry).node()
+			then := v.t.At(campaign.BornEvent()).voterLogs(voter, entry).node()
 			return !c.Node(voter).Keeps() || v.Node(voter).Term > term && !then.Keeps()
 		}
 		if log.Config.Majority(mayHaveGranted) {
@@ -100,7 +100,7 @@ func (v View) rivalCampaigns(c *election.Cluster, entry stake) (logs []election.
 
 // isSafe reports whether an entry, which may be nil, can no longer be lost.
 func (v View) isSafe(entry *Machine) bool {
-	return entry != nil && v.electorate(stakeOf(entry)).Safety().Risk == election.Safe
+	return entry != nil && v.electorate(entryAtRiskOf(entry)).Safety().Risk == election.Safe
 }
 
 // config returns the zero value for nil.

@@ -28,8 +28,8 @@ func (v View) TrustsCommits() bool {
 func (v View) HasLostStorage() bool { return len(v.PowerCuts()) > 0 || v.Rewrites() > 0 }
 
 // withPower adds what a power cut would do to a node, or has done.
-func (e elector) withPower(n election.Node) election.Node {
-	if e.v.allCaches() == nil || e.life.life == nil {
+func (e voterLogs) withPower(n election.Node) election.Node {
+	if e.v.allCaches() == nil || e.life.nodeLife == nil {
 		return n
 	}
 	n.HasOldTerm = len(e.v.PowerCuts()) > 0 && e.Term > 0 && e.Term < max(e.stored.Term, e.SnapTerm)
@@ -54,14 +54,14 @@ func (e elector) withPower(n election.Node) election.Node {
 	return n
 }
 
-// durableMembers is elector.members for what a power cut leaves. The node's snapshot, which ends at an index, can have newer ones.
-func (v View) durableMembers(node string, cache rules.Cache, snapshot uint64) (newest, fallback *Members) {
-	newest, fallback = View{t: v.t, n: uint32(cache.Since)}.elector(node, stake{}).members()
+// durableMembers is voterLogs.members for what a power cut leaves. The node's snapshot, which ends at an index, can have newer ones.
+func (v View) durableMembers(node string, cache rules.DiskCache, snapshot uint64) (newest, fallback *Members) {
+	newest, fallback = View{t: v.t, n: uint32(cache.Since)}.voterLogs(node, entryAtRisk{}).members()
 	if newest.config().Index > max(cache.Durable.End.Index, snapshot) {
 		newest = fallback
 	}
 
-	latest, before := v.elector(node, stake{}).members()
+	latest, before := v.voterLogs(node, entryAtRisk{}).members()
 	for _, m := range []*Members{latest, before} {
 		if index := m.config().Index; newest.config().Index < index && index <= snapshot {
 			return m, m
@@ -70,8 +70,8 @@ func (v View) durableMembers(node string, cache rules.Cache, snapshot uint64) (n
 	return newest, fallback
 }
 
-// reelection is a won election for a term that some node had reached, and then forgotten.
-type reelection struct {
+// repeatedElection is a won election for a term that some node had reached, and then forgotten.
+type repeatedElection struct {
 	machine *Machine
 	event   uint32
 	terms   catalog.Range // from its own to the highest forgotten one
@@ -91,12 +91,12 @@ func (v View) reusedTerms(term uint64) (terms catalog.Range, ok bool) {
 // noteWin handles an election that is won.
 func (t *Timeline) noteWin(m *Machine, event uint32) {
 	if terms, ok := (View{t: t, n: event}).reusedTerms(catalog.ParseLabel(m.Subject()).Term); ok {
-		push(&t.caches.reelections, reelection{m, event, terms})
+		push(&t.caches.reelections, repeatedElection{m, event, terms})
 	}
 }
 
 // isInDoubt reports whether power cuts can still take an entry, however many logs have it.
-func (v View) isInDoubt(entry stake) bool {
+func (v View) isInDoubt(entry entryAtRisk) bool {
 	if v.hasLateRival(entry) {
 		return true
 	}
@@ -105,7 +105,7 @@ func (v View) isInDoubt(entry stake) bool {
 
 // isInReusedTerm reports whether an entry's term and index may also be those of another entry.
 func (v View) isInReusedTerm(entry catalog.Position) bool {
-	return slices.ContainsFunc(items(&v.t.caches.reelections), func(r reelection) bool { return r.event < v.n && r.terms.Has(entry.Term) })
+	return slices.ContainsFunc(items(&v.t.caches.reelections), func(r repeatedElection) bool { return r.event < v.n && r.terms.Has(entry.Term) })
 }
 
 // mayReuseTerm reports whether that can still come about by votes that are in flight.

@@ -17,15 +17,15 @@ import (
 // The same goes for an entry of an earlier term that n1 has replicated.
 
 // hasLateRival reports whether a candidate without an entry can still win its running campaign, with a voter that votes twice.
-func (v View) hasLateRival(entry stake) bool {
+func (v View) hasLateRival(entry entryAtRisk) bool {
 	if !entry.exists() || len(v.allCaches()) == 0 {
 		return false
 	}
 	return slices.ContainsFunc(v.Unfinished(catalog.Election), func(campaign MachineView) bool { return v.isLateRival(campaign, entry) })
 }
 
-func (v View) isLateRival(campaign MachineView, entry stake) bool {
-	rival := v.elector(campaign.Node(), entry)
+func (v View) isLateRival(campaign MachineView, entry entryAtRisk) bool {
+	rival := v.voterLogs(campaign.Node(), entry)
 	log := rival.node().Written
 	if campaign.StateName() != catalog.Voting || rival.Term < entry.Term || log.Has {
 		return false
@@ -42,7 +42,7 @@ func (v View) isLateRival(campaign MachineView, entry stake) bool {
 
 // mayCountVote reports whether a campaign without an entry has a node's vote, or may still get it. Raft asks each voter only
 // once (raft.go, electSelf).
-func (v View) mayCountVote(campaign MachineView, voter string, entry stake) bool {
+func (v View) mayCountVote(campaign MachineView, voter string, entry entryAtRisk) bool {
 	if request := campaign.voteRequestTo(voter); request.Known() {
 		if !request.Open() {
 			return request.StateName() == catalog.Done
@@ -52,7 +52,7 @@ func (v View) mayCountVote(campaign MachineView, voter string, entry stake) bool
 		}
 	}
 
-	e := v.elector(voter, entry)
+	e := v.voterLogs(voter, entry)
 	node := e.withPower(e.node())
 	return !node.Keeps()
 }

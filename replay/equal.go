@@ -6,8 +6,8 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// difference is where two nodes differ. The zero value means that no node is up.
-type difference struct {
+// nodeDifference is where two nodes differ. The zero value means that no node is up.
+type nodeDifference struct {
 	a, b    lifeView
 	index   uint64
 	terms   [2]uint64   // at index; 0: no entry
@@ -25,21 +25,21 @@ func (v View) LogsEqual() (equal bool, why string) {
 	return false, d.inLogs()
 }
 
-// Divergence is where the logs of two nodes diverge, as raft sees it: it only compares terms.
-type Divergence struct {
+// LogDivergence is where the logs of two nodes diverge, as raft sees it: it only compares terms.
+type LogDivergence struct {
 	Index uint64    // the first one at which they differ
 	Terms [2]uint64 // of the entries there; 0: no entry
 }
 
 // Divergence returns where the logs of two nodes diverge. It reports false if they are equal or if
 // a node is unknown.
-func (v View) Divergence(a, b string) (d Divergence, differ bool) {
+func (v View) Divergence(a, b string) (d LogDivergence, differ bool) {
 	x, y := v.life(a), v.life(b)
-	if x.life == nil || y.life == nil || !x.node.sameCluster(y.node) {
-		return Divergence{}, false
+	if x.nodeLife == nil || y.nodeLife == nil || !x.node.sameCluster(y.node) {
+		return LogDivergence{}, false
 	}
 	first, same := v.t.firstDifference(x, y, true)
-	return Divergence{first.index, first.terms}, !same
+	return LogDivergence{first.index, first.terms}, !same
 }
 
 // SameTermDifference returns the first entries of a and b, from index first to last, that have the
@@ -47,14 +47,14 @@ func (v View) Divergence(a, b string) (d Divergence, differ bool) {
 // are none.
 func (v View) SameTermDifference(a, b string, first, last uint64) (x, y *Machine) {
 	l, m := v.life(a), v.life(b)
-	if l.life == nil || m.life == nil {
+	if l.nodeLife == nil || m.nodeLife == nil {
 		return nil, nil
 	}
 	for _, index := range items(&v.t.twins) {
 		if index < first || index > last || x != nil && index >= x.key.Index {
 			continue
 		}
-		if e, f := l.slot(index), m.slot(index); e != nil && f != nil && e.key.Term == f.key.Term && !e.sameContents(f) {
+		if e, f := l.entryAt(index), m.entryAt(index); e != nil && f != nil && e.key.Term == f.key.Term && !e.sameContents(f) {
 			x, y = e, f
 		}
 	}
@@ -72,44 +72,44 @@ func (t *Timeline) noteTwin(m *Machine) {
 }
 
 // membersEqual compares all members that are up with the first one.
-func (v View) membersEqual(same func(a, b lifeView) (difference, bool)) (d difference, equal bool) {
+func (v View) membersEqual(same func(a, b lifeView) (nodeDifference, bool)) (d nodeDifference, equal bool) {
 	var first lifeView
 	for l := range v.eachMember {
 		if !l.up() {
 			continue
 		}
-		if first.life == nil {
+		if first.nodeLife == nil {
 			first = l
 		} else if d, equal = same(first, l); !equal {
 			return d, false
 		}
 	}
-	return difference{}, first.life != nil
+	return nodeDifference{}, first.nodeLife != nil
 }
 
 // sameLog is sameEntries, but looks at the ends first: logs that differ mostly differ there.
-func (t *Timeline) sameLog(a, b lifeView) (d difference, same bool) {
+func (t *Timeline) sameLog(a, b lifeView) (d nodeDifference, same bool) {
 	if x, y := a.last(), b.last(); x != nil && y != nil && x.key.Term != 0 && y.key.Term != 0 {
 		i, j := x.key.Index, y.key.Index
 		if i == j && x.key.Term != y.key.Term || i < j && j > a.covered() || j < i && i > b.covered() {
-			return difference{a: a, b: b}, false
+			return nodeDifference{a: a, b: b}, false
 		}
 	}
 	return t.sameEntries(a, b)
 }
 
 // sameEntries compares the terms and contents of two logs.
-func (t *Timeline) sameEntries(a, b lifeView) (d difference, same bool) {
+func (t *Timeline) sameEntries(a, b lifeView) (d nodeDifference, same bool) {
 	return t.firstDifference(a, b, false)
 }
 
 // firstDifference compares two logs. It skips the range that an earlier comparison found equal.
-func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference, same bool) {
-	d = difference{a: a, b: b}
-	known, ok := t.agreement(a.disk(), b.disk())
+func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d nodeDifference, same bool) {
+	d = nodeDifference{a: a, b: b}
+	known, ok := t.agreement(a.lifeOnDisk(), b.lifeOnDisk())
 	var from, to uint64 // the logs are equal from one index to another; to is 0 if they are not yet
 	if !termsOnly {
-		defer func() { keepAgreed(a.disk(), b.disk(), from, to) }()
+		defer func() { keepAgreed(a.lifeOnDisk(), b.lifeOnDisk(), from, to) }()
 	}
 	unseen, hasUnseen := forgottenDifference(a, b)
 	x, y := a.entries(), b.entries()
@@ -162,10 +162,10 @@ func (t *Timeline) firstDifference(a, b lifeView, termsOnly bool) (d difference,
 	if hasUnseen {
 		return unseen, false
 	}
-	if i, j := a.reach(), b.reach(); i != j {
-		return difference{a: a, b: b, index: min(i, j) + 1}, false
+	if i, j := a.lastCoveredIndex(), b.lastCoveredIndex(); i != j {
+		return nodeDifference{a: a, b: b, index: min(i, j) + 1}, false
 	}
-	return difference{}, true
+	return nodeDifference{}, true
 }
 
 // covers reports whether a snapshot replaces what the log has at index. That may be nothing, or an
@@ -179,21 +179,23 @@ func (l lifeView) covers(next *Machine, index uint64) bool {
 	return index < l.snapshot().Index && MachineView{next, l.n}.role() == roleReplaced
 }
 
-// reach returns the last index of the log or of the snapshot before it.
-func (l lifeView) reach() uint64 { return max(l.end().Index, l.covered(), l.untracked().Last) }
+// lastCoveredIndex returns the last index of the log or of the snapshot before it.
+func (l lifeView) lastCoveredIndex() uint64 {
+	return max(l.end().Index, l.covered(), l.untracked().Last)
+}
 
-func (d difference) inLogs() string {
+func (d nodeDifference) inLogs() string {
 	switch {
-	case d.a.life == nil:
+	case d.a.nodeLife == nil:
 		return "no node is up"
 	case d.entries[0] != nil:
 		return fmt.Sprintf("entry %d/%d is %s on %s, and %s on %s", d.terms[0], d.index,
 			human.Clip(d.entries[0].label, aboutMax), d.a.node.name, human.Clip(d.entries[1].label, aboutMax), d.b.node.name)
 	case d.terms == [2]uint64{}: // one of them has it in a snapshot
-		if d.a.reach() < d.index {
+		if d.a.lastCoveredIndex() < d.index {
 			d.a, d.b = d.b, d.a
 		}
-		return fmt.Sprintf("%s has a snapshot up to entry %d, the log of %s ends at %d", d.a.node.name, d.a.reach(), d.b.node.name, d.b.reach())
+		return fmt.Sprintf("%s has a snapshot up to entry %d, the log of %s ends at %d", d.a.node.name, d.a.lastCoveredIndex(), d.b.node.name, d.b.lastCoveredIndex())
 	case d.terms[0] == 0:
 		return fmt.Sprintf("%s has entry %d/%d, %s has none at that index", d.b.node.name, d.terms[1], d.index, d.a.node.name)
 	case d.terms[1] == 0:
@@ -211,14 +213,14 @@ func (v View) HashesEqual() (equal bool, why string) {
 	switch {
 	case equal:
 		return true, ""
-	case d.a.life == nil:
+	case d.a.nodeLife == nil:
 		return false, "no node is up"
 	}
 	return false, d.a.contents() + ", " + d.b.contents()
 }
 
-func sameHash(a, b lifeView) (d difference, same bool) {
-	return difference{a: a, b: b}, a.hash() == b.hash()
+func sameHash(a, b lifeView) (d nodeDifference, same bool) {
+	return nodeDifference{a: a, b: b}, a.hash() == b.hash()
 }
 
 // contents describes the contents of the FSM.

@@ -22,7 +22,7 @@ func (t *Timeline) Excerpt(extend func() error) (keyframe.Excerpt, error) {
 
 	v := t.At(t.Events())
 	past = append(past, v.pastOfApplied(from)...)
-	x := keyframe.Excerpt{From: from, To: v.Events(), Past: t.carried(past)}
+	x := keyframe.Excerpt{From: from, To: v.Events(), Past: t.carriedEvents(past)}
 	for _, at := range v.Commands() {
 		if t.CommandAt(int(at)).Refused {
 			x.Refused = append(x.Refused, int(at))
@@ -67,7 +67,7 @@ func (v View) pastOfApplied(from int) (past []uint32) {
 }
 
 // stepsFrom returns the step that holds at a position, and the later ones.
-func stepsFrom[T any](steps *list[step[T]], position int) []step[T] {
+func stepsFrom[T any](steps *appendList[valueStep[T]], position int) []valueStep[T] {
 	all := items(steps)
 	for len(all) > 1 && int(all[1].event) < position {
 		all = all[1:]
@@ -75,7 +75,7 @@ func stepsFrom[T any](steps *list[step[T]], position int) []step[T] {
 	return all
 }
 
-func allStepsFrom[T, S any](lists map[string]*list[step[T]], position int, stored func(T) S) map[string][]keyframe.Step[S] {
+func allStepsFrom[T, S any](lists map[string]*appendList[valueStep[T]], position int, stored func(T) S) map[string][]keyframe.Step[S] {
 	all := map[string][]keyframe.Step[S]{}
 	for name, steps := range lists {
 		for _, s := range stepsFrom(steps, position) {
@@ -89,7 +89,7 @@ func allStepsFrom[T, S any](lists map[string]*list[step[T]], position int, store
 func (t *Timeline) restoreExcerpt(x keyframe.Excerpt) {
 	for _, f := range x.Lives {
 		l := View{t: t, n: uint32(f.Events)}.life(f.Node)
-		if l.life == nil {
+		if l.nodeLife == nil {
 			continue
 		}
 		spliceSteps(l.indexSteps(), f.Indexes, x.To, itself)
@@ -100,11 +100,11 @@ func (t *Timeline) restoreExcerpt(x keyframe.Excerpt) {
 }
 
 // spliceSteps replaces the steps of some lists with the result of allStepsFrom, up to a position.
-func spliceSteps[T, S any](lists map[string]*list[step[T]], all map[string][]keyframe.Step[S], end int, value func(S) T) {
+func spliceSteps[T, S any](lists map[string]*appendList[valueStep[T]], all map[string][]keyframe.Step[S], end int, value func(S) T) {
 	for name, steps := range lists {
 		old := items(steps)
 		exact := all[name]
-		*steps = list[step[T]]{}
+		*steps = appendList[valueStep[T]]{}
 
 		for _, s := range old {
 			if len(exact) > 0 && int(s.event) < exact[0].Event {

@@ -19,7 +19,7 @@ func (v View) Fate(entry *Machine) string {
 // fate returns what became of an entry, considering its copies on all nodes and in all lives. A
 // node that committed or applied it only counts while it still has it.
 func (v View) fate(entry *Machine) string {
-	var had history // of all copies
+	var had entryHistory // of all copies
 	alive := false
 	for c := range v.eachCopy(entry) {
 		had.add(c)
@@ -45,7 +45,7 @@ func (v View) fate(entry *Machine) string {
 				return now
 			}
 		}
-		if now := v.settled(entry); now != "" {
+		if now := v.survivingFate(entry); now != "" {
 			return now
 		}
 	}
@@ -111,7 +111,7 @@ func (v View) CommittedInstead(entry *Machine) *Machine {
 // staysCommitted reports whether a committed entry is still in force. Only a simulation lets users take one back, or
 // make raft commit one too early.
 func (v View) staysCommitted(entry *Machine) bool {
-	return v.t.Joined() || v.settled(entry) != "" && !v.majorityLacks(entry) && !v.isCommittedTooEarly(entry)
+	return v.t.Joined() || v.survivingFate(entry) != "" && !v.majorityLacks(entry) && !v.isCommittedTooEarly(entry)
 }
 
 // excludes reports whether no log can have both m and an entry at the same or a higher index. Terms
@@ -130,26 +130,26 @@ func (v View) majorityLacks(entry *Machine) bool {
 	if members == nil {
 		return false
 	}
-	var room [8]copies
+	var room [8]nodeCopies
 	all, lack := v.copiesOf(entry, room[:0]), 0
 	for _, name := range members.Voters {
-		if l := v.life(name); l.life != nil && l.hasStarted() && !v.has(l.node, entry, copiesOn(all, l.node), installsMax) {
+		if l := v.life(name); l.nodeLife != nil && l.hasStarted() && !v.stillHas(l.node, entry, copiesOn(all, l.node), installsMax) {
 			lack++
 		}
 	}
 	return lack >= election.Majority(len(members.Voters))
 }
 
-// history is what happened to an entry so far.
-type history struct{ stored, committed, applied, removed, overwritten, replaced, failed bool }
+// entryHistory is what happened to an entry so far.
+type entryHistory struct{ stored, committed, applied, removed, overwritten, replaced, failed bool }
 
-func (m MachineView) history() (h history) {
+func (m MachineView) history() (h entryHistory) {
 	h.add(m)
 	return h
 }
 
 // add adds what happened to one copy of the entry.
-func (h *history) add(m MachineView) {
+func (h *entryHistory) add(m MachineView) {
 	replaced := false // this copy
 	for _, event := range m.events() {
 		w := m.row(event)
@@ -205,21 +205,21 @@ func (m MachineView) reachedDisk() bool {
 	return disk.Known() && (disk.DoneAnyway() || m.t().Records().WritesOutliveCrash && disk.State() == catalog.AppendWriting)
 }
 
-// copies is what a node did with its copies of an entry since it last removed one.
-type copies struct {
+// nodeCopies is what a node did with its copies of an entry since it last removed one.
+type nodeCopies struct {
 	node    *node
 	newest  MachineView
 	removed bool // a copy was removed; older ones do not count
 	gone    bool // that was the newest one
-	history
+	entryHistory
 }
 
 // copiesOf returns what each node that ever had the entry did with it.
-func (v View) copiesOf(entry *Machine, all []copies) []copies {
+func (v View) copiesOf(entry *Machine, all []nodeCopies) []nodeCopies {
 	for c := range v.eachCopy(entry) {
 		h := copiesOn(all, c.life.node)
 		if h == nil {
-			all = append(all, copies{node: c.life.node, newest: c})
+			all = append(all, nodeCopies{node: c.life.node, newest: c})
 			h = &all[len(all)-1]
 		}
 		if r := c.role(); r == roleTruncated || r == roleOverwritten || r == roleFailed || v.isErased(entry, c.Machine) {
@@ -233,22 +233,22 @@ func (v View) copiesOf(entry *Machine, all []copies) []copies {
 	return all
 }
 
-// settled returns FateApplied or FateCommitted if some node did that and still has the entry.
+// survivingFate returns FateApplied or FateCommitted if some node did that and still has the entry.
 // Otherwise it returns "".
-func (v View) settled(entry *Machine) (fate string) {
-	var room [8]copies
+func (v View) survivingFate(entry *Machine) (fate string) {
+	var room [8]nodeCopies
 	all := v.copiesOf(entry, room[:0])
 	for i := range all {
-		if h := &all[i]; h.committed && v.has(h.node, entry, h, installsMax) {
+		if h := &all[i]; h.committed && v.stillHas(h.node, entry, h, installsMax) {
 			if h.applied {
 				return FateApplied
 			}
 			fate = FateCommitted
 		}
 	}
-	for _, r := range v.installed(nil, entry.key.Index) { // a node may have got it in a snapshot
+	for _, r := range v.installsCovering(nil, entry.key.Index) { // a node may have got it in a snapshot
 		n := r.life.node
-		if v.life(n.name).inUse(entry.key.Index) == nil && v.has(n, entry, copiesOn(all, n), installsMax) {
+		if v.life(n.name).inUse(entry.key.Index) == nil && v.stillHas(n, entry, copiesOn(all, n), installsMax) {
 			return FateApplied
 		}
 	}
@@ -256,8 +256,8 @@ func (v View) settled(entry *Machine) (fate string) {
 }
 
 // copiesOn returns the copies of a node, nil if it had none.
-func copiesOn(all []copies, n *node) *copies {
-	if i := slices.IndexFunc(all, func(c copies) bool { return c.node == n }); i >= 0 {
+func copiesOn(all []nodeCopies, n *node) *nodeCopies {
+	if i := slices.IndexFunc(all, func(c nodeCopies) bool { return c.node == n }); i >= 0 {
 		return &all[i]
 	}
 	return nil
@@ -267,11 +267,11 @@ func copiesOn(all []copies, n *node) *copies {
 // are looked at on the way.
 const installsMax = 8
 
-// has reports whether a node still has a committed entry, in its log or in its snapshot. c is what
+// stillHas reports whether a node still has a committed entry, in its log or in its snapshot. c is what
 // the node did with its copies, nil if it had none.
-func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
+func (v View) stillHas(n *node, entry *Machine, c *nodeCopies, installs int) bool {
 	l, index := v.life(n.name), entry.key.Index
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return false
 	}
 
@@ -282,11 +282,11 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 	}
 
 	var inLog bool
-	switch at := l.slot(index); {
+	switch at := l.entryAt(index); {
 	case at != nil && (MachineView{at, v.n}).role() != roleReplaced:
 		inLog = at.same(entry)
 	case at == nil && index > l.covered():
-		inLog = c != nil && !c.gone && c.newest.life != l.life && !l.hasRead() // it will find the entry on its disk
+		inLog = c != nil && !c.gone && c.newest.life != l.nodeLife && !l.hasRead() // it will find the entry on its disk
 	default:
 		return v.hasInSnapshot(n, entry, c, installs)
 	}
@@ -300,7 +300,7 @@ func (v View) has(n *node, entry *Machine, c *copies, installs int) bool {
 
 // stayReplaced reports whether a snapshot has replaced a copy, and the node has not committed the newest one since. A restart
 // reloads replaced entries, but that does not put them into the node's data.
-func (c *copies) stayReplaced() bool {
+func (c *nodeCopies) stayReplaced() bool {
 	if c == nil || !c.replaced {
 		return false
 	}
@@ -310,9 +310,9 @@ func (c *copies) stayReplaced() bool {
 
 // hasInSnapshot is has for a node with a snapshot in place of the entry. If that came from a leader after the node's own copies,
 // it has the entry if the leader had it.
-func (v View) hasInSnapshot(n *node, entry *Machine, c *copies, installs int) bool {
+func (v View) hasInSnapshot(n *node, entry *Machine, c *nodeCopies, installs int) bool {
 	index := entry.key.Index
-	r := v.installed(n, index)
+	r := v.installsCovering(n, index)
 	if undo := v.undoneOn(n, index, entry.born); undo != nil && (len(r) == 0 || r[0].born < undo.born) {
 		return false
 	}
@@ -336,9 +336,9 @@ func (l lifeView) hasRead() bool {
 	return forged
 }
 
-// installed returns the newest snapshots from leaders that cover an index, newest first. They are
+// installsCovering returns the newest snapshots from leaders that cover an index, newest first. They are
 // those of one node, or of all if n is nil.
-func (v View) installed(n *node, index uint64) (all []MachineView) {
+func (v View) installsCovering(n *node, index uint64) (all []MachineView) {
 	for r := range v.Recent(catalog.Restore, "", installsBack) {
 		if len(all) == installsMax {
 			break

@@ -13,7 +13,7 @@ func (t *Timeline) noteCommand(e *sm.Event, at uint32) {
 	c := t.ParseCommand(e.Text)
 	if !c.Class.Passive() && c.Class != grammar.WorkClass {
 		t.injected.Take(View{t: t, n: at}.meaningOf(c, e.At))
-		t.live.calm.command(e, c)
+		t.live.disturbances.command(e, c)
 	}
 
 	switch typed := c.Typed.(type) {

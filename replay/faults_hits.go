@@ -14,7 +14,7 @@ import (
 // noteHit handles the attribute catalog.AttrFault. m is nil if a long run has forgotten it.
 func (t *Timeline) noteHit(m *Machine, e *sm.Event, at uint32) {
 	f := faultOf(e.Text)
-	t.live.calm.hit(e, f)
+	t.live.disturbances.hit(e, f)
 
 	if f.By != "" && m != nil && m.model() == catalog.Entry {
 		if m.followsInBatch(m.life.hitBatch) {
@@ -32,15 +32,15 @@ func (m *Machine) followsInBatch(first *Machine) bool {
 }
 
 // selectedBy returns what a rule would have to select to hit the machine's operation.
-func (m MachineView) selectedBy() grammar.Ops {
+func (m MachineView) selectedBy() grammar.OpSelector {
 	kind := m.Kind().Name()
 	if from, to, ok := m.Ends(); ok {
-		return grammar.Ops{Kind: kind, From: from, To: to, Answers: catalog.IsMessage(m.model()) && m.StateName() != catalog.Sent}
+		return grammar.OpSelector{Kind: kind, From: from, To: to, Answers: catalog.IsMessage(m.model()) && m.StateName() != catalog.Sent}
 	}
 	if m.model() == catalog.Entry {
 		kind = grammar.FSM
 	}
-	return grammar.Ops{Kind: kind, Node: m.Node()}
+	return grammar.OpSelector{Kind: kind, Node: m.Node()}
 }
 
 // LastEffect returns when a spent fault that holds nothing stopped acting, or faultlist.Forever.

@@ -12,8 +12,8 @@ func findingOf(v rules.Violation, event uint32) keyframe.Finding {
 	return keyframe.Finding{Event: int(event), Violation: &v, Overridden: v.Overridden, App: v.App, Reason: v.Reason}
 }
 
-// found keeps a finding.
-func (t *Timeline) found(f keyframe.Finding) {
+// addFinding keeps a finding.
+func (t *Timeline) addFinding(f keyframe.Finding) {
 	push(&t.findings, f)
 	if f.Violation != nil {
 		v := *f.Violation
@@ -29,26 +29,26 @@ func (t *Timeline) found(f keyframe.Finding) {
 	}
 }
 
-// Know replaces the findings of Begin with a longer list.
-func (t *Timeline) Know(found []keyframe.Finding) {
+// SetKnownFindings replaces the findings of Begin with a longer list.
+func (t *Timeline) SetKnownFindings(found []keyframe.Finding) {
 	t.known = found[min(len(items(&t.findings)), len(found)):]
 }
 
-// recall keeps the known findings before a position.
-func (t *Timeline) recall(before int) {
+// addKnownFindings keeps the known findings before a position.
+func (t *Timeline) addKnownFindings(before int) {
 	for ; len(t.known) > 0 && t.known[0].Event < before; t.known = t.known[1:] {
-		t.found(t.known[0])
+		t.addFinding(t.known[0])
 	}
 }
 
-// recallOverdue is Reach for a timeline that checks no rules.
+// recallOverdue is Timeline.AdvanceTo for a timeline that checks no rules.
 func (t *Timeline) recallOverdue(now sm.Time) (broken bool) {
 	for ; len(t.known) > 0 && t.known[0].Event == t.rows.length; t.known = t.known[1:] {
 		v := t.known[0].Violation
 		if v == nil || !rules.IsLiveness(v.Rule) || v.At > now {
 			break
 		}
-		t.found(t.known[0])
+		t.addFinding(t.known[0])
 		t.overdue.Store(int64(v.At))
 		broken = true
 	}

@@ -42,10 +42,10 @@ func (v View) firstLog(node string) *firstLog {
 
 // hasEverRead reports whether this life or an earlier one has read the node's log.
 func (l lifeView) hasEverRead() bool {
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return false
 	}
-	disk := l.disk()
+	disk := l.lifeOnDisk()
 	return disk.number > 1 || disk.hasStarted() || disk.last() != nil
 }
 

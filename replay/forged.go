@@ -39,7 +39,7 @@ func (t *Timeline) forgedFirst(e *sm.Event, at uint32) {
 
 // ForgedLog returns the log that a user wrote to the disk of a node before its first start, until the node has read it.
 func (v View) ForgedLog(node string) catalog.ForgedLog {
-	if l := v.life(node); l.life != nil && l.disk().forged == nil {
+	if l := v.life(node); l.nodeLife != nil && l.lifeOnDisk().forged == nil {
 		return catalog.ForgedLog{}
 	}
 	return v.t.forgedBefore(node, v.n)

@@ -10,14 +10,14 @@ import (
 
 // forgottenLog has the entries of a log that a keyframe has left out. The node has applied them, and only their terms are known.
 type forgottenLog struct {
-	terms []keyframe.Terms          // at the keyframe, ascending
-	left  list[step[catalog.Range]] // those of them that are still in the log
+	terms []keyframe.Terms                     // at the keyframe, ascending
+	left  appendList[valueStep[catalog.Range]] // those of them that are still in the log
 
 	now []keyframe.Terms // at the newest event; for the writer
 }
 
 // forget makes the parts of a log forgotten that have no machines.
-func (g *log) forget(whole []keyframe.Terms) {
+func (g *logHistory) forget(whole []keyframe.Terms) {
 	known := g.now
 	for _, part := range whole {
 		for ; len(known) > 0 && known[0].index <= part.Last; known = known[1:] {
@@ -44,7 +44,7 @@ func (f *forgottenLog) show(event uint32) {
 
 // forgottenMoved updates the log after a forgotten entry entered a state. Its index is not known, but a compaction works from the
 // front, and all other removals from the back.
-func (l *life) forgottenMoved(to role, event uint32) {
+func (l *nodeLife) forgottenMoved(to entryRole, event uint32) {
 	all := l.log.forgotten.now
 	if len(all) == 0 || !to.gone() {
 		return
@@ -58,7 +58,7 @@ func (l *life) forgottenMoved(to role, event uint32) {
 }
 
 // dropForgotten removes the forgotten entries in a range at either end of them.
-func (g *log) dropForgotten(r catalog.Range, event uint32) {
+func (g *logHistory) dropForgotten(r catalog.Range, event uint32) {
 	f := &g.forgotten
 	if len(f.now) == 0 {
 		return
@@ -78,12 +78,12 @@ func (g *log) dropForgotten(r catalog.Range, event uint32) {
 		}
 	}
 	f.show(event)
-	g.ends(event)
+	g.noteEnds(event)
 }
 
 // forgottenTerm returns the term of the forgotten entry at an index, or 0.
 func (l lifeView) forgottenTerm(index uint64) uint64 {
-	l = l.disk()
+	l = l.lifeOnDisk()
 	all := l.log.forgotten.terms
 	i, _ := slices.BinarySearchFunc(all, index, func(part keyframe.Terms, index uint64) int { return cmp.Compare(part.Last, index) })
 	if i == len(all) || index < all[i].First || !stepAt(&l.log.forgotten.left, l.n).Has(index) {
@@ -94,7 +94,7 @@ func (l lifeView) forgottenTerm(index uint64) uint64 {
 
 // forgottenTerms returns the forgotten parts of the log.
 func (l lifeView) forgottenTerms() (parts []keyframe.Terms) {
-	l = l.disk()
+	l = l.lifeOnDisk()
 	left := stepAt(&l.log.forgotten.left, l.n)
 	for _, part := range l.log.forgotten.terms {
 		if part.First, part.Last = max(part.First, left.First), min(part.Last, left.Last); part.First <= part.Last {
@@ -129,18 +129,18 @@ func (l lifeView) logTerms() (parts []keyframe.Terms) {
 
 // forgottenDifference returns the first index at which two logs differ without a machine on either side. It can only be where a
 // part of one log begins or ends.
-func forgottenDifference(a, b lifeView) (first difference, differ bool) {
-	if len(a.disk().log.forgotten.terms)+len(b.disk().log.forgotten.terms) == 0 {
+func forgottenDifference(a, b lifeView) (first nodeDifference, differ bool) {
+	if len(a.lifeOnDisk().log.forgotten.terms)+len(b.lifeOnDisk().log.forgotten.terms) == 0 {
 		return first, false
 	}
 	for _, l := range [...]lifeView{a, b} {
-		borders := []uint64{l.covered() + 1, l.untracked().Last + 1, l.reach() + 1}
+		borders := []uint64{l.covered() + 1, l.untracked().Last + 1, l.lastCoveredIndex() + 1}
 		for _, part := range l.forgottenTerms() {
 			borders = append(borders, part.First, part.Last+1)
 		}
 		for _, index := range borders {
-			d := difference{a: a, b: b, index: index, terms: [2]uint64{a.forgottenTerm(index), b.forgottenTerm(index)}}
-			if d.terms[0] == d.terms[1] || differ && first.index < index || a.slot(index) != nil || b.slot(index) != nil {
+			d := nodeDifference{a: a, b: b, index: index, terms: [2]uint64{a.forgottenTerm(index), b.forgottenTerm(index)}}
+			if d.terms[0] == d.terms[1] || differ && first.index < index || a.entryAt(index) != nil || b.entryAt(index) != nil {
 				continue
 			}
 			if lacksA, lacksB := d.terms[0] == 0, d.terms[1] == 0; !(lacksA && a.covers(nil, index) || lacksB && b.covers(nil, index)) {

@@ -2,8 +2,8 @@ package replay
 
 import "raftscope/sm"
 
-// freeze says that a node was frozen or thawed, and when.
-type freeze struct {
+// freezeChange says that a node was frozen or thawed, and when.
+type freezeChange struct {
 	on bool
 	at sm.Time
 }
@@ -21,7 +21,7 @@ func (v View) FreezeExplains(m MachineView) bool {
 // isFrozen reports whether the node is frozen, or was frozen or thawed at this very time.
 func (v View) isFrozen(node string) bool {
 	l := v.life(node)
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return false
 	}
 	f := stepAt(&l.freezes, v.n)

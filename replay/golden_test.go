@@ -18,18 +18,18 @@ func TestTreeText(t *testing.T) {
 		t       *replay.Timeline
 		root    *replay.Machine
 		options replay.Options
-		style   replay.Style
+		style   replay.TreeStyle
 	}{
-		{"write", write, write.View().Exec(1).Machine, replay.Options{}, replay.Style{}},
-		{"write-moves", write, write.View().Exec(1).Machine, replay.Options{}, replay.Style{Moves: true}},
-		{"write-kinds", write, write.View().Exec(1).Machine, replay.Options{Kinds: []string{"append-follower"}}, replay.Style{}},
-		{"write-depth", write, write.View().Exec(1).Machine, replay.Options{Depth: 2}, replay.Style{}},
-		{"truncation", done, done.View().Nth(catalog.AppendFollower, 1).Machine, replay.Options{}, replay.Style{}},
-		{"truncation-real", done, done.View().Nth(catalog.AppendFollower, 1).Machine, replay.Options{}, replay.Style{Real: true, Moves: true}},
-		{"rejected", done, done.View().Nth(catalog.AppendRPC, 1).Machine, replay.Options{}, replay.Style{}},
-		{"failed", done, done.View().Exec(2).Machine, replay.Options{}, replay.Style{Moves: true}},
-		{"running", done, done.View().Exec(1).Machine, replay.Options{}, replay.Style{Moves: true}},
-		{"node", done, done.View().Nth(catalog.Node, 1).Machine, replay.Options{}, replay.Style{Moves: true}},
+		{"write", write, write.View().Exec(1).Machine, replay.Options{}, replay.TreeStyle{}},
+		{"write-moves", write, write.View().Exec(1).Machine, replay.Options{}, replay.TreeStyle{Moves: true}},
+		{"write-kinds", write, write.View().Exec(1).Machine, replay.Options{Kinds: []string{"append-follower"}}, replay.TreeStyle{}},
+		{"write-depth", write, write.View().Exec(1).Machine, replay.Options{Depth: 2}, replay.TreeStyle{}},
+		{"truncation", done, done.View().Nth(catalog.AppendFollower, 1).Machine, replay.Options{}, replay.TreeStyle{}},
+		{"truncation-real", done, done.View().Nth(catalog.AppendFollower, 1).Machine, replay.Options{}, replay.TreeStyle{Real: true, Moves: true}},
+		{"rejected", done, done.View().Nth(catalog.AppendRPC, 1).Machine, replay.Options{}, replay.TreeStyle{}},
+		{"failed", done, done.View().Exec(2).Machine, replay.Options{}, replay.TreeStyle{Moves: true}},
+		{"running", done, done.View().Exec(1).Machine, replay.Options{}, replay.TreeStyle{Moves: true}},
+		{"node", done, done.View().Nth(catalog.Node, 1).Machine, replay.Options{}, replay.TreeStyle{Moves: true}},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -44,7 +44,7 @@ func TestTreeText(t *testing.T) {
 
 func TestTreeJSON(t *testing.T) {
 	done := truncated(t, false).timeline()
-	for name, style := range map[string]replay.Style{"": {}, "-real": {Moves: true, Real: true}} {
+	for name, style := range map[string]replay.TreeStyle{"": {}, "-real": {Moves: true, Real: true}} {
 		var b strings.Builder
 		if err := done.View().Tree(done.View().Nth(catalog.AppendFollower, 1).Machine, replay.Options{}).JSON(&b, style); err != nil {
 			t.Fatal(err)

@@ -6,21 +6,21 @@ import (
 	"raftscope/sm"
 )
 
-// group holds the machines of one kind on one node. It can count those in a state at any event.
-type group struct {
+// machineGroup holds the machines of one kind on one node. It can count those in a state at any event.
+type machineGroup struct {
 	kind     *Kind
 	node     string
-	machines list[*Machine] // in order of birth
-	changes  list[change]
-	marks    list[int32]    // the tally before every changesPerMark-th change, one number per state
-	tally    []atomic.Int32 // machines per state at the newest event
+	machines appendList[*Machine] // in order of birth
+	changes  appendList[groupChange]
+	marks    appendList[int32] // the tally before every changesPerMark-th change, one number per state
+	tally    []atomic.Int32    // machines per state at the newest event
 
-	skipped   skipped
+	skipped   skippedMachines
 	forgotten []int // how many machines per state a keyframe has left out; nil without one
 }
 
-// change is a birth, which has no earlier state, or the entry into a state.
-type change struct {
+// groupChange is a birth, which has no earlier state, or the entry into a state.
+type groupChange struct {
 	event    uint32
 	from, to sm.State
 }
@@ -30,13 +30,13 @@ const (
 	changesPerMark = 64
 )
 
-func (g *group) change(event uint32, from, to sm.State) {
+func (g *machineGroup) change(event uint32, from, to sm.State) {
 	if len(items(&g.changes))%changesPerMark == 0 {
 		for i := range g.tally {
 			push(&g.marks, g.tally[i].Load())
 		}
 	}
-	push(&g.changes, change{event, from, to})
+	push(&g.changes, groupChange{event, from, to})
 	if from != noState {
 		g.tally[from].Add(-1)
 	}
@@ -44,7 +44,7 @@ func (g *group) change(event uint32, from, to sm.State) {
 }
 
 // count returns how many machines were in state s after n events.
-func (g *group) count(s sm.State, n uint32) int {
+func (g *machineGroup) count(s sm.State, n uint32) int {
 	if g.forgotten != nil {
 		return g.forgotten[s] + g.changed(s, n)
 	}
@@ -53,12 +53,12 @@ func (g *group) count(s sm.State, n uint32) int {
 
 // changed is count without the forgotten machines. It is negative if more of those have left the state than others are in it.
 // The writer stores a change before the tally. So if no change is too new, the tally is not too new either.
-func (g *group) changed(s sm.State, n uint32) int {
+func (g *machineGroup) changed(s sm.State, n uint32) int {
 	now := g.tally[s].Load()
 	if last, ok := lastItem(&g.changes); !ok || last.event < n {
 		return int(now)
 	}
-	changes := firstOf(items(&g.changes), n, func(c change) uint32 { return c.event })
+	changes := firstOf(items(&g.changes), n, func(c groupChange) uint32 { return c.event })
 	if len(changes) == 0 {
 		return 0
 	}
@@ -75,7 +75,7 @@ func (g *group) changed(s sm.State, n uint32) int {
 	return sum
 }
 
-// born returns the machines that were born before event n. They must be in order of birth.
-func born(machines []*Machine, n uint32) []*Machine {
+// bornBefore returns the machines that were born before event n. They must be in order of birth.
+func bornBefore(machines []*Machine, n uint32) []*Machine {
 	return firstOf(machines, n, func(m *Machine) uint32 { return m.born })
 }

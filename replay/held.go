@@ -18,7 +18,7 @@ type Held struct {
 	Machine *Machine
 	Since   sm.Time    // when it was held
 	By      string     // what holds it: "hand", "rule 2", "freeze n1", joined by commas
-	Waits   []*Machine // see View.waits
+	Waits   []*Machine // see View.waitersFor
 }
 
 // Held returns what is held, oldest first.
@@ -27,7 +27,7 @@ func (v View) Held() []Held {
 	for _, id := range v.t.held.set(v.n) {
 		m := v.Machine(sm.ID(id))
 		if since, held := m.held(); held {
-			out = append(out, Held{Machine: m.Machine, Since: since, By: m.Text(catalog.AttrHeldBy), Waits: v.waits(m)})
+			out = append(out, Held{Machine: m.Machine, Since: since, By: m.Text(catalog.AttrHeldBy), Waits: v.waitersFor(m)})
 		}
 	}
 	slices.SortFunc(out, func(a, b Held) int {
@@ -54,24 +54,24 @@ func (m MachineView) held() (since sm.Time, held bool) {
 }
 
 // holdsOrReleases reports whether one of the machine's events sets its attribute held.
-func (m MachineView) holdsOrReleases(w *row) bool {
+func (m MachineView) holdsOrReleases(w *eventRow) bool {
 	return w.typ == sm.Attributed && w.bits&rowIsText == 0 && m.t().strings.get(w.key) == catalog.AttrHeld
 }
 
 // Outlives reports whether a request stayed in the network when its sender went down, because it was held.
 func (m MachineView) Outlives() bool { return m.Number(catalog.AttrOutlives) != 0 }
 
-// Hold is a time in which a user held an operation, so it made no progress.
-type Hold struct{ From, To sm.Time }
+// HoldPeriod is a time in which a user held an operation, so it made no progress.
+type HoldPeriod struct{ From, To sm.Time }
 
-// Holds are the holds of an operation, the oldest first.
-type Holds []Hold
+// HoldPeriods are the holds of an operation, the oldest first.
+type HoldPeriods []HoldPeriod
 
 // holdsMax limits the holds of a machine. A hostile recording can have millions.
 const holdsMax = 64
 
 // Holds returns when a user held the machine's operation. A hold that was not released never ends.
-func (m MachineView) Holds() (all Holds) {
+func (m MachineView) Holds() (all HoldPeriods) {
 	held := false
 	for _, event := range m.events() {
 		w := m.row(event)
@@ -82,7 +82,7 @@ func (m MachineView) Holds() (all Holds) {
 		case now && !held && len(all) == holdsMax:
 			return all
 		case now && !held:
-			all = append(all, Hold{w.at, math.MaxInt64})
+			all = append(all, HoldPeriod{w.at, math.MaxInt64})
 		case !now && held:
 			all[len(all)-1].To = w.at
 		}
@@ -92,7 +92,7 @@ func (m MachineView) Holds() (all Holds) {
 }
 
 // Split divides a time into the parts in which the operation was held, and those in which it was not.
-func (h Holds) Split(from, to sm.Time, do func(from, to sm.Time, held bool)) {
+func (h HoldPeriods) Split(from, to sm.Time, do func(from, to sm.Time, held bool)) {
 	for _, hold := range h {
 		if hold.From >= to || hold.To <= from {
 			continue
@@ -113,9 +113,9 @@ func (h Holds) Split(from, to sm.Time, do func(from, to sm.Time, held bool)) {
 // waitsMax is how many machines waits looks at.
 const waitsMax = 256
 
-// waits returns what waits for m: the open machines that caused it, directly or not, nearest
+// waitersFor returns what waits for m: the open machines that caused it, directly or not, nearest
 // first. An apply also holds up the later entries of its node, and nothing on other nodes.
-func (v View) waits(m MachineView) (out []*Machine) {
+func (v View) waitersFor(m MachineView) (out []*Machine) {
 	seen := map[*Machine]bool{m.Machine: true}
 	queue := []MachineView{m}
 	isApply := m.model() == catalog.Entry
@@ -209,7 +209,7 @@ func (m MachineView) Hits() (all []catalog.Fault) {
 }
 
 // dividesWork reports whether one of the machine's events lies between two pieces of its work.
-func (m MachineView) dividesWork(w *row) bool {
+func (m MachineView) dividesWork(w *eventRow) bool {
 	if w.entersState() {
 		state := m.Kind().StateName(w.state)
 		return state == catalog.Answered || state == catalog.Applied

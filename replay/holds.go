@@ -6,9 +6,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// open counts the machines of these kinds that have not finished. Abandoned ones do not count:
+// countOpen counts the machines of these kinds that have not finished. Abandoned ones do not count:
 // they get no answer anymore.
-func (v View) open(kinds []*sm.Kind) (n int) {
+func (v View) countOpen(kinds []*sm.Kind) (n int) {
 	for _, kind := range kinds {
 		if k := v.t.Kind(kind.Name()); k != nil {
 			n += k.openings.count(v.n)
@@ -54,7 +54,7 @@ func ofKind(m MachineView, kind string) MachineView {
 
 func (v View) holdsLeader(c cond.Leader) bool {
 	if c.Node == "" {
-		return v.leads().life != nil
+		return v.agreedLeader().nodeLife != nil
 	}
 	return v.life(c.Node).leads()
 }
@@ -62,7 +62,7 @@ func (v View) holdsLeader(c cond.Leader) bool {
 func (v View) holdsIndex(c cond.Index) bool {
 	if c.Node != cond.AllNodes {
 		l := v.life(c.Node)
-		return l.life != nil && cond.Compare(l.mark(c.What), c.Op, c.N)
+		return l.nodeLife != nil && cond.Compare(l.comparedNumber(c.What), c.Op, c.N)
 	}
 	any := false
 	for l := range v.eachMember {
@@ -70,7 +70,7 @@ func (v View) holdsIndex(c cond.Index) bool {
 			continue
 		}
 		any = true
-		if !cond.Compare(l.mark(c.What), c.Op, c.N) {
+		if !cond.Compare(l.comparedNumber(c.What), c.Op, c.N) {
 			return false
 		}
 	}
@@ -99,8 +99,8 @@ func (m MachineView) attrCompares(key string, op cond.Op, with cond.Value) bool 
 	return cond.Compare(a.Num, op, with.Num)
 }
 
-// told returns what the client of m was told.
-func (v View) told(m MachineView) cond.Answer {
+// clientAnswer returns what the client of m was told.
+func (v View) clientAnswer(m MachineView) cond.Answer {
 	o := v.outcome(m)
 	switch {
 	case !o.Answered:
@@ -131,7 +131,7 @@ func (v View) holdsOrder(c cond.Order) bool {
 }
 
 // entered returns the event at which the step's machine last entered the step's state.
-func (v View) entered(s *cond.Step) (event int, at sm.Time, ok bool) {
+func (v View) entered(s *cond.OrderStep) (event int, at sm.Time, ok bool) {
 	m := v.Find(s.Machine)
 	if !m.Known() {
 		return 0, 0, false

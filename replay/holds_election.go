@@ -11,14 +11,14 @@ import (
 
 func (v View) holdsCanWin(c cond.CanWin) bool {
 	v = v.beforeRestarts()
-	all := v.electorate(stake{})
+	all := v.electorate(entryAtRisk{})
 	candidate := all.Candidate(c.Node)
 	return !all.Incomplete && (candidate.CanWin() || v.WinsByTornVote(candidate))
 }
 
-func (v View) sawCanWin(c cond.CanWin) string {
+func (v View) describeCanWin(c cond.CanWin) string {
 	v = v.beforeRestarts()
-	all := v.electorate(stake{})
+	all := v.electorate(entryAtRisk{})
 	if all.Incomplete {
 		return "the log of a voter is not known"
 	}
@@ -35,13 +35,13 @@ func (v View) sawCanWin(c cond.CanWin) string {
 
 func (v View) holdsSafe(c cond.Safe) bool {
 	v = v.beforeRestarts()
-	entry := v.stakeNamed(c.Machine)
+	entry := v.entryAtRiskNamed(c.Machine)
 	return entry.exists() && v.safety(entry).Risk == election.Safe && v.whyNothingIsSafe() == ""
 }
 
 // whyNothingIsSafe names a broken premise of the proof of safety, or returns "".
 func (v View) whyNothingIsSafe() string {
-	all := v.electorate(stake{})
+	all := v.electorate(entryAtRisk{})
 	for _, n := range all.Nodes {
 		if v.WinsByTornVote(all.Candidate(n.Name)) {
 			return "a torn vote can elect " + n.Name
@@ -53,11 +53,11 @@ func (v View) whyNothingIsSafe() string {
 	return ""
 }
 
-func (v View) sawSafe(c cond.Safe) string {
+func (v View) describeSafe(c cond.Safe) string {
 	v = v.beforeRestarts()
-	entry := v.stakeNamed(c.Machine)
+	entry := v.entryAtRiskNamed(c.Machine)
 	if !entry.exists() {
-		return v.saw(c.Machine, func(m MachineView) string { return m.Name() + " has no entry" })
+		return v.describeRef(c.Machine, func(m MachineView) string { return m.Name() + " has no entry" })
 	}
 
 	name := fmt.Sprintf("entry %d of term %d", entry.Index, entry.Term)
@@ -76,18 +76,18 @@ func (v View) sawSafe(c cond.Safe) string {
 	return name + " is not known to be safe"
 }
 
-// stakeNamed returns the entry that a reference names, or that of the call that it names. It is zero if there is none.
-func (v View) stakeNamed(r cond.Ref) stake {
+// entryAtRiskNamed returns the entry that a reference names, or that of the call that it names. It is zero if there is none.
+func (v View) entryAtRiskNamed(r cond.Ref) entryAtRisk {
 	m := v.Find(r)
 	switch {
 	case m.Known() && m.model() == catalog.Entry:
-		return stakeOf(m.Machine)
+		return entryAtRiskOf(m.Machine)
 	case m.Known():
-		return stakeOf(v.outcome(m).Entry)
-	case r.Form == cond.EntryAt && v.elector(r.Node, stake{}).termAt(r.Index) == r.Term:
-		return v.stakeAt(catalog.Position{Term: r.Term, Index: r.Index})
+		return entryAtRiskOf(v.outcome(m).Entry)
+	case r.Form == cond.EntryAt && v.voterLogs(r.Node, entryAtRisk{}).termAt(r.Index) == r.Term:
+		return v.entryAtRiskAt(catalog.Position{Term: r.Term, Index: r.Index})
 	}
-	return stake{}
+	return entryAtRisk{}
 }
 
 // beforeRestarts returns the last moment at which all logs were visible. The cluster's own timeline hides a log while its node

@@ -74,7 +74,7 @@ func TestHolds(t *testing.T) {
 		if got := tl.View().Holds(c); got != test.holds {
 			t.Errorf("%s: %t", test.text, got)
 		}
-		if got := tl.View().Saw(c); got != test.saw {
+		if got := tl.View().DescribeActual(c); got != test.saw {
 			t.Errorf("%s: saw %q, expected %q", test.text, got, test.saw)
 		}
 	}
@@ -89,7 +89,7 @@ func TestLeaderMeansAgreement(t *testing.T) {
 		t.Helper()
 		tl := h.timeline()
 		if got := tl.View().Holds(cond.Leader{}); got != want {
-			t.Errorf("%s: leader %t; saw %s", when, got, tl.View().Saw(cond.Leader{}))
+			t.Errorf("%s: leader %t; saw %s", when, got, tl.View().DescribeActual(cond.Leader{}))
 		}
 	}
 	leads(false, "at the start")

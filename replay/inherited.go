@@ -19,16 +19,16 @@ import (
 // life 2 has found proves that it has inherited 2/125 to 2/139, whatever the recording lacks in between. If life 2 found an
 // entry of a term that life 1 was not seen to have, it proves nothing. A gap in a recording begins a life too.
 
-// legacy is the part of an earlier life's log that a later life is proven to have started with.
-type legacy struct {
+// inheritedLog is the part of an earlier life's log that a later life is proven to have started with.
+type inheritedLog struct {
 	from    lifeView
 	witness *Machine // its entry with the term of the one that was found after it
 	last    uint64   // the part ends here
 }
 
-// legacies yields what a life has inherited, the newest life and the highest indexes first.
-func (l lifeView) legacies(yield func(legacy) bool) {
-	found := l.found()
+// inheritedLogs yields what a life has inherited, the newest life and the highest indexes first.
+func (l lifeView) inheritedLogs(yield func(inheritedLog) bool) {
+	found := l.lastEntryAtStart()
 	if found == nil {
 		return
 	}
@@ -42,13 +42,13 @@ func (l lifeView) legacies(yield func(legacy) bool) {
 		}
 
 		last = min(last, witness.key.Index)
-		if !yield(legacy{old, witness, last}) {
+		if !yield(inheritedLog{old, witness, last}) {
 			return
 		}
 
 		// That life may have inherited the rest itself.
 		last = min(last, old.untracked().Last)
-		found = old.found()
+		found = old.lastEntryAtStart()
 		if found == nil || last == 0 {
 			return
 		}
@@ -56,18 +56,18 @@ func (l lifeView) legacies(yield func(legacy) bool) {
 }
 
 // livesBefore returns the newest lives of the node before this one. A keyframe has no older ones.
-func (l lifeView) livesBefore() []step[*life] {
+func (l lifeView) livesBefore() []valueStep[*nodeLife] {
 	all := items(&l.node.lives)
 	for i, s := range slices.Backward(all) {
-		if s.value == l.life {
+		if s.value == l.nodeLife {
 			return tail(all[:i], keyframe.RareKept)
 		}
 	}
 	return nil
 }
 
-// found returns the entry that a real server had at the end of its log when a life began, or nil.
-func (l lifeView) found() *Machine {
+// lastEntryAtStart returns the entry that a real server had at the end of its log when a life began, or nil.
+func (l lifeView) lastEntryAtStart() *Machine {
 	cells := l.log.allCells()
 	untracked := items(&l.untrackeds)
 	if len(untracked) == 0 {
@@ -100,9 +100,9 @@ func (m MachineView) asWritten() MachineView {
 	return m
 }
 
-// left yields the entries that a life has left in its log up to an index, the last one first. That includes a write that it had
+// entriesLeft yields the entries that a life has left in its log up to an index, the last one first. That includes a write that it had
 // only begun.
-func (l lifeView) left(last uint64) iter.Seq[*Machine] {
+func (l lifeView) entriesLeft(last uint64) iter.Seq[*Machine] {
 	return func(yield func(*Machine) bool) {
 		cells := l.log.allCells()
 		for _, c := range slices.Backward(cells[:cellAt(cells, last+1)]) {
@@ -119,7 +119,7 @@ func (l lifeView) left(last uint64) iter.Seq[*Machine] {
 
 // leftUpTo returns the first result of left, or nil.
 func (l lifeView) leftUpTo(last uint64) *Machine {
-	for m := range l.left(last) {
+	for m := range l.entriesLeft(last) {
 		return m
 	}
 	return nil
@@ -128,8 +128,8 @@ func (l lifeView) leftUpTo(last uint64) *Machine {
 // inherited yields the copies in earlier lives of some entries that a life has no machines for, the last one first.
 func (l lifeView) inherited(r catalog.Range) iter.Seq[*Machine] {
 	return func(yield func(*Machine) bool) {
-		for part := range l.legacies {
-			for m := range part.from.left(min(part.last, r.Last)) {
+		for part := range l.inheritedLogs {
+			for m := range part.from.entriesLeft(min(part.last, r.Last)) {
 				if m.key.Index < r.First || !yield(m) {
 					return
 				}
@@ -176,7 +176,7 @@ func (m MachineView) laterRemovals() (all []MachineView) {
 
 	v, index := m.view(), m.key.Index
 	truncations := v.ByKindOn(catalog.Truncate, m.Node())
-	for _, later := range truncations[len(born(truncations, m.born)):] {
+	for _, later := range truncations[len(bornBefore(truncations, m.born)):] {
 		op := v.Of(later)
 		if !op.unlinked().Has(index) {
 			continue

@@ -30,7 +30,7 @@ type Join struct {
 	Start    time.Time      `json:"start"` // the date and time of time 0
 	Servers  []JoinedServer `json:"servers"`
 	Warnings []string       `json:"warnings"` // about the files; only the first 50
-	Marks    []Mark         `json:"marks"`    // only the last 10, oldest first
+	Marks    []ServerMark   `json:"marks"`    // only the last 10, oldest first
 }
 
 // JoinedServer is a server of a joined run. The fields are those of join.Server.
@@ -53,8 +53,8 @@ type JoinedServer struct {
 	NoticesPauses bool `json:"notices_pauses,omitempty"`
 }
 
-// Mark is a remark of an application or of its recorder, such as why the flight recorder wrote a file.
-type Mark struct {
+// ServerMark is a remark of an application or of its recorder, such as why the flight recorder wrote a file.
+type ServerMark struct {
 	Seq  uint64  `json:"seq"`
 	At   sm.Time `json:"at"`
 	Node string  `json:"node"`
@@ -84,7 +84,7 @@ func (r *JoinReader) Join() *Join {
 		return nil
 	}
 	j := r.join
-	j.Servers, j.Warnings, j.Marks = append([]JoinedServer{}, j.Servers...), append([]string{}, j.Warnings...), append([]Mark{}, j.Marks...)
+	j.Servers, j.Warnings, j.Marks = append([]JoinedServer{}, j.Servers...), append([]string{}, j.Warnings...), append([]ServerMark{}, j.Marks...)
 	return &j
 }
 
@@ -98,7 +98,7 @@ func (r *JoinReader) Take(e *sm.Event) bool {
 		}
 		return r.machine != 0
 	case e.Type == sm.Note && e.Key == catalog.NoteMark:
-		j.Marks = append(j.Marks[max(0, len(j.Marks)+1-joinMarksMax):], Mark{e.Seq, e.At, e.Node, e.Text})
+		j.Marks = append(j.Marks[max(0, len(j.Marks)+1-joinMarksMax):], ServerMark{e.Seq, e.At, e.Node, e.Text})
 	case e.Node != "":
 		return false
 	case e.Type == sm.Born && e.Kind == catalog.JoinedServer.Name() && len(r.servers) < NodesMax:

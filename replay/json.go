@@ -43,21 +43,21 @@ func (t *Timeline) EventJSON(i int, real bool) EventJSON {
 		j.Wall = e.Wall
 	}
 	state := func(s sm.State) string { return "" }
-	if m := t.named(e.Machine); m != nil {
+	if m := t.machineOrStub(e.Machine); m != nil {
 		j.Machine, j.Kind, state = m.Name(), m.kindName(), m.group.kind.StateName
 	}
 	switch e.Type {
 	case sm.Born:
-		j.To, j.Subject, j.Label, j.Due = state(e.State), e.Key, e.Text, known(e.Due)
+		j.To, j.Subject, j.Label, j.Due = state(e.State), e.Key, e.Text, timeOrNil(e.Due)
 	case sm.Moved:
-		j.From, j.To, j.Due = state(e.From), state(e.State), known(e.Due)
+		j.From, j.To, j.Due = state(e.From), state(e.State), timeOrNil(e.Due)
 	case sm.Failed:
 		j.From, j.To, j.Reason, j.Code = state(e.From), state(e.State), e.Text, e.Num
 	case sm.Closed, sm.Abandoned:
 		j.To = state(e.State)
 	case sm.Linked:
 		j.Role = e.Key
-		if cause := t.named(e.Other); cause != nil {
+		if cause := t.machineOrStub(e.Other); cause != nil {
 			j.Cause = cause.Name()
 		}
 	case sm.Attributed:
@@ -73,7 +73,7 @@ func (t *Timeline) EventJSON(i int, real bool) EventJSON {
 	return j
 }
 
-func known(at sm.Time) *sm.Time {
+func timeOrNil(at sm.Time) *sm.Time {
 	if at == 0 {
 		return nil
 	}

@@ -14,18 +14,18 @@ import (
 // A window derives its state from the events that its keyframe carries, as any timeline does. This file has the facts for which
 // that is not enough, because they also depend on what is left out. selection.go chooses the events.
 
-func (l *life) indexSteps() map[string]*list[step[uint64]] {
-	return map[string]*list[step[uint64]]{
+func (l *nodeLife) indexSteps() map[string]*appendList[valueStep[uint64]] {
+	return map[string]*appendList[valueStep[uint64]]{
 		"commit": &l.commits, "commit-peak": &l.commitPeaks, "compacted": &l.compacts, "first": &l.log.firsts, "differs": &l.app.differs,
 	}
 }
 
-func (l *life) positionSteps() map[string]*list[step[catalog.Position]] {
-	return map[string]*list[step[catalog.Position]]{"snapshot": &l.snapshots, "below-leftovers": &l.belowLeftovers}
+func (l *nodeLife) positionSteps() map[string]*appendList[valueStep[catalog.Position]] {
+	return map[string]*appendList[valueStep[catalog.Position]]{"snapshot": &l.snapshots, "below-leftovers": &l.belowLeftovers}
 }
 
-func (l *life) memberSteps() map[string]*list[step[*Members]] {
-	return map[string]*list[step[*Members]]{"newest": &l.members.newest, "committed": &l.members.committed}
+func (l *nodeLife) memberSteps() map[string]*appendList[valueStep[*Members]] {
+	return map[string]*appendList[valueStep[*Members]]{"newest": &l.members.newest, "committed": &l.members.committed}
 }
 
 // Keyframe returns the keyframe after the newest instant. ok is false if only the next event shows whether a command has run.
@@ -37,7 +37,7 @@ func (t *Timeline) Keyframe() (k keyframe.Keyframe, ok bool) {
 	positions := v.selection(true)
 	damage := t.Damage()
 	k = keyframe.Keyframe{Point: v.Point(), Unborn: slices.Clip(t.unborn), LeftOut: damage.Events, Reasons: damage.Reasons}
-	k.Carried = t.carried(positions)
+	k.Carried = t.carriedEvents(positions)
 	for _, c := range k.Carried {
 		if c.Type == sm.Command && t.CommandAt(c.Position).Refused {
 			k.Refused = append(k.Refused, c.Position)
@@ -63,8 +63,8 @@ func (t *Timeline) Keyframe() (k keyframe.Keyframe, ok bool) {
 	return k, true
 }
 
-// carried returns some events as a keyframe has them.
-func (t *Timeline) carried(positions []uint32) []keyframe.Carried {
+// carriedEvents returns some events as a keyframe has them.
+func (t *Timeline) carriedEvents(positions []uint32) []keyframe.Carried {
 	all := make([]keyframe.Carried, len(positions))
 	for i, at := range positions {
 		c := keyframe.Carried{Event: t.Event(int(at)), Position: int(at)}
@@ -101,7 +101,7 @@ func (v View) factsOf(l lifeView, carried []uint32) keyframe.Life {
 func itself[T any](v T) T { return v }
 
 // stepsAmong returns the steps of some lists that carried events have made.
-func stepsAmong[T, S any](lists map[string]*list[step[T]], carried []uint32, stored func(T) S) map[string][]keyframe.Step[S] {
+func stepsAmong[T, S any](lists map[string]*appendList[valueStep[T]], carried []uint32, stored func(T) S) map[string][]keyframe.Step[S] {
 	all := map[string][]keyframe.Step[S]{}
 	for name, steps := range lists {
 		for _, s := range items(steps) {
@@ -114,9 +114,9 @@ func stepsAmong[T, S any](lists map[string]*list[step[T]], carried []uint32, sto
 }
 
 // restoreSteps replaces some lists with the result of stepsAmong.
-func restoreSteps[T, S any](lists map[string]*list[step[T]], all map[string][]keyframe.Step[S], end int, value func(S) T) {
+func restoreSteps[T, S any](lists map[string]*appendList[valueStep[T]], all map[string][]keyframe.Step[S], end int, value func(S) T) {
 	for name, steps := range lists {
-		*steps = list[step[T]]{}
+		*steps = appendList[valueStep[T]]{}
 		for _, s := range all[name] {
 			set(steps, uint32(max(0, min(s.Event, end-1))), value(s.Value))
 		}
@@ -154,7 +154,7 @@ func (t *Timeline) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 	}
 	for _, f := range k.Lives {
 		l := (View{t: t, n: uint32(k.Events)}).life(f.Node)
-		if l.life == nil || !t.restore(l, f) {
+		if l.nodeLife == nil || !t.restore(l, f) {
 			return errKeyframe
 		}
 	}
@@ -178,14 +178,14 @@ func (t *Timeline) Begin(k keyframe.Keyframe, found []keyframe.Finding) error {
 func (t *Timeline) carry(events []keyframe.Carried) error {
 	t.carrying = true
 	defer func() { t.carrying = false }()
-	t.rows.carried = make([]row, 0, len(events))
+	t.rows.carried = make([]eventRow, 0, len(events))
 	for i := range events {
 		c := &events[i]
 		if c.Position < t.rows.length || c.Position >= t.origin.Events {
 			return errKeyframe
 		}
 		t.rows.length = c.Position
-		t.recall(c.Position)
+		t.addKnownFindings(c.Position)
 		if t.add(&c.Event); t.rows.length == c.Position {
 			return fmt.Errorf("%w: %s", errKeyframe, t.Damage().Reasons[0])
 		}
@@ -194,12 +194,12 @@ func (t *Timeline) carry(events []keyframe.Carried) error {
 			g.skipped.ordinals, g.kind.skipped.ordinals = append(g.skipped.ordinals, c.NthOn), append(g.kind.skipped.ordinals, c.Nth)
 		}
 	}
-	t.recall(t.rows.length)
+	t.addKnownFindings(t.rows.length)
 	return nil
 }
 
 // restore counts the machines that a keyframe has left out. states has the tally of all.
-func (g *group) restore(states []int) {
+func (g *machineGroup) restore(states []int) {
 	g.forgotten = make([]int, len(states))
 	for s, n := range states {
 		g.forgotten[s] = n - int(g.tally[s].Load())
@@ -225,10 +225,10 @@ func (t *Timeline) restore(l lifeView, f keyframe.Life) bool {
 		return m
 	})
 	if len(f.Log) == 0 && l.last() != nil { // the keyframe only has logs that were read, and carries too little of this one
-		l.unread = list[step[*life]]{}
+		l.unread = appendList[valueStep[*nodeLife]]{}
 	}
-	l.disk().log.forget(f.Log)
-	l.catchUps = list[step[CatchUp]]{}
+	l.lifeOnDisk().log.forget(f.Log)
+	l.catchUps = appendList[valueStep[CatchUp]]{}
 	if s := f.CatchUp; s != nil {
 		c := CatchUp{First: t.machine(s.Value.First), Last: t.machine(s.Value.Last), Start: t.machine(s.Value.Start), From: s.Value.From, Has: s.Value.Has, Commit: s.Value.Commit}
 		set(&l.catchUps, uint32(max(0, min(s.Event, end-1))), c)
@@ -242,11 +242,11 @@ func (t *Timeline) restore(l lifeView, f keyframe.Life) bool {
 
 // restore replaces the changes so far with their result.
 func (h *appHistory) restore(state keyframe.App, event uint32) {
-	h.parsed, h.fields = len(items(&h.changes)), map[string][]step[string]{}
+	h.parsed, h.fields = len(items(&h.changes)), map[string][]valueStep[string]{}
 	for path, value := range state.Fields {
-		h.fields[path] = []step[string]{{event, value}}
+		h.fields[path] = []valueStep[string]{{event, value}}
 	}
 	if state.Partial {
-		h.gaps = []step[bool]{{event, state.Clipped}}
+		h.gaps = []valueStep[bool]{{event, state.Clipped}}
 	}
 }

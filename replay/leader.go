@@ -12,7 +12,7 @@ import (
 // Leader returns the name of the leader, or "" if the cluster does not agree on one. There must be
 // a single node in the role of leader. No member may have seen a higher term, and a majority of
 // the voters must know the leader, or be unseen.
-func (v View) Leader() string { return v.leads().nodeName() }
+func (v View) Leader() string { return v.agreedLeader().nodeName() }
 
 // TooFewVoters says that no majority of the voters is running: "only 2 of 4 voters are running". It
 // returns "" if a majority is running, or if the events do not say.
@@ -35,18 +35,18 @@ func (v View) TooFewVoters() string {
 	return fmt.Sprintf("only %d of %s %s running", up, human.Plural(len(all), "voter"), human.Pick(up, "is", "are"))
 }
 
-// leads returns the leader that the cluster agrees on, or the zero value.
-func (v View) leads() lifeView {
+// agreedLeader returns the leader that the cluster agrees on, or the zero value.
+func (v View) agreedLeader() lifeView {
 	var leader lifeView
 	for l := range v.eachLife {
 		if l.leads() {
-			if leader.life != nil {
+			if leader.nodeLife != nil {
 				return lifeView{}
 			}
 			leader = l
 		}
 	}
-	if leader.life == nil {
+	if leader.nodeLife == nil {
 		return lifeView{}
 	}
 	// A node outside the cluster may have a higher term, but the members ignore it.
@@ -69,7 +69,7 @@ func (v View) leads() lifeView {
 // newestLeader returns the leader in the highest term. The others will have to follow its log.
 func (v View) newestLeader() (leader lifeView) {
 	for l := range v.eachLife {
-		if l.leads() && (leader.life == nil || l.term() > leader.term()) {
+		if l.leads() && (leader.nodeLife == nil || l.term() > leader.term()) {
 			leader = l
 		}
 	}
@@ -82,7 +82,7 @@ func (t *Timeline) noteFollowing(line *sm.Event, event uint32) {
 	if !strings.HasPrefix(line.Text, "entering follower state") || !strings.HasSuffix(line.Text, "leader-id=") {
 		return
 	}
-	if l := (View{t: t, n: event}).life(line.Node); l.life != nil && l.leader() == line.Node && !l.leads() {
+	if l := (View{t: t, n: event}).life(line.Node); l.nodeLife != nil && l.leader() == line.Node && !l.leads() {
 		set(&l.leaders, event, "")
 	}
 }

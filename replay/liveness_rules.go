@@ -12,14 +12,14 @@ import (
 )
 
 // stalls returns what should have happened in the window, and has not.
-func (w window) stalls() (all []rules.Violation) {
+func (w quietPeriod) stalls() (all []rules.Violation) {
 	add := func(found rules.Violation, broken bool) {
 		if broken {
 			all = append(all, found)
 		}
 	}
 	leader := w.now.NewestLeader()
-	if w.then.NewestLeader() != leader || w.more(catalog.Election, "", catalog.Won) > 0 {
+	if w.then.NewestLeader() != leader || w.countIncrease(catalog.Election, "", catalog.Won) > 0 {
 		return nil // the wait begins again with each change of the leader
 	}
 	if leader == "" {
@@ -40,7 +40,7 @@ func (w window) stalls() (all []rules.Violation) {
 }
 
 // noLeader checks rules.LeaderExists. Nobody has led in the window.
-func (w window) noLeader() (found rules.Violation, broken bool) {
+func (w quietPeriod) noLeader() (found rules.Violation, broken bool) {
 	isReserved := w.now.clusterLine().Leader != "" && w.now.Count(catalog.Election, catalog.Won) == 0 // only one node may campaign so far
 	if isReserved || slices.ContainsFunc(w.healthy, w.isOccupied) {
 		return found, false
@@ -53,7 +53,7 @@ func (w window) noLeader() (found rules.Violation, broken bool) {
 	}
 	// Otherwise raft is only to blame if no node is missing, and raft has written all the logs itself.
 	members := w.now.Cluster()
-	if w.calm.forge || members == nil || len(members.Voters) == 0 || len(w.healthy) == 0 {
+	if w.disturbances.forge || members == nil || len(members.Voters) == 0 || len(w.healthy) == 0 {
 		return found, false
 	}
 	for _, name := range slices.Concat(w.healthy, members.Voters) {
@@ -68,7 +68,7 @@ func (w window) noLeader() (found rules.Violation, broken bool) {
 
 // halfRemoved completes a violation if a node could win, but does not campaign because of a change that it does not know to be
 // committed. Ongaro's dissertation lets it campaign (section 4.2.2).
-func (w window) halfRemoved(found rules.Violation) (_ rules.Violation, broken bool) {
+func (w quietPeriod) halfRemoved(found rules.Violation) (_ rules.Violation, broken bool) {
 	for _, node := range w.healthy {
 		q := w.now.Quorum(node)
 		if _, committed := w.now.Members(node); committed != nil && committed.Of(node) == Voter &&
@@ -82,13 +82,13 @@ func (w window) halfRemoved(found rules.Violation) (_ rules.Violation, broken bo
 }
 
 // canWin reports whether the healthy nodes could elect a node whose configuration is known.
-func (w window) canWin(candidate string) bool {
+func (w quietPeriod) canWin(candidate string) bool {
 	members, _ := w.now.Members(candidate)
 	return members != nil && w.now.Quorum(candidate).CanWin(w.has)
 }
 
 // noCommit checks rules.WriteCommits.
-func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
+func (w quietPeriod) noCommit(leader string) (found rules.Violation, broken bool) {
 	if advanced(w.then.Node(leader), w.now.Node(leader)) || w.commitWaitsForBytes(leader) {
 		return found, false
 	}
@@ -101,23 +101,23 @@ func (w window) noCommit(leader string) (found rules.Violation, broken bool) {
 	} else {
 		return found, false
 	}
-	found = rules.Violation{Rule: rules.WriteCommits, Nodes: []string{leader}, Machines: []sm.ID{write.ID()}, Events: []uint64{w.born(write)}}
+	found = rules.Violation{Rule: rules.WriteCommits, Nodes: []string{leader}, Machines: []sm.ID{write.ID()}, Events: []uint64{w.birthSeq(write)}}
 	if op := w.hung[leader]; op.Known() {
 		why = fmt.Sprintf("its disk has hung in the %s since %s, and no other node takes over", diskNoun(op.Machine), human.Roughly(op.Born()))
-		found.Machines, found.Events = append(found.Machines, op.ID()), append(found.Events, w.born(op))
+		found.Machines, found.Events = append(found.Machines, op.ID()), append(found.Events, w.birthSeq(op))
 	}
 	found.Sentence = fmt.Sprintf("%s leads, but has committed no write for %s: %s", leader, human.Roughly(w.length()), why)
 	return found, true
 }
 
 // commitWaitsForBytes reports whether bytes explain that a leader commits nothing. They do not if its disk hangs.
-func (w window) commitWaitsForBytes(leader string) bool {
+func (w quietPeriod) commitWaitsForBytes(leader string) bool {
 	isFed := func(voter string) bool { return voter != leader && w.has(voter) && w.isFed(leader, voter) }
 	return !w.hung[leader].Known() && (w.movesBytes(leader) || slices.ContainsFunc(w.now.Voters(leader), isFed))
 }
 
 // oldestWaiting returns the oldest write that has waited for the leader during the whole window, or the zero view.
-func (w window) oldestWaiting(leader string) MachineView {
+func (w quietPeriod) oldestWaiting(leader string) MachineView {
 	life := w.now.Newest(catalog.Node, leader)
 	for _, write := range w.now.Unfinished(catalog.Exec) {
 		if write.Node() == leader && life.Known() && write.born > life.born && w.then.Of(write.Machine).Known() && w.waitsForRaft(write) {
@@ -129,7 +129,7 @@ func (w window) oldestWaiting(leader string) MachineView {
 
 // waitsForRaft reports whether raft has owed an open write its answer during the whole window. The handler of an app can
 // wait for anything.
-func (w window) waitsForRaft(write MachineView) bool {
+func (w quietPeriod) waitsForRaft(write MachineView) bool {
 	return w.now.t.App() == "" || slices.ContainsFunc(write.Effects(), func(l Link) bool {
 		return l.Machine.model() == catalog.Apply && w.now.Of(l.Machine).Open() && w.then.Of(l.Machine).Known()
 	})
@@ -140,7 +140,7 @@ const refusedBack = 1024
 
 // refused returns a write from before the window that raft has answered with an error, or the zero view. The leader must have
 // committed nothing since. It must also have had the time to recover, unless its disk hangs: time does not help then.
-func (w window) refused(leader string) MachineView {
+func (w quietPeriod) refused(leader string) MachineView {
 	now, hung := w.now.Node(leader), w.hung[leader]
 	for write := range w.then.Recent(catalog.Exec, leader, refusedBack) {
 		write = w.now.Of(write.Machine)
@@ -148,7 +148,7 @@ func (w window) refused(leader string) MachineView {
 		if then := before.Node(leader); before.NewestLeader() != leader || then.Term != now.Term || advanced(then, now) {
 			break
 		}
-		recovered := write.Born()-w.calm.since >= w.length()
+		recovered := write.Born()-w.disturbances.since >= w.length()
 		if (recovered || hung.Known() && hung.Born() < write.Since()) && refusedByRaft(write) {
 			return write
 		}
@@ -169,13 +169,13 @@ func advanced(then, now NodeState) bool {
 }
 
 // noCatchUp checks rules.FollowerCatchesUp.
-func (w window) noCatchUp(leader, follower string) (found rules.Violation, broken bool) {
+func (w quietPeriod) noCatchUp(leader, follower string) (found rules.Violation, broken bool) {
 	then, now, goal := w.then.Node(follower), w.now.Node(follower), w.then.Node(leader)
 	members, _ := w.then.Members(leader)
 	if members == nil || members.Of(follower) == Outside || advanced(then, now) || now.Last > then.Last {
 		return found, false
 	}
-	inVain := w.more(catalog.Install, follower, catalog.Done) >= installsInVain
+	inVain := w.countIncrease(catalog.Install, follower, catalog.Done) >= installsInVain
 	// A leader sends its newest entries when its own disk has them.
 	if !inVain && (w.isFed(leader, follower) || max(now.Commit, now.Snapshot) >= goal.Commit && w.movesBytes(leader)) {
 		return found, false
@@ -193,7 +193,7 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 	found = rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{follower, leader}}
 	why, m := w.whyBehind(leader, follower)
 	if m.Known() {
-		found.Machines, found.Events = []sm.ID{m.ID()}, []uint64{w.born(m)}
+		found.Machines, found.Events = []sm.ID{m.ID()}, []uint64{w.birthSeq(m)}
 	}
 	found.Sentence = fmt.Sprintf("%s has been stuck at commit index %d for %s, while its leader %s %s: %s", follower, now.Commit, human.Roughly(w.length()), leader, ahead, why)
 	return found, true
@@ -201,7 +201,7 @@ func (w window) noCatchUp(leader, follower string) (found rules.Violation, broke
 
 // lacksEntries reports whether a follower's log is behind its leader's. A failed append can leave entries at the end of a store
 // that raft does not know of. They do not count, because raft neither sends nor removes them.
-func (w window) lacksEntries(follower, leader NodeState) bool {
+func (w quietPeriod) lacksEntries(follower, leader NodeState) bool {
 	term, index := cmp.Or(leader.RaftLastTerm, leader.LastTerm), cmp.Or(leader.RaftLast, leader.Last)
 	if follower.Snapshot <= index && follower.Commit >= index && w.now.Entry(follower.Name, term, index).Known() {
 		return false
@@ -210,14 +210,14 @@ func (w window) lacksEntries(follower, leader NodeState) bool {
 }
 
 // whyBehind says what a follower gets from its leader in the window, and returns the machine that shows it.
-func (w window) whyBehind(leader, follower string) (why string, m MachineView) {
+func (w quietPeriod) whyBehind(leader, follower string) (why string, m MachineView) {
 	if wait, ok := w.now.Paused(follower); ok && wait.Stuck {
 		return leader + "'s replication to it is stuck", w.now.Of(wait.Replication)
 	}
-	if n := w.more(catalog.Install, follower, catalog.Done); n > 0 {
+	if n := w.countIncrease(catalog.Install, follower, catalog.Done); n > 0 {
 		return "it has installed " + human.Plural(n, "snapshot") + " in that time", w.now.Newest(catalog.Install, follower)
 	}
-	for m := range w.now.Recent(catalog.AppendFollower, follower, w.more(catalog.AppendFollower, follower, "")) {
+	for m := range w.now.Recent(catalog.AppendFollower, follower, w.countIncrease(catalog.AppendFollower, follower, "")) {
 		if m.StateName() == catalog.Rejected && m.Number(catalog.AttrTerm) >= w.now.Node(leader).Term {
 			return "it refuses all entries (" + m.Reason() + ")", m
 		}

@@ -8,11 +8,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// role is what the state of an entry means for the log.
-type role uint8
+// entryRole is what the state of an entry means for the log.
+type entryRole uint8
 
 const (
-	roleNone role = iota
+	roleNone entryRole = iota
 	roleCreated
 	roleStored
 	roleCommitted
@@ -25,7 +25,7 @@ const (
 	roleFailed
 )
 
-var roleNames = map[string]role{
+var roleNames = map[string]entryRole{
 	catalog.Created: roleCreated, catalog.Stored: roleStored, catalog.Committed: roleCommitted,
 	catalog.Applying: roleApplying, catalog.Applied: roleApplied, catalog.Truncated: roleTruncated,
 	catalog.Compacted: roleCompacted, catalog.Replaced: roleReplaced, catalog.Overwritten: roleOverwritten,
@@ -33,31 +33,31 @@ var roleNames = map[string]role{
 }
 
 // gone reports whether an entry in the role is no longer in the log.
-func (r role) gone() bool { return r >= roleTruncated }
+func (r entryRole) gone() bool { return r >= roleTruncated }
 
-// log knows what a life's log held at any event. It has a cell for each index that ever had an
+// logHistory knows what a life's log held at any event. It has a cell for each index that ever had an
 // entry. The cell links to all entries at that index, and each entry knows when it entered and
 // left the log. The first and last index are kept in steps, so that truncated and compacted
 // entries cost nothing.
-type log struct {
-	cells  atomic.Pointer[list[cell]] // by index; nil: none
-	firsts list[step[uint64]]
-	lasts  list[step[*Machine]] // nil: the log is empty
+type logHistory struct {
+	cells  atomic.Pointer[appendList[logCell]] // by index; nil: none
+	firsts appendList[valueStep[uint64]]
+	lasts  appendList[valueStep[*Machine]] // nil: the log is empty
 
 	forgotten forgottenLog
 
-	now  []cell // the entries in the log at the newest event, by index and then by birth; for the writer
-	late int    // how many cells were inserted between others; for the writer
+	now  []logCell // the entries in the log at the newest event, by index and then by birth; for the writer
+	late int       // how many cells were inserted between others; for the writer
 }
 
-// cell is an entry with its index. In log.cells, it is the first one that the index ever had.
-type cell struct {
+// logCell is an entry with its index. In logHistory.cells, it is the first one that the index ever had.
+type logCell struct {
 	index uint64
 	m     *Machine
 }
 
 // allCells returns the cells by index, including those of the newest event.
-func (g *log) allCells() []cell {
+func (g *logHistory) allCells() []logCell {
 	if cells := g.cells.Load(); cells != nil {
 		return items(cells)
 	}
@@ -70,10 +70,10 @@ func (g *log) allCells() []cell {
 const lateIndexesMax = 256
 
 // entryBorn adds a new entry to the log.
-func (l *life) entryBorn(m *Machine, event uint32) {
+func (l *nodeLife) entryBorn(m *Machine, event uint32) {
 	r := m.group.kind.roles[unpackState(m.now.Load())]
 	m.key.gone.Store(event)
-	if !r.gone() && l.log.place(m) {
+	if !r.gone() && l.log.addToCell(m) {
 		m.key.gone.Store(never)
 		if len(l.log.now) == 0 && len(l.log.forgotten.now) == 0 && m.key.Index > 0 { // the entries before the first one were compacted
 			l.compact(event, cmp.Or(lastValue(&l.untrackeds).First, m.key.Index)-1)
@@ -84,7 +84,7 @@ func (l *life) entryBorn(m *Machine, event uint32) {
 }
 
 // entryMoved updates the log after an entry entered a state.
-func (l *life) entryMoved(m *Machine, to role, event uint32) {
+func (l *nodeLife) entryMoved(m *Machine, to entryRole, event uint32) {
 	index := m.key.Index
 	switch to {
 	case roleApplied:
@@ -123,20 +123,20 @@ func (t *Timeline) removeReplaced(removal MachineView, event uint32) {
 	}
 }
 
-func (l *life) compact(event uint32, index uint64) { raise(&l.compacts, event, index) }
+func (l *nodeLife) compact(event uint32, index uint64) { raise(&l.compacts, event, index) }
 
 // raise sets a value that only grows.
-func raise(steps *list[step[uint64]], event uint32, to uint64) {
+func raise(steps *appendList[valueStep[uint64]], event uint32, to uint64) {
 	if lastValue(steps) < to {
 		set(steps, event, to)
 	}
 }
 
-// place adds m to the cell of its index. It reports false if there is no room for the cell.
-func (g *log) place(m *Machine) bool {
+// addToCell adds m to the cell of its index. It reports false if there is no room for the cell.
+func (g *logHistory) addToCell(m *Machine) bool {
 	old := g.cells.Load()
 	if old == nil {
-		old = new(list[cell])
+		old = new(appendList[logCell])
 		g.cells.Store(old)
 	}
 	cells := items(old)
@@ -155,30 +155,30 @@ func (g *log) place(m *Machine) bool {
 	}
 	m.key.top.Store(m)
 	if i == n {
-		push(old, cell{m.key.Index, m})
+		push(old, logCell{m.key.Index, m})
 		return true
 	}
 	g.late++
-	g.cells.Store(inserted(old, i, cell{m.key.Index, m}))
+	g.cells.Store(inserted(old, i, logCell{m.key.Index, m}))
 	return true
 }
 
 // cellAt returns the position of the first cell at or after an index.
-func cellAt(cells []cell, index uint64) int {
-	i, _ := slices.BinarySearchFunc(cells, index, func(c cell, index uint64) int { return cmp.Compare(c.index, index) })
+func cellAt(cells []logCell, index uint64) int {
+	i, _ := slices.BinarySearchFunc(cells, index, func(c logCell, index uint64) int { return cmp.Compare(c.index, index) })
 	return i
 }
 
-func (g *log) insert(m *Machine, event uint32) {
+func (g *logHistory) insert(m *Machine, event uint32) {
 	at := len(g.now)
 	if at > 0 && g.now[at-1].index > m.key.Index {
 		at = cellAt(g.now, m.key.Index+1)
 	}
-	g.now = slices.Insert(g.now, at, cell{m.key.Index, m})
-	g.ends(event)
+	g.now = slices.Insert(g.now, at, logCell{m.key.Index, m})
+	g.noteEnds(event)
 }
 
-func (g *log) remove(m *Machine, event uint32) {
+func (g *logHistory) remove(m *Machine, event uint32) {
 	if m.key.gone.Load() != never {
 		return
 	}
@@ -192,11 +192,11 @@ func (g *log) remove(m *Machine, event uint32) {
 	} else {
 		g.now = slices.Delete(g.now, at, at+1)
 	}
-	g.ends(event)
+	g.noteEnds(event)
 }
 
-// ends notes where the log begins and ends now.
-func (g *log) ends(event uint32) {
+// noteEnds notes where the log begins and ends now.
+func (g *logHistory) noteEnds(event uint32) {
 	var first uint64
 	var last *Machine
 	if n := len(g.now); n > 0 {

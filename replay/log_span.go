@@ -33,11 +33,11 @@ func (s LogSpan) hasHole() bool {
 // takes the same time for short and for long logs.
 func (v View) LogSpan(node string) LogSpan {
 	l := v.life(node)
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return LogSpan{}
 	}
 	s := LogSpan{Life: l.number, Compacted: l.compacted(), Snapshot: l.snapshot().Index, SnapTerm: l.snapshot().Term, Untracked: l.untracked()}
-	if forged := l.disk().forged; forged != nil {
+	if forged := l.lifeOnDisk().forged; forged != nil {
 		s.First, s.Last, s.Stored, s.Untracked = forged.First, forged.Last(), forged.Last(), forged.Untracked
 	}
 	last := l.last()
@@ -60,12 +60,12 @@ func (v View) LogSpan(node string) LogSpan {
 	return s
 }
 
-func (l lifeView) untracked() catalog.Range { return stepAt(&l.disk().untrackeds, l.n) }
+func (l lifeView) untracked() catalog.Range { return stepAt(&l.lifeOnDisk().untrackeds, l.n) }
 
 // AppendLog appends the entries of LogBetween to dst, to save an allocation.
 func (v View) AppendLog(dst []*Machine, node string, from, to uint64) []*Machine {
 	l := v.life(node)
-	if l.life == nil || from > to {
+	if l.nodeLife == nil || from > to {
 		return dst
 	}
 	c := l.entries()
@@ -83,11 +83,11 @@ func (v View) NewestLeader() string { return v.newestLeader().nodeName() }
 // term or other contents.
 func (v View) Contradicts(entry *Machine, leader string) bool {
 	l := v.life(leader)
-	return entry != nil && entry.key != nil && l.life != nil && l.contradicts(entry)
+	return entry != nil && entry.key != nil && l.nodeLife != nil && l.contradicts(entry)
 }
 
 // contradicts reports whether the log has another entry at the index of m.
 func (l lifeView) contradicts(m *Machine) bool {
-	mine := l.slot(m.key.Index)
+	mine := l.entryAt(m.key.Index)
 	return mine != nil && !mine.sameContents(m) && l.node.sameCluster(m.life.node)
 }

@@ -54,7 +54,7 @@ func (m MachineView) AfterRestart() string {
 }
 
 // top returns the newest entry at the index that was in the log after n events, or nil.
-func (c *cell) top(n uint32) *Machine {
+func (c *logCell) top(n uint32) *Machine {
 	m := c.m.key.top.Load()
 	for m != nil && !m.in(n) {
 		m = m.key.below
@@ -63,13 +63,13 @@ func (c *cell) top(n uint32) *Machine {
 }
 
 // last returns the last entry in the log, or nil.
-func (l lifeView) last() *Machine { return stepAt(&l.disk().log.lasts, l.n) }
+func (l lifeView) last() *Machine { return stepAt(&l.lifeOnDisk().log.lasts, l.n) }
 
 // first returns the first index in the log, or 0.
-func (l lifeView) first() uint64 { return stepAt(&l.disk().log.firsts, l.n) }
+func (l lifeView) first() uint64 { return stepAt(&l.lifeOnDisk().log.firsts, l.n) }
 
-// slot returns the entry in the log at an index, or nil.
-func (l lifeView) slot(index uint64) *Machine {
+// entryAt returns the entry in the log at an index, or nil.
+func (l lifeView) entryAt(index uint64) *Machine {
 	if c := l.cell(index); c != nil {
 		return c.top(l.n)
 	}
@@ -78,7 +78,7 @@ func (l lifeView) slot(index uint64) *Machine {
 
 // inUse is slot, but returns nil for an entry that a snapshot has replaced.
 func (l lifeView) inUse(index uint64) *Machine {
-	if m := l.slot(index); m != nil && (MachineView{m, l.n}).role() != roleReplaced {
+	if m := l.entryAt(index); m != nil && (MachineView{m, l.n}).role() != roleReplaced {
 		return m
 	}
 	return nil
@@ -100,8 +100,8 @@ func (l lifeView) everAt(index uint64) iter.Seq[*Machine] {
 }
 
 // cell returns all that the log has had at an index, or nil.
-func (l lifeView) cell(index uint64) *cell {
-	all := l.disk().log.allCells()
+func (l lifeView) cell(index uint64) *logCell {
+	all := l.lifeOnDisk().log.allCells()
 	i := cellAt(all, index)
 	if i == len(all) || all[i].index != index {
 		return nil
@@ -109,27 +109,27 @@ func (l lifeView) cell(index uint64) *cell {
 	return &all[i]
 }
 
-// cursor walks over the entries in a log by index.
-type cursor struct {
-	cells []cell
+// logCursor walks over the entries in a log by index.
+type logCursor struct {
+	cells []logCell
 	n     uint32
 	m     *Machine // the current entry; nil before the first and after the last one
 }
 
 // entries returns a cursor before the first entry.
-func (l lifeView) entries() cursor {
+func (l lifeView) entries() logCursor {
 	last := l.last()
 	if last == nil {
-		return cursor{}
+		return logCursor{}
 	}
-	cells := l.disk().log.allCells()
+	cells := l.lifeOnDisk().log.allCells()
 	from := cellAt(cells, l.first())
 	to := cellAt(cells, last.key.Index) + 1
-	return cursor{cells: cells[from:to], n: l.n}
+	return logCursor{cells: cells[from:to], n: l.n}
 }
 
 // next moves to the next entry. It reports false if there is none.
-func (c *cursor) next() bool {
+func (c *logCursor) next() bool {
 	for len(c.cells) > 0 {
 		c.m = c.cells[0].top(c.n)
 		c.cells = c.cells[1:]
@@ -142,14 +142,14 @@ func (c *cursor) next() bool {
 }
 
 // skipTo moves to the first entry at or after an index. It never moves back.
-func (c *cursor) skipTo(index uint64) {
+func (c *logCursor) skipTo(index uint64) {
 	c.cells = c.cells[cellAt(c.cells, index):]
 	c.next()
 }
 
 // at returns the index and term of the current entry. After the last entry, the index is the
 // highest possible one.
-func (c *cursor) at() (index, term uint64) {
+func (c *logCursor) at() (index, term uint64) {
 	if c.m == nil {
 		return math.MaxUint64, 0
 	}

@@ -18,7 +18,7 @@ import (
 // and a mark for its state. If there are more indexes than fit the width, it prints the last ones
 // and says so. A recorded test also gets its commands and answers. It returns w's error.
 func (v View) LogsText(w io.Writer, width int) error {
-	logs := logView{View: v, names: v.Roster(), leader: v.newestLeader()}
+	logs := logsTable{View: v, names: v.Roster(), leader: v.newestLeader()}
 	for l := range v.eachLife {
 		if l.number > 0 && slices.Contains(logs.names, l.node.name) { // otherwise it never started, and only clients have called it
 			logs.lives = append(logs.lives, l)
@@ -30,15 +30,15 @@ func (v View) LogsText(w io.Writer, width int) error {
 }
 
 // outdated returns a line about what missing events mean for the logs, or "".
-func (v *logView) outdated() string {
+func (v *logsTable) outdated() string {
 	if v.Missing() == 0 {
 		return ""
 	}
 	return "The states of older entries " + OutdatedWords + ".\n"
 }
 
-// logView is the table of LogsText.
-type logView struct {
+// logsTable is the table of LogsText.
+type logsTable struct {
 	View
 	names   []string   // of all nodes
 	lives   []lifeView // of those that have started
@@ -52,7 +52,7 @@ type logView struct {
 }
 
 // choose selects the indexes that fit the width.
-func (v *logView) choose(width int) {
+func (v *logsTable) choose(width int) {
 	var term uint64
 	for _, l := range v.lives {
 		v.snapshots = v.snapshots || l.snapshot().Index > 0
@@ -112,9 +112,9 @@ func withGaps(indexes []uint64) (all []uint64) {
 }
 
 // headOf is head, also for a node that has not started.
-func (v *logView) headOf(name string) string {
+func (v *logsTable) headOf(name string) string {
 	if l := v.life(name); slices.Contains(v.lives, l) {
-		return l.head(v.leader)
+		return l.lineHead(v.leader)
 	}
 	if forged := v.ForgedLog(name); forged.Last() > 0 {
 		return fmt.Sprintf("%s ✗ t%d", name, forged.Term)
@@ -122,11 +122,11 @@ func (v *logView) headOf(name string) string {
 	return name
 }
 
-// head returns the beginning of a node's line: its name, a mark for its state, and its term.
-func (l lifeView) head(leader lifeView) string {
+// lineHead returns the beginning of a node's line: its name, a mark for its state, and its term.
+func (l lifeView) lineHead(leader lifeView) string {
 	mark := " "
 	switch {
-	case l.life == leader.life:
+	case l.nodeLife == leader.nodeLife:
 		mark = "★"
 	case l.unseen():
 		mark = "?"
@@ -138,7 +138,7 @@ func (l lifeView) head(leader lifeView) string {
 	return fmt.Sprintf("%s %s t%d", l.node.name, mark, l.termOnDisk())
 }
 
-func (v *logView) print() string {
+func (v *logsTable) print() string {
 	var t human.Table
 	var cells strings.Builder
 	for i, index := range v.indexes {
@@ -162,7 +162,7 @@ func (v *logView) print() string {
 			add("-", v.headOf(name), cmp.Or(v.forgedCells(name), v.roleText(&NodeState{Unseen: v.Unseen(name)})), "-", "-")
 			continue
 		}
-		add(entryOrDash(l.snapshot()), l.head(v.leader), v.cells(l), strconv.FormatUint(l.commit(), 10), strconv.FormatUint(l.applied(), 10))
+		add(entryOrDash(l.snapshot()), l.lineHead(v.leader), v.cells(l), strconv.FormatUint(l.commit(), 10), strconv.FormatUint(l.applied(), 10))
 	}
 	text := t.String()
 	if v.hidden > 0 {
@@ -179,7 +179,7 @@ func (v *logView) print() string {
 }
 
 // forgedCells prints the forged entries that a node has not read yet. It returns "" if there are none.
-func (v *logView) forgedCells(name string) string {
+func (v *logsTable) forgedCells(name string) string {
 	forged := v.ForgedLog(name)
 	switch {
 	case forged.Last() == 0:
@@ -208,8 +208,8 @@ func (v *logView) forgedCells(name string) string {
 }
 
 // firstConflict returns the first index at which the leader has another entry than a forged log, or else the highest index.
-func (v *logView) firstConflict(forged catalog.ForgedLog) uint64 {
-	leader := v.elector(v.leader.nodeName(), stake{})
+func (v *logsTable) firstConflict(forged catalog.ForgedLog) uint64 {
+	leader := v.voterLogs(v.leader.nodeName(), entryAtRisk{})
 	for index := forged.First; index <= forged.Last(); index++ {
 		if term := leader.termAt(index); term != 0 && term != forged.At(index) {
 			return index
@@ -219,12 +219,12 @@ func (v *logView) firstConflict(forged catalog.ForgedLog) uint64 {
 }
 
 // endsWith stands for a log that has no entry in any column.
-func (v *logView) endsWith(last catalog.Position) string {
+func (v *logsTable) endsWith(last catalog.Position) string {
 	return fmt.Sprintf("%*s ends with %s", v.cell, "", entryOrDash(last))
 }
 
 // cells prints the entries of a node.
-func (v *logView) cells(l lifeView) string {
+func (v *logsTable) cells(l lifeView) string {
 	if forged := v.forgedCells(l.node.name); forged != "" {
 		return forged
 	}
@@ -238,8 +238,8 @@ func (v *logView) cells(l lifeView) string {
 	var b strings.Builder
 	for _, index := range v.indexes {
 		cell := ""
-		if m := l.slot(index); m != nil {
-			cell = mark(MachineView{m, l.n}, v.cacheMark(l, index), index >= conflict || v.leader.life != nil && v.leader.contradicts(m))
+		if m := l.entryAt(index); m != nil {
+			cell = markedTerm(MachineView{m, l.n}, v.cacheMark(l, index), index >= conflict || v.leader.nodeLife != nil && v.leader.contradicts(m))
 		} else if term := l.forgottenTerm(index); term > 0 {
 			cell = "[" + v.cacheMark(l, index) + TermText(term) + "]"
 		} else if l.untracked().Has(index) {
@@ -253,15 +253,15 @@ func (v *logView) cells(l lifeView) string {
 }
 
 // cacheMark returns what stands before the term of a stored entry that a power cut would take, or else "".
-func (v *logView) cacheMark(l lifeView, index uint64) string {
+func (v *logsTable) cacheMark(l lifeView, index uint64) string {
 	if v.Cache(l.node.name).Holds(index, l.snapshot().Index) {
 		return "°"
 	}
 	return ""
 }
 
-// mark returns an entry's term between the marks of its state.
-func mark(m MachineView, cacheMark string, conflict bool) string {
+// markedTerm returns an entry's term between the marks of its state.
+func markedTerm(m MachineView, cacheMark string, conflict bool) string {
 	before, after := cacheMark, " "
 	switch r := m.role(); {
 	case r >= roleCommitted && r != roleReplaced:

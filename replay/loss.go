@@ -2,8 +2,8 @@ package replay
 
 import "raftscope/sm/catalog"
 
-// Loss says why a message in flight, or its answer, will not arrive. The zero value means that it may.
-type Loss struct {
+// MessageLoss says why a message in flight, or its answer, will not arrive. The zero value means that it may.
+type MessageLoss struct {
 	Cause  LossCause
 	Fault  catalog.Fault // of an InjectedFault
 	Behind string        // of a BrokenPipeline: the name of the request that broke it
@@ -12,7 +12,7 @@ type Loss struct {
 // LossCause is a way to lose a message.
 type LossCause uint8
 
-// The causes of a Loss.
+// The causes of a [MessageLoss].
 const (
 	NotLost LossCause = iota
 	InjectedFault
@@ -21,7 +21,7 @@ const (
 )
 
 // String returns a remark like "dropped by rule 1", or "" for NotLost.
-func (l Loss) String() string {
+func (l MessageLoss) String() string {
 	switch l.Cause {
 	case InjectedFault:
 		return l.Fault.String()
@@ -34,7 +34,7 @@ func (l Loss) String() string {
 }
 
 // Brief is String in one or two words.
-func (l Loss) Brief() string {
+func (l MessageLoss) Brief() string {
 	switch l.Cause {
 	case InjectedFault:
 		return l.Fault.Verb

@@ -12,12 +12,12 @@ func (v View) Lost(m *Machine) (why string, lost bool) {
 }
 
 // Loss returns why a message in flight, or its answer, will not arrive. It is the typed form of Lost.
-func (v View) Loss(message *Machine) Loss { return v.loss(v.own(message).Machine) }
+func (v View) Loss(message *Machine) MessageLoss { return v.loss(v.own(message).Machine) }
 
-func (v View) loss(m *Machine) Loss {
+func (v View) loss(m *Machine) MessageLoss {
 	w := v.Of(m)
 	if !w.isOpen() || !catalog.IsMessage(w.model()) || w.IsHeld() {
-		return Loss{}
+		return MessageLoss{}
 	}
 	if own := w.ownLoss(); own.Cause != NotLost || w.model() != catalog.AppendRPC || w.StateName() != catalog.Sent || !w.request().pipelined {
 		return own
@@ -27,24 +27,24 @@ func (v View) loss(m *Machine) Loss {
 			break
 		}
 		if before.life == m.life && before.subject == m.subject && before.request().pipelined && before.breaks() {
-			return Loss{Cause: BrokenPipeline, Behind: before.Name()}
+			return MessageLoss{Cause: BrokenPipeline, Behind: before.Name()}
 		}
 	}
-	return Loss{}
+	return MessageLoss{}
 }
 
 // ownLoss is loss without what happened to other messages.
-func (m MachineView) ownLoss() Loss {
+func (m MachineView) ownLoss() MessageLoss {
 	state := m.StateName()
 	if state != catalog.Sent && state != catalog.Answered {
-		return Loss{}
+		return MessageLoss{}
 	}
 	if fault := m.Fault(); fault.Over() {
-		return Loss{Cause: InjectedFault, Fault: fault}
+		return MessageLoss{Cause: InjectedFault, Fault: fault}
 	}
 	from, to, ok := m.Ends()
 	if !ok || from != m.Node() {
-		return Loss{}
+		return MessageLoss{}
 	}
 	if state == catalog.Answered {
 		from, to = to, from
@@ -54,9 +54,9 @@ func (m MachineView) ownLoss() Loss {
 		isLost = m.Fault() == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
 	}
 	if isLost {
-		return Loss{Cause: CutLink}
+		return MessageLoss{Cause: CutLink}
 	}
-	return Loss{}
+	return MessageLoss{}
 }
 
 // breaks reports whether nothing arrives that was sent behind a message on the same

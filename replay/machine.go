@@ -12,12 +12,12 @@ import (
 // Machine is one tracked state machine of a run. Its identity never changes. To ask about its
 // state, take a MachineView: Now gives the newest one, View.Of one of the past.
 type Machine struct {
-	group   *group
-	life    *life
-	key     *key // of entries and client requests, else nil
+	group   *machineGroup
+	life    *nodeLife
+	key     *machineKey // of entries and client requests, else nil
 	subject string
 	label   string
-	run     atomic.Uint64 // address and length of its list of events, see runs
+	run     atomic.Uint64 // address and length of its list of events, see positionLists
 	now     atomic.Uint32 // state and bits at the newest event, stored after run
 	room    uint32        // how many events fit into its list
 	id      uint32
@@ -25,8 +25,8 @@ type Machine struct {
 	openAt  [sets]uint32 // its places in the sets of open, pending and held machines; only for the writer
 }
 
-// key is what finds a machine, besides its id.
-type key struct {
+// machineKey is what finds a machine, besides its id.
+type machineKey struct {
 	catalog.Position                         // a client request has its ordinal as index
 	older            *Machine                // the one before it with the same position
 	below            *Machine                // the one before it with the same index in the same life

@@ -31,7 +31,7 @@ func (m MachineView) events() []uint32 {
 // it stopped. The caller must not change the slice.
 func (m MachineView) Events() []uint32 { return slices.Clip(m.events()) }
 
-func (m MachineView) row(event uint32) *row { return m.t().rows.at(event) }
+func (m MachineView) row(event uint32) *eventRow { return m.t().rows.at(event) }
 
 // packed returns state and bits in the form of Machine.now. The writer stores the positions before
 // now, so now is loaded first: if no position is too new, now is not too new either.
@@ -89,7 +89,7 @@ const OutdatedWords = "may be outdated, because events are missing"
 func (m MachineView) isOpen() bool { return m.Known() && m.Open() }
 
 // role returns the role of an entry's state.
-func (m MachineView) role() role {
+func (m MachineView) role() entryRole {
 	r := m.group.kind.roles[m.State()]
 	if r == roleCreated && m.model() == catalog.DqliteEntry {
 		return m.createdRole()

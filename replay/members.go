@@ -66,14 +66,14 @@ func parseMembers(text string) *Members {
 	return &Members{Index: c.Index, Voters: m.Voters, Others: m.Others}
 }
 
-// membership is the history of the configurations that a node used in one life.
-type membership struct {
-	newest    list[step[*Members]]
-	committed list[step[*Members]]
+// configHistory is the history of the configurations that a node used in one life.
+type configHistory struct {
+	newest    appendList[valueStep[*Members]]
+	committed appendList[valueStep[*Members]]
 }
 
 // setMembers records a new configuration from an attribute of the node's machine.
-func setMembers(steps *list[step[*Members]], event uint32, text string) {
+func setMembers(steps *appendList[valueStep[*Members]], event uint32, text string) {
 	if m := parseMembers(text); m != nil {
 		set(steps, event, m)
 	}
@@ -81,14 +81,14 @@ func setMembers(steps *list[step[*Members]], event uint32, text string) {
 
 // installMembers adopts the configuration of a leader's snapshot as soon as it is restored (raft.go, installSnapshot). The event
 // with it only follows the compaction. A restore names the members, and the sender's history has their index.
-func (l *life) installMembers(restore MachineView, event uint32) {
+func (l *nodeLife) installMembers(restore MachineView, event uint32) {
 	for _, cause := range restore.Causes() {
 		if cause.Machine == nil || cause.Machine.model() != catalog.Install {
 			continue
 		}
 		from, _, _ := cause.Machine.Ends()
 		sender := View{t: restore.t(), n: cause.Machine.born}.life(from)
-		if sender.life == nil {
+		if sender.nodeLife == nil {
 			continue
 		}
 		for _, s := range slices.Backward(items(&sender.members.newest)) {
@@ -104,15 +104,15 @@ func (l *life) installMembers(restore MachineView, event uint32) {
 
 // membersNow returns the newest configuration in the node's log, nil if the events do not say.
 func (l lifeView) membersNow() *Members {
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return nil
 	}
 	return stepAt(&l.members.newest, l.n)
 }
 
-// added returns the newest configuration after an event that added the peer to the cluster, as the
+// configThatAdded returns the newest configuration after an event that added the peer to the cluster, as the
 // node saw it, and the position of the event that says so.
-func (l lifeView) added(peer string, after uint32) (index uint64, at uint32, ok bool) {
+func (l lifeView) configThatAdded(peer string, after uint32) (index uint64, at uint32, ok bool) {
 	all := items(&l.members.newest)
 	for i := len(all) - 1; i > 0 && all[i].event > after; i-- {
 		if s := all[i]; s.event < l.n && s.value.Of(peer) != Outside && all[i-1].value.Of(peer) == Outside {
@@ -127,7 +127,7 @@ func (l lifeView) added(peer string, after uint32) (index uint64, at uint32, ok 
 // not change them.
 func (v View) Members(node string) (newest, committed *Members) {
 	l := v.life(node)
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return nil, nil
 	}
 	return l.membersNow(), stepAt(&l.members.committed, v.n)
@@ -140,7 +140,7 @@ func (v View) Voters(node string) []string {
 	if m := l.membersNow(); m != nil {
 		return m.Voters
 	}
-	if v.t.Records().Gaps || l.life == nil {
+	if v.t.Records().Gaps || l.nodeLife == nil {
 		return v.Roster()
 	}
 	return v.Nodes()

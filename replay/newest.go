@@ -10,33 +10,33 @@ import (
 // Most machines have a few events. A node or a replication gets more with each snapshot, for as long as it lives. Its last
 // move can then be thousands of events back, and so the search for it needs an index.
 
-// topic is what some events of a machine are about. Only the newest one of a topic counts for the machine's state.
-type topic struct {
+// eventTopic is what some events of a machine are about. Only the newest one of a topic counts for the machine's state.
+type eventTopic struct {
 	typ sm.EventType // sm.Moved includes sm.Failed
 	key string       // of an attribute
 }
 
 var (
-	moves       = topic{typ: sm.Moved}
-	closing     = topic{typ: sm.Closed}
-	abandonment = topic{typ: sm.Abandoned}
+	moves       = eventTopic{typ: sm.Moved}
+	closing     = eventTopic{typ: sm.Closed}
+	abandonment = eventTopic{typ: sm.Abandoned}
 )
 
-func (t *Timeline) topicOf(w *row) topic {
+func (t *Timeline) topicOf(w *eventRow) eventTopic {
 	switch {
 	case w.leavesState():
 		return moves
 	case w.typ == sm.Attributed:
-		return topic{w.typ, t.strings.get(w.key)}
+		return eventTopic{w.typ, t.strings.get(w.key)}
 	}
-	return topic{typ: w.typ}
+	return eventTopic{typ: w.typ}
 }
 
 // scannedMax is how many events a machine can have before an index is worth its memory. Few machines have more.
 const scannedMax = 32
 
 // newest returns the position of the newest event of a topic. events must be the first ones of the machine.
-func (m MachineView) newest(events []uint32, wanted topic) (event uint32, ok bool) {
+func (m MachineView) newest(events []uint32, wanted eventTopic) (event uint32, ok bool) {
 	t := m.t()
 	if len(events) > scannedMax {
 		return t.topics.newest(m.Machine, events, wanted)
@@ -57,12 +57,12 @@ type topicIndex struct {
 }
 
 type machineTopics struct {
-	read      int                // how many of the machine's events
-	positions map[topic][]uint32 // ascending
+	read      int                     // how many of the machine's events
+	positions map[eventTopic][]uint32 // ascending
 }
 
 // newest is MachineView.newest for at least one event.
-func (x *topicIndex) newest(m *Machine, events []uint32, wanted topic) (event uint32, ok bool) {
+func (x *topicIndex) newest(m *Machine, events []uint32, wanted eventTopic) (event uint32, ok bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 
@@ -84,7 +84,7 @@ func (x *topicIndex) of(m *Machine) *machineTopics {
 
 	known := x.machines[m]
 	if known == nil {
-		known = &machineTopics{positions: map[topic][]uint32{}}
+		known = &machineTopics{positions: map[eventTopic][]uint32{}}
 		x.machines[m] = known
 	}
 	return known

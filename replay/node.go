@@ -14,72 +14,72 @@ import (
 // node is a name that machines were born under.
 type node struct {
 	name  string
-	born  uint32            // position of the first birth
-	lives list[step[*life]] // the newest life after each event
+	born  uint32                           // position of the first birth
+	lives appendList[valueStep[*nodeLife]] // the newest life after each event
 
-	rewrites list[rewrite]
+	rewrites appendList[diskRewrite]
 
 	cluster atomic.Int64 // only in a trace, see View.SameCluster
 
 	onlyReadLogs *atomic.Bool // that of its timeline
 
 	// Only in a joined run.
-	disk      list[use]
-	captures  list[use] // the calls of FSM.Snapshot
-	capturing *Machine  // the snapshot of the call that is running; only for the writer
+	disk      appendList[waitChange]
+	captures  appendList[waitChange] // the calls of FSM.Snapshot
+	capturing *Machine               // the snapshot of the call that is running; only for the writer
 
-	diverged list[step[*rules.Divergence]]
+	diverged appendList[valueStep[*rules.DataDivergence]]
 }
 
-// life is the time of a node from one start to the next stop or crash. Its values are kept with the
+// nodeLife is one life of a node: the time from one start to the next stop or crash. Its values are kept with the
 // event that set them.
-type life struct {
+type nodeLife struct {
 	node      *node
 	number    uint32
 	place     uint16
-	machines  list[step[*Machine]] // of kind node
-	terms     list[step[uint64]]
-	leaders   list[step[string]]
-	freezes   list[step[freeze]]
-	pauses    list[step[bool]]
-	stops     list[step[bool]]
-	corrupted list[step[bool]]
-	applies   list[step[*Machine]] // the last entry that the FSM applied, or the snapshot that it restored after that
-	compacts  list[step[uint64]]   // highest compacted index
-	members   membership
+	machines  appendList[valueStep[*Machine]] // of kind node
+	terms     appendList[valueStep[uint64]]
+	leaders   appendList[valueStep[string]]
+	freezes   appendList[valueStep[freezeChange]]
+	pauses    appendList[valueStep[bool]]
+	stops     appendList[valueStep[bool]]
+	corrupted appendList[valueStep[bool]]
+	applies   appendList[valueStep[*Machine]] // the last entry that the FSM applied, or the snapshot that it restored after that
+	compacts  appendList[valueStep[uint64]]   // highest compacted index
+	members   configHistory
 	app       appHistory
-	listens   list[step[string]] // its address, if that is not its name
-	addresses list[step[string]] // see catalog.AttrAddresses
+	listens   appendList[valueStep[string]] // its address, if that is not its name
+	addresses appendList[valueStep[string]] // see catalog.AttrAddresses
 
-	raftLasts      list[step[catalog.Position]] // raft's own last entry, which can differ from the store; index 0: it is the same
-	belowLeftovers list[step[catalog.Position]] // see noteStored
-	commits        list[step[uint64]]
-	commitPeaks    list[step[uint64]] // from where the commit index has fallen
-	commitRecorded bool               // see recordCommit; only for the writer
+	raftLasts      appendList[valueStep[catalog.Position]] // raft's own last entry, which can differ from the store; index 0: it is the same
+	belowLeftovers appendList[valueStep[catalog.Position]] // see noteStored
+	commits        appendList[valueStep[uint64]]
+	commitPeaks    appendList[valueStep[uint64]] // from where the commit index has fallen
+	commitRecorded bool                          // see recordCommit; only for the writer
 
-	foundHash    list[step[string]] // of the data that its FSM had on disk
-	foundApplied list[step[uint64]] // the last entry that a real server had applied when its recording began
-	foundTerm    uint64             // on its disk, as the life before left it
-	forgedTerm   uint64             // on its disk, as a user wrote it before the first start
-	saved        catalog.Position   // the newest snapshot that it has written; only for the writer
+	foundHash    appendList[valueStep[string]] // of the data that its FSM had on disk
+	foundApplied appendList[valueStep[uint64]] // the last entry that a real server had applied when its recording began
+	foundTerm    uint64                        // on its disk, as the life before left it
+	forgedTerm   uint64                        // on its disk, as a user wrote it before the first start
+	saved        catalog.Position              // the newest snapshot that it has written; only for the writer
 
-	unread list[step[*life]]  // the life that wrote the log on its disk; nil once it has read that log
-	forged *catalog.ForgedLog // only in a stand-in for the user who wrote the log before the first start
+	unread appendList[valueStep[*nodeLife]] // the life that wrote the log on its disk; nil once it has read that log
+	forged *catalog.ForgedLog               // only in a stand-in for the user who wrote the log before the first start
 
-	snapshots    list[step[catalog.Position]] // the last entry that the newest snapshot covers
-	untrackeds   list[step[catalog.Range]]    // old entries that have no machines
-	log          log
-	replications list[*replication]
-	catchUps     list[step[CatchUp]]
-	accepted     bool                    // it has accepted entries or a snapshot; only for the writer
-	recovery     atomic.Pointer[Machine] // its node machine, if RecoverCluster ran in this life
-	agreed       atomic.Pointer[agreed]  // the part of the log that is known to equal another log
+	snapshots    appendList[valueStep[catalog.Position]] // the last entry that the newest snapshot covers
+	untrackeds   appendList[valueStep[catalog.Range]]    // old entries that have no machines
+	log          logHistory
+	replications appendList[*peerReplication]
+	catchUps     appendList[valueStep[CatchUp]]
+	accepted     bool                       // it has accepted entries or a snapshot; only for the writer
+	recovery     atomic.Pointer[Machine]    // its node machine, if RecoverCluster ran in this life
+	agreed       atomic.Pointer[equalRange] // the part of the log that is known to equal another log
 
 	hitBatch *Machine // the first entry of the last apply that a rule has hit; only for the writer
 }
 
-// roster is all nodes, sorted by name. A new node gets a new roster.
-type roster struct {
+// nodeRoster is all nodes, sorted by name. A new node gets a new roster.
+type nodeRoster struct {
 	nodes []*node
 	names []string // without the empty name
 }
@@ -100,9 +100,9 @@ func (t *Timeline) node(name string) *node {
 }
 
 // with returns a copy of the roster with one more node.
-func (r *roster) with(n *node) *roster {
+func (r *nodeRoster) with(n *node) *nodeRoster {
 	i, _ := slices.BinarySearchFunc(r.nodes, n.name, byName)
-	more := &roster{nodes: slices.Insert(slices.Clone(r.nodes), i, n)}
+	more := &nodeRoster{nodes: slices.Insert(slices.Clone(r.nodes), i, n)}
 	for _, n := range more.nodes {
 		if n.name != "" {
 			more.names = append(more.names, n.name)
@@ -113,7 +113,7 @@ func (r *roster) with(n *node) *roster {
 
 // lifeAt returns the life with the number no in Timeline.places. If it is new, it begins with the
 // event.
-func (t *Timeline) lifeAt(no uint16, event uint32) *life {
+func (t *Timeline) lifeAt(no uint16, event uint32) *nodeLife {
 	if l := t.lives[no]; l != nil {
 		return l
 	}
@@ -123,7 +123,7 @@ func (t *Timeline) lifeAt(no uint16, event uint32) *life {
 		n = &node{name: p.node, born: event, onlyReadLogs: &t.onlyReadLogs}
 		defer t.roster.Store(t.roster.Load().with(n)) // readers only see it with its first life
 	}
-	l := &life{node: n, number: p.life, place: no}
+	l := &nodeLife{node: n, number: p.life, place: no}
 	t.lives[no] = l
 	if old := lastValue(&n.lives); old == nil || old.number < l.number {
 		if old != nil && t.keepsDisk(lifeView{old, event}) {
@@ -141,17 +141,17 @@ func (t *Timeline) keepsDisk(old lifeView) bool { return !t.Records().LogsAsFoun
 
 // inherit takes over what the life before has left on the disk. Raft's start only reports the term after writing it again,
 // and the snapshot after restoring it.
-func (l *life) inherit(old *life, event uint32) {
+func (l *nodeLife) inherit(old *nodeLife, event uint32) {
 	l.foundTerm = lifeView{old, event}.term()
 	l.saved = old.saved
 	l.save(lastValue(&old.snapshots))
 	l.showSaved(event)
 }
 
-// forged handles the note that a user has rewritten the files of a stopped node. It has the new
+// noteForge handles the note that a user has rewritten the files of a stopped node. It has the new
 // term and, if the log is new too, the end of its snapshot. The events of the new log follow. They
 // get a fresh life with the same number, so nothing of the old log remains.
-func (t *Timeline) forged(e *sm.Event, event uint32) {
+func (t *Timeline) noteForge(e *sm.Event, event uint32) {
 	if e.Node == "" {
 		t.forgedFirst(e, event)
 		return
@@ -174,7 +174,7 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 		set(&l.snapshots, event, snapshot)
 		set(&l.untrackeds, event, catalog.ParseForgedLog(e.Text).Untracked)
 		t.afterPowerCut(l, e, event)
-		l.log.ends(event) // the new log may be empty
+		l.log.noteEnds(event) // the new log may be empty
 		old = l
 	} else if _, text, _ := catalog.ParseForged(e.Text); strings.HasPrefix(text, catalog.KeptLog+", "+catalog.NoSnapshots) {
 		old.loseSnapshots(event)
@@ -183,8 +183,8 @@ func (t *Timeline) forged(e *sm.Event, event uint32) {
 }
 
 // replaceLife gives a node an empty life with the number of its newest one.
-func (t *Timeline) replaceLife(old *life, event uint32) *life {
-	l := &life{node: old.node, number: old.number, place: old.place}
+func (t *Timeline) replaceLife(old *nodeLife, event uint32) *nodeLife {
+	l := &nodeLife{node: old.node, number: old.number, place: old.place}
 	t.lives[l.place] = l
 	set(&l.node.lives, event, l)
 	return l
@@ -252,11 +252,11 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 	case catalog.AttrHash:
 		set(&l.foundHash, event, e.Text)
 	case catalog.AttrRecovery:
-		t.recovered(m)
+		t.noteRecovery(m)
 	case catalog.AttrCorrupted:
 		t.noteCorruption(l, e, event)
 	case catalog.AttrFrozen:
-		set(&l.freezes, event, freeze{e.Num != 0, e.At})
+		set(&l.freezes, event, freezeChange{e.Num != 0, e.At})
 	case catalog.AttrStopping:
 		set(&l.stops, event, e.Num != 0)
 	case catalog.AttrPaused:
@@ -270,7 +270,7 @@ func (t *Timeline) attribute(m *Machine, e *sm.Event, event uint32) {
 
 // lifeView is a life as it was after n events. The zero value is no life: it has no machine, so it is not up and does not lead.
 type lifeView struct {
-	*life
+	*nodeLife
 	n uint32
 }
 
@@ -312,7 +312,7 @@ type NodeState struct {
 // Node returns the state of a node. If the node is unknown, only the name is set.
 func (v View) Node(name string) NodeState {
 	l := v.life(name)
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return NodeState{Name: name, Unseen: v.t.Records().Gaps}
 	}
 	s := NodeState{Name: name, Life: l.number, Up: l.up(), Role: l.role(), Leader: l.leader(), Term: l.termOnDisk(),
@@ -348,7 +348,7 @@ func (v View) eachLife(yield func(lifeView) bool) {
 
 // machine returns the node machine of this life, or the zero view.
 func (l lifeView) machine() MachineView {
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return MachineView{}
 	}
 	return MachineView{stepAt(&l.machines, l.n), l.n}
@@ -356,7 +356,7 @@ func (l lifeView) machine() MachineView {
 
 // nodeName returns the name of the node, or "" for no life.
 func (l lifeView) nodeName() string {
-	if l.life == nil {
+	if l.nodeLife == nil {
 		return ""
 	}
 	return l.node.name
@@ -390,7 +390,7 @@ func (l lifeView) hasStarted() bool { return stepAt(&l.terms, l.n) > 0 }
 // HasStarted reports whether a node's raft has written its term since the node's last start.
 func (v View) HasStarted(node string) bool {
 	l := v.life(node)
-	return l.life != nil && l.hasStarted()
+	return l.nodeLife != nil && l.hasStarted()
 }
 
 func (l lifeView) leader() string { return stepAt(&l.leaders, l.n) }

@@ -7,8 +7,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// note adds the event to the notable ones if it is one, see IsNotable.
-func (t *Timeline) note(e *sm.Event, m *Machine, at uint32) {
+// addIfNotable adds the event to the notable ones if it is one, see IsNotable.
+func (t *Timeline) addIfNotable(e *sm.Event, m *Machine, at uint32) {
 	if t.noteCapture(e, m, at) {
 		t.markNotable(at)
 		return

@@ -2,12 +2,12 @@ package replay
 
 import "slices"
 
-// openings knows which machines were open at any event. It lists when each one opened or closed,
+// openMachines knows which machines were open at any event. It lists when each one opened or closed,
 // and from time to time the whole set. A new set is written after at least twice as many changes
 // as it has machines, so the sets never take more memory than the changes.
-type openings struct {
-	steps list[opening]
-	marks list[step[[]uint32]] // the set before a step. They count steps instead of events
+type openMachines struct {
+	steps appendList[openChange]
+	marks appendList[valueStep[[]uint32]] // the set before a step. They count steps instead of events
 
 	which  int        // one of the sets below
 	open   []*Machine // at the newest event, in no order; for the writer
@@ -22,15 +22,15 @@ const (
 	sets
 )
 
-// opening says that a machine opened or closed, and how many were open after that.
-type opening struct {
+// openChange says that a machine opened or closed, and how many were open after that.
+type openChange struct {
 	event, id, open uint32
 }
 
 const stepsPerMark = 64
 
-// turn notes that m opened or closed at an event.
-func (o *openings) turn(event uint32, m *Machine, open bool) {
+// noteChange notes that m opened or closed at an event.
+func (o *openMachines) noteChange(event uint32, m *Machine, open bool) {
 	if n := len(items(&o.steps)); n-o.marked >= max(stepsPerMark, 2*len(o.open)) {
 		ids := make([]uint32, len(o.open))
 		for i, m := range o.open {
@@ -49,16 +49,16 @@ func (o *openings) turn(event uint32, m *Machine, open bool) {
 		o.open[end] = nil
 		o.open = o.open[:end]
 	}
-	push(&o.steps, opening{event, m.id, uint32(len(o.open))})
+	push(&o.steps, openChange{event, m.id, uint32(len(o.open))})
 }
 
 // before returns the steps before event n.
-func (o *openings) before(n uint32) []opening {
-	return firstOf(items(&o.steps), n, func(s opening) uint32 { return s.event })
+func (o *openMachines) before(n uint32) []openChange {
+	return firstOf(items(&o.steps), n, func(s openChange) uint32 { return s.event })
 }
 
 // count returns how many machines were open after n events.
-func (o *openings) count(n uint32) int {
+func (o *openMachines) count(n uint32) int {
 	steps := o.before(n)
 	if len(steps) == 0 {
 		return 0
@@ -67,7 +67,7 @@ func (o *openings) count(n uint32) int {
 }
 
 // set returns the ids of the machines that were open after n events, ascending.
-func (o *openings) set(n uint32) []uint32 {
+func (o *openMachines) set(n uint32) []uint32 {
 	steps := o.before(n)
 	if len(steps) == 0 || steps[len(steps)-1].open == 0 {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// timing has the options of a cluster that decide how long it may take to recover. A range counts with its upper end.
-type timing struct {
+// clusterTiming has the options of a cluster that decide how long it may take to recover. A range counts with its upper end.
+type clusterTiming struct {
 	*grammar.Cluster
 	net, disk time.Duration // latencies of a small request
 }
@@ -23,7 +23,7 @@ const (
 	badLuck = 1e-7
 	// tieMax is the highest probability of a split vote at which elections still count as working.
 	tieMax = 0.5
-	// durationMax limits each duration and each Patience, so that sums cannot overflow.
+	// durationMax limits each duration and each liveness deadline, so that sums cannot overflow.
 	durationMax = 24 * time.Hour
 )
 
@@ -32,20 +32,20 @@ const (
 const smallMessage quantity.Size = 2 * 256
 
 // timing returns that of a simulated cluster, with the time that its current rates add to a small request.
-func (v View) timing() timing {
+func (v View) timing() clusterTiming {
 	c := &v.clusterLine().Cluster
-	return timing{c, c.Net.Hi + v.slowestLink().Time(smallMessage), c.Disk.Hi + c.DiskRate.Time(smallMessage)}
+	return clusterTiming{c, c.Net.Hi + v.slowestLink().Time(smallMessage), c.Disk.Hi + c.DiskRate.Time(smallMessage)}
 }
 
 // request returns the time for the slowest request. It travels both ways, and takes up to six disk operations: a new term, a
 // snapshot, its restore, a compaction, and two that were in the queue before.
-func (t timing) request() time.Duration { return 2*t.net + 6*t.disk }
+func (t clusterTiming) request() time.Duration { return 2*t.net + 6*t.disk }
 
-// Patience returns how long the cluster may take to elect a leader, to commit a write, or to bring a follower forward, once its
+// LivenessDeadline returns how long the cluster may take to elect a leader, to commit a write, or to bring a follower forward, once its
 // faults are healed. docs/reference/invariants.md explains it. It is zero if the liveness rules cannot be decided: the run is not simulated, events
 // are lost, or raft cannot work with these options.
-func (v View) Patience() time.Duration {
-	patience := v.leastPatience()
+func (v View) LivenessDeadline() time.Duration {
+	patience := v.leastLivenessDeadline()
 	if patience == 0 {
 		return 0
 	}
@@ -65,8 +65,8 @@ func (v View) Overdue() sm.Time {
 	return max(hungAfter, sm.Time(t.Exec.Hi+2*t.CommitTimeout+t.request()+2*t.Apply.Hi))
 }
 
-// leastPatience is Patience without conflicting entries. It does not read the logs.
-func (v View) leastPatience() time.Duration {
+// leastLivenessDeadline is View.LivenessDeadline without conflicting entries. It does not read the logs.
+func (v View) leastLivenessDeadline() time.Duration {
 	c := v.clusterLine()
 	if c == nil || !c.timed || c.Wall || v.Missing() > 0 {
 		return 0
@@ -93,7 +93,7 @@ func seconds(s float64) time.Duration {
 }
 
 // timeouts returns the longest HeartbeatTimeout of the running nodes, and their shortest and longest ElectionTimeout, in seconds.
-func (v View) timeouts(first timing) (heartbeat, fast, slow float64) {
+func (v View) timeouts(first clusterTiming) (heartbeat, fast, slow float64) {
 	fast = math.Inf(1)
 	for l := range v.eachLife {
 		m := l.machine()

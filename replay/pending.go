@@ -102,10 +102,10 @@ func (t *Timeline) updatePending(m *Machine, e *sm.Event, at uint32) {
 	}
 	m.now.Store(next)
 	if (now^next)&machineHeld != 0 {
-		t.held.turn(at, m, next&machineHeld != 0)
+		t.held.noteChange(at, m, next&machineHeld != 0)
 	}
 	if (now^next)&machinePending != 0 {
-		t.pendings.turn(at, m, next&machinePending != 0)
+		t.pendings.noteChange(at, m, next&machinePending != 0)
 	}
 }
 
@@ -144,7 +144,7 @@ func (m MachineView) continuesAt() sm.Time {
 // first. The caller must not change the slice.
 func (v View) Requests(node, peer string) []*Machine {
 	if to := v.life(node).sentTo(peer); to != nil {
-		return born(items(&to.requests), v.n)
+		return bornBefore(items(&to.requests), v.n)
 	}
 	return nil
 }

@@ -138,7 +138,7 @@ func (p *phaseBuilder) replicating(v View, exec, apply, entry MachineView) {
 		stored = notYet
 	}
 	_, committed, isCommitted := v.commitOf(entry)
-	path, decides := v.deciding(entry)
+	path, decides := v.decidingMessage(entry)
 	overtaken := isCommitted && committed < stored // the followers alone were a majority
 	parallel := decides && path.rpc.Born() < stored
 	switch {
@@ -166,7 +166,7 @@ func (p *phaseBuilder) replicating(v View, exec, apply, entry MachineView) {
 }
 
 // reached returns the position and the time of the event by which the entry first got as far as r.
-func (m MachineView) reached(r role) (event uint32, at sm.Time, ok bool) {
+func (m MachineView) reached(r entryRole) (event uint32, at sm.Time, ok bool) {
 	for _, event := range m.events() {
 		w := m.row(event)
 		if is := m.group.kind.roles[w.state]; w.entersState() && is >= r && is <= roleApplied {

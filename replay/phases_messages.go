@@ -9,8 +9,8 @@ import (
 
 // messages adds the phases of the deciding message. If raft had sent the entry to this follower before, they
 // begin with that attempt: the write waits for the disk of the follower, or for its answer.
-func (p *phaseBuilder) messages(v View, entry, apply MachineView, r route) {
-	first, failed := v.earlier(entry, r.rpc)
+func (p *phaseBuilder) messages(v View, entry, apply MachineView, r messageRoute) {
+	first, failed := v.earlierMessage(entry, r.rpc)
 	from := r.rpc.Born()
 	if failed.Known() && failed != first.rpc {
 		p.list[len(p.list)-1].Machine = failed.Machine
@@ -29,7 +29,7 @@ func (p *phaseBuilder) messages(v View, entry, apply MachineView, r route) {
 	p.enter(PhaseNetwork, from, r.rpc)
 	if r.stage < stageDelivered {
 		_, peer, _ := r.rpc.Ends()
-		if at := v.arrived(r.rpc); at > 0 && at < p.end && v.Node(peer).Up {
+		if at := v.arrivalTime(r.rpc); at > 0 && at < p.end && v.Node(peer).Up {
 			p.enter(PhaseFollower, at, r.rpc)
 		}
 		return
@@ -47,7 +47,7 @@ func (p *phaseBuilder) messages(v View, entry, apply MachineView, r route) {
 }
 
 // noAnswer adds the phases after a follower has dealt with a message that gets no answer.
-func (p *phaseBuilder) noAnswer(r route, handled sm.Time) {
+func (p *phaseBuilder) noAnswer(r messageRoute, handled sm.Time) {
 	p.enter(PhaseNoAnswer, handled, r.rpc)
 	if gaveUp := r.at[stageFailed]; gaveUp > 0 {
 		p.enter(PhaseQuorum, gaveUp, r.rpc)
@@ -55,14 +55,14 @@ func (p *phaseBuilder) noAnswer(r route, handled sm.Time) {
 }
 
 // follower adds the phases in which a follower deals with a message. It returns when they end.
-func (p *phaseBuilder) follower(v View, r route) sm.Time {
+func (p *phaseBuilder) follower(v View, r messageRoute) sm.Time {
 	there := r.handler()
 	if !there.Known() {
 		p.enter(PhaseFollowerRaft, r.at[stageDelivered], r.rpc)
 		return r.at[stageAnswered]
 	}
 	arrived := r.at[stageDelivered]
-	if at := v.arrived(r.rpc); at > 0 {
+	if at := v.arrivalTime(r.rpc); at > 0 {
 		arrived = min(at, arrived)
 	}
 	p.enter(PhaseFollower, arrived, there)
@@ -102,9 +102,9 @@ func (p *phaseBuilder) followerDisk(v View, there MachineView, end sm.Time) {
 	}
 }
 
-// arrived returns when a message reaches its receiver, 0 if that is unknown. On a pipeline, this can be
+// arrivalTime returns when a message reaches its receiver, 0 if that is unknown. On a pipeline, this can be
 // before it is delivered: the receiver first deals with earlier messages. These also arrive earlier.
-func (v View) arrived(rpc MachineView) sm.Time {
+func (v View) arrivalTime(rpc MachineView) sm.Time {
 	if v.t.Joined() {
 		return v.arrivedOnServer(rpc)
 	}
@@ -129,7 +129,7 @@ func (v View) arrived(rpc MachineView) sm.Time {
 // the one before (net_transport.go, handleConn). So a request that is late while the disk is busy waits for that. The network
 // itself takes about as long as for the answer.
 func (v View) arrivedOnServer(rpc MachineView) sm.Time {
-	r := v.follow(rpc.Machine)
+	r := v.routeOf(rpc.Machine)
 	_, peer, _ := rpc.Ends()
 	from, read := rpc.Born(), v.Now()
 	if r.stage >= stageDelivered {
@@ -152,8 +152,8 @@ func (m MachineView) arrives() sm.Time {
 	return m.continuesAt()
 }
 
-// deciding returns the message that completes the majority for an entry, see Phases.
-func (v View) deciding(entry MachineView) (route, bool) {
+// decidingMessage returns the message that completes the majority for an entry, see Phases.
+func (v View) decidingMessage(entry MachineView) (messageRoute, bool) {
 	at := v
 	event, committed, isCommitted := v.commitOf(entry)
 	if isCommitted {
@@ -165,9 +165,9 @@ func (v View) deciding(entry MachineView) (route, bool) {
 		needed-- // the leader counts itself
 	}
 	if needed == 0 {
-		return route{}, false
+		return messageRoute{}, false
 	}
-	best := make([]route, len(voters)) // one for each voter
+	best := make([]messageRoute, len(voters)) // one for each voter
 	for link := range entry.EffectsBack {
 		if link.Machine.model() != catalog.AppendRPC {
 			continue
@@ -175,7 +175,7 @@ func (v View) deciding(entry MachineView) (route, bool) {
 		if v.Of(link.Machine).StateName() == catalog.Rejected { // it decides nothing, and a loop of snapshots has thousands
 			continue
 		}
-		r := v.follow(link.Machine)
+		r := v.routeOf(link.Machine)
 		if isCommitted && (r.stage != stageDone || r.at[stageDone] > committed) {
 			continue // too late to decide
 		}
@@ -185,19 +185,19 @@ func (v View) deciding(entry MachineView) (route, bool) {
 			best[i] = r
 		}
 	}
-	best = slices.DeleteFunc(best, func(r route) bool { return r.stage == stageFailed })
+	best = slices.DeleteFunc(best, func(r messageRoute) bool { return r.stage == stageFailed })
 	if isCommitted && v.t.Traced() { // a trace may not show the voters, but dqlite commits as soon as it has the deciding answer
 		needed = max(1, len(best))
 	}
 	if len(best) < needed {
-		return route{}, false
+		return messageRoute{}, false
 	}
-	slices.SortFunc(best, route.ahead)
+	slices.SortFunc(best, messageRoute.compareNearness)
 
 	// Healthy followers overtake a slowed request, even if theirs have not left yet.
-	if firstSlowed := slices.IndexFunc(best[:needed], route.isSlowed); !isCommitted && firstSlowed >= 0 {
+	if firstSlowed := slices.IndexFunc(best[:needed], messageRoute.isSlowed); !isCommitted && firstSlowed >= 0 {
 		if firstSlowed+v.nextInLine(entry, voters) >= needed {
-			return route{}, false
+			return messageRoute{}, false
 		}
 	}
 	return best[needed-1], true
@@ -215,7 +215,7 @@ func (v View) nextInLine(entry MachineView, voters []string) (n int) {
 	}
 
 	isTroubled := func(request *Machine) bool {
-		r := v.follow(request)
+		r := v.routeOf(request)
 		return r.stage == stageFailed || r.silent || r.isSlowed()
 	}
 	for _, peer := range unsent {
@@ -229,15 +229,15 @@ func (v View) nextInLine(entry MachineView, voters []string) (n int) {
 	return n
 }
 
-// earlier returns the first message that took an entry to the same follower before rpc. arrived is the first one
+// earlierMessage returns the first message that took an entry to the same follower before rpc. arrived is the first one
 // whose answer did not arrive before rpc was sent, although the follower got the message.
-func (v View) earlier(entry, rpc MachineView) (arrived route, first MachineView) {
+func (v View) earlierMessage(entry, rpc MachineView) (arrived messageRoute, first MachineView) {
 	_, peer, _ := rpc.Ends()
 	for link := range entry.EffectsBack {
 		if _, to, _ := link.Machine.Ends(); link.Machine.model() != catalog.AppendRPC || to != peer || link.Machine.Born() >= rpc.Born() {
 			continue
 		}
-		r := v.follow(link.Machine)
+		r := v.routeOf(link.Machine)
 		first = r.rpc
 		there := r.handler()
 		if !there.Known() || there.Born() >= rpc.Born() {

@@ -8,27 +8,27 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// route says how far a message got, and when it reached each stage.
-type route struct {
+// messageRoute says how far a message got, and when it reached each stage.
+type messageRoute struct {
 	rpc    MachineView
-	stage  stage
+	stage  messageStage
 	at     [stageDone + 1]sm.Time
 	silent bool // the follower has dealt with it, but no answer is on its way
 }
 
-type stage int
+type messageStage int
 
 const (
-	stageFailed stage = iota
+	stageFailed messageStage = iota
 	stageSent
 	stageDelivered
 	stageAnswered
 	stageDone
 )
 
-// follow returns the route of a message. If its sender gave up after the follower got it, it counts as delivered:
+// routeOf returns the route of a message. If its sender gave up after the follower got it, it counts as delivered:
 // the follower can still store the entry. A message that is lost on its way has failed.
-func (v View) follow(m *Machine) (r route) {
+func (v View) routeOf(m *Machine) (r messageRoute) {
 	rpc := v.Of(m)
 	r.rpc = rpc
 	for mv := range rpc.EachMove {
@@ -65,7 +65,7 @@ func (v View) follow(m *Machine) (r route) {
 }
 
 // handler returns how the follower deals with the message, or the zero view.
-func (r route) handler() MachineView {
+func (r messageRoute) handler() MachineView {
 	for link := range r.rpc.EffectsBack {
 		if there := (MachineView{link.Machine, r.rpc.n}); there.ordinary() == catalog.AppendFollower && there.Number(catalog.AttrCopy) == 0 {
 			return there
@@ -74,31 +74,31 @@ func (r route) handler() MachineView {
 	return MachineView{}
 }
 
-// ahead orders routes by how close their answers are. Of equal ones, the faster comes first.
-func (r route) ahead(other route) int {
+// compareNearness orders routes by how close their answers are. Of equal ones, the faster comes first.
+func (r messageRoute) compareNearness(other messageRoute) int {
 	return cmp.Or(r.answer().Compare(other.answer()), r.sooner(other))
 }
 
 // overtakes is ahead for two messages to the same follower. A retry does not get past the fault that holds the first one.
-func (r route) overtakes(other route) bool {
+func (r messageRoute) overtakes(other messageRoute) bool {
 	return cmp.Or(r.progress().Compare(other.progress()), r.sooner(other)) < 0
 }
 
-func (r route) sooner(other route) int {
+func (r messageRoute) sooner(other messageRoute) int {
 	return cmp.Or(cmp.Compare(r.at[r.stage], other.at[other.stage]), cmp.Compare(r.rpc.id, other.rpc.id))
 }
 
-func (r route) progress() election.Nearness {
+func (r messageRoute) progress() election.Nearness {
 	return election.Nearness{Lost: r.silent, Steps: int(stageDone - r.stage)}
 }
 
-func (r route) isSlowed() bool {
+func (r messageRoute) isSlowed() bool {
 	a := r.answer()
 	return a.Held || a.Delayed
 }
 
 // answer is progress with the faults.
-func (r route) answer() election.Nearness {
+func (r messageRoute) answer() election.Nearness {
 	a, op := r.progress(), r.rpc
 	if r.stage == stageSent && op.Open() {
 		v := op.t().At(int(op.n))

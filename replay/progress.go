@@ -8,10 +8,10 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Progress is what a leader knows of a peer's log. hashicorp/raft does not expose it, so it is
+// PeerProgress is what a leader knows of a peer's log. hashicorp/raft does not expose it, so it is
 // derived from the messages between the two by the rules in raft's replication.go. If a changed raft
 // has other indexes, the events have those.
-type Progress struct {
+type PeerProgress struct {
 	// Next is the index of the next entry that the leader sends.
 	Next uint64
 	// Match is the highest index up to which the peer is known to have the leader's entries. 0:
@@ -24,16 +24,16 @@ type Progress struct {
 	Requests []*Machine
 }
 
-// replication is what a node sent to one peer in one life.
-type replication struct {
+// peerReplication is what a node sent to one peer in one life.
+type peerReplication struct {
 	peer     string
-	requests list[*Machine] // append-rpc and install-rpc, in order of birth
-	answers  list[step[answer]]
-	recorded list[step[*Machine]] // the machine of kind replication that has raft's own indexes, if they differ from the derived ones
+	requests appendList[*Machine] // append-rpc and install-rpc, in order of birth
+	answers  appendList[valueStep[peerAnswer]]
+	recorded appendList[valueStep[*Machine]] // the machine of kind replication that has raft's own indexes, if they differ from the derived ones
 }
 
-// answer is the state after an answer: its term, the match index and the time.
-type answer struct {
+// peerAnswer is the state after an answer: its term, the match index and the time.
+type peerAnswer struct {
 	term, match uint64
 	at          sm.Time
 	event       uint32
@@ -41,7 +41,7 @@ type answer struct {
 }
 
 // sentTo returns the replication to a peer, or nil. The life may be nil.
-func (l *life) sentTo(peer string) *replication {
+func (l *nodeLife) sentTo(peer string) *peerReplication {
 	if l == nil {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (l *life) sentTo(peer string) *replication {
 
 // replicationTo returns the replication that a message belongs to, nil if its receiver is unknown.
 // Only for the writer.
-func (t *Timeline) replicationTo(m *Machine) *replication {
+func (t *Timeline) replicationTo(m *Machine) *peerReplication {
 	_, peer, _ := m.Ends()
 	if p := m.life.sentTo(peer); p != nil {
 		return p
@@ -63,7 +63,7 @@ func (t *Timeline) replicationTo(m *Machine) *replication {
 	if peer == "" || t.node(peer) == nil && t.Join().Server(peer).Node == "" {
 		return nil
 	}
-	p := &replication{peer: peer}
+	p := &peerReplication{peer: peer}
 	push(&m.life.replications, p)
 	return p
 }
@@ -79,7 +79,7 @@ func (t *Timeline) recordAnswer(m *Machine, state string, at uint32) {
 	if q.term < last.term && q.term != (lifeView{m.life, at}).term() { // a late answer to an earlier leadership
 		return
 	}
-	now := answer{q.term, 0, t.rows.at(at).at, at, last.matched}
+	now := peerAnswer{q.term, 0, t.rows.at(at).at, at, last.matched}
 	if last.term == q.term {
 		now.match = last.match
 	}
@@ -100,14 +100,14 @@ func (t *Timeline) recordIndexes(m *Machine, at uint32) {
 	}
 }
 
-// request is the content of an AppendEntries or InstallSnapshot request.
-type request struct {
+// replicationRequest is the content of an AppendEntries or InstallSnapshot request.
+type replicationRequest struct {
 	term, prev, entries uint64
 	snapshot            uint64 // index of the last entry in the snapshot
 	pipelined           bool
 }
 
-func (m MachineView) request() (q request) {
+func (m MachineView) request() (q replicationRequest) {
 	for _, event := range m.events() {
 		w := m.row(event)
 		if w.typ != sm.Attributed || w.bits&rowIsText != 0 {
@@ -140,7 +140,7 @@ const (
 )
 
 // Progress returns what a leader knows of a peer's log. It is zero if the node does not lead.
-func (v View) Progress(leader, peer string) (p Progress) {
+func (v View) Progress(leader, peer string) (p PeerProgress) {
 	l := v.life(leader)
 	if !l.leads() {
 		return p
@@ -181,14 +181,14 @@ func (l lifeView) promotedSince(peer string, event uint32) bool {
 	return false
 }
 
-func (v View) progress(p *Progress, to *replication, term uint64, since uint32) {
+func (v View) progress(p *PeerProgress, to *peerReplication, term uint64, since uint32) {
 	if newest := stepAt(&to.answers, v.n); newest.term == term && newest.event >= since {
 		p.Contact, p.Match = newest.at, newest.match
 		p.Next = max(p.Next, p.Match+1)
 	}
 	sure := false // whether Next is final
 	onPipeline := true
-	all := born(items(&to.requests), v.n)
+	all := bornBefore(items(&to.requests), v.n)
 	closed := 0
 	for i := len(all) - 1; i >= max(0, len(all)-requestsBack) && (closed < closedBack || !sure); i-- {
 		m := MachineView{all[i], v.n}
@@ -220,7 +220,7 @@ func (v View) progress(p *Progress, to *replication, term uint64, since uint32) 
 }
 
 // matchAtEndOf returns the match index when a request ended.
-func (r *replication) matchAtEndOf(m MachineView) uint64 {
+func (r *peerReplication) matchAtEndOf(m MachineView) uint64 {
 	ended, _, _ := m.Entered(m.State())
 	then := stepAt(&r.answers, uint32(ended))
 	if then.term != m.request().term {
@@ -230,7 +230,7 @@ func (r *replication) matchAtEndOf(m MachineView) uint64 {
 }
 
 // next returns the next index after a request. It returns false if an older request decides.
-func (m MachineView) next(q request, p Progress) (next uint64, ok bool) {
+func (m MachineView) next(q replicationRequest, p PeerProgress) (next uint64, ok bool) {
 	open := m.Open()
 	switch state := m.StateName(); {
 	case m.model() == catalog.InstallRPC && state == catalog.Done:
@@ -259,7 +259,7 @@ func (v View) firstNext(l lifeView, peer string) (next uint64, since uint32) {
 	if !ok {
 		return 0, 0
 	}
-	if index, at, ok := l.added(peer, uint32(event)); ok {
+	if index, at, ok := l.configThatAdded(peer, uint32(event)); ok {
 		return index + 1, at
 	}
 	_, last := v.t.At(event).RaftEnd(l.node.name)

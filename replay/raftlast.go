@@ -21,7 +21,7 @@ func (v View) RaftEnd(node string) (term, index uint64) {
 	}
 	end := l.raftLast()
 	if end.Index == 0 {
-		end = v.beforeReplacing(node).stored(node)
+		end = v.beforeReplacing(node).lastStored(node)
 	}
 	return end.Term, end.Index
 }
@@ -40,21 +40,21 @@ func (v View) beforeReplacing(node string) View {
 	return v
 }
 
-// stored returns the last entry in a node's store, or in its snapshot if that ends later.
-func (v View) stored(node string) catalog.Position {
+// lastStored returns the last entry in a node's store, or in its snapshot if that ends later.
+func (v View) lastStored(node string) catalog.Position {
 	l := v.life(node)
-	if l.disk().forged != nil {
+	if l.lifeOnDisk().forged != nil {
 		return l.end()
 	}
 	end := l.snapshot()
-	if e := l.slot(v.LogSpan(node).Stored); e != nil && e.key.Index >= end.Index {
+	if e := l.entryAt(v.LogSpan(node).Stored); e != nil && e.key.Index >= end.Index {
 		end = e.key.Position
 	}
 	return end
 }
 
 // noteStored notices an entry that is stored below older ones. Those are left from a write that reported an error, and raft does not know them.
-func (l *life) noteStored(entry *Machine, event uint32) {
+func (l *nodeLife) noteStored(entry *Machine, event uint32) {
 	if last := stepAt(&l.log.lasts, event); last != nil && last.born < entry.born && last.key.Index > entry.key.Index {
 		set(&l.belowLeftovers, event, entry.key.Position)
 	} else if stepAt(&l.belowLeftovers, event).Index != 0 {

@@ -88,8 +88,8 @@ func (v View) ranSince(recovery *Machine) bool {
 // recoveriesMax is how many recoveries a timeline keeps.
 const recoveriesMax = 256
 
-// recovered records that a life is a recovery.
-func (t *Timeline) recovered(m *Machine) {
+// noteRecovery records that a life is a recovery.
+func (t *Timeline) noteRecovery(m *Machine) {
 	if m.life.recovery.Swap(m) == nil && len(items(&t.recoveries)) < recoveriesMax {
 		push(&t.recoveries, m)
 	}
@@ -134,10 +134,10 @@ func (v View) LostInRecovery(entry *Machine) (nodes []string) {
 		return nil
 	}
 
-	var room [8]copies
+	var room [8]nodeCopies
 	all := v.copiesOf(entry, room[:0])
 	for l := range v.eachMember {
-		if v.has(l.node, entry, copiesOn(all, l.node), installsMax) {
+		if v.stillHas(l.node, entry, copiesOn(all, l.node), installsMax) {
 			return nil
 		}
 	}
@@ -156,13 +156,13 @@ func (v View) LostInRecovery(entry *Machine) (nodes []string) {
 // omits reports whether a recovery's snapshot lacks an entry that was committed before it, and that some node still had then.
 func (v View) omits(recovery, entry *Machine) bool {
 	before, n := View{t: v.t, n: recovery.born}, recovery.life.node
-	if before.settled(entry) == "" {
+	if before.survivingFate(entry) == "" {
 		return false
 	}
 
-	var room [8]copies
+	var room [8]nodeCopies
 	last, _ := catalog.ParsePosition(v.Of(recovery).Text(catalog.AttrSnapshot))
-	return last.Index < entry.key.Index || !before.has(n, entry, copiesOn(before.copiesOf(entry, room[:0]), n), installsMax)
+	return last.Index < entry.key.Index || !before.stillHas(n, entry, copiesOn(before.copiesOf(entry, room[:0]), n), installsMax)
 }
 
 // isCommittedOutside reports whether only nodes have committed an entry that a recovery has left out, and that the recovered node has not

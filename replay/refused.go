@@ -24,7 +24,7 @@ func (t *Timeline) takeCommand(e *sm.Event, at uint32) {
 	case before.refuses(c.Typed), !line.Wall && before.showsAtOnce(c.Typed):
 		t.setRefused(int(at), true)
 		if !line.Wall { // the wall clock brings events anyway
-			t.unproven = &step[sm.Event]{at, *e}
+			t.unproven = &valueStep[sm.Event]{at, *e}
 		}
 		return
 	}
@@ -87,7 +87,7 @@ func (v View) refuses(c grammar.Command) bool {
 	}
 	is, disk := v.Node(name), v.Injected().Disk(name)
 	alone := is.Up && is.Role == catalog.Alone
-	n := grammar.Node{Up: is.Up && !alone, Queue: alone, Stopping: is.Up && is.Stopping, Frozen: is.Up && is.Frozen, Full: disk.Full, Lost: len(disk.Unreadable) > 0}
+	n := grammar.NodeStatus{Up: is.Up && !alone, Queue: alone, Stopping: is.Up && is.Stopping, Frozen: is.Up && is.Frozen, Full: disk.Full, Lost: len(disk.Unreadable) > 0}
 	n.NoSync = v.Cache(name).NoSync
 	if n.Refuses(c) == nil {
 		return false

@@ -18,7 +18,7 @@ func fromBlock[T any](free *[]T) *T {
 	return room
 }
 
-func (t *Timeline) newKey(p catalog.Position) *key {
+func (t *Timeline) newKey(p catalog.Position) *machineKey {
 	k := fromBlock(&t.keys)
 	k.Position = p
 	return k
@@ -27,7 +27,7 @@ func (t *Timeline) newKey(p catalog.Position) *key {
 // register adds a new machine to the indexes that questions use.
 func (t *Timeline) register(m *Machine, event uint32) {
 	if t.Traced() {
-		t.enroll(m, event)
+		t.addTracedNodes(m, event)
 	}
 	//raftscope:covers clientCallKind replicatingKind
 	switch m.model() {
@@ -68,7 +68,7 @@ func (t *Timeline) register(m *Machine, event uint32) {
 }
 
 // registerClient adds a client's request, whose subject is its ordinal.
-func (t *Timeline) registerClient(m *Machine, event uint32, lasts *list[step[*Machine]]) {
+func (t *Timeline) registerClient(m *Machine, event uint32, lasts *appendList[valueStep[*Machine]]) {
 	n, err := strconv.ParseUint(m.subject, 10, 64)
 	if err != nil {
 		return

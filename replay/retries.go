@@ -15,8 +15,8 @@ func (t *Timeline) willRetry(m *Machine, key string, event uint32) {
 	set(&t.retrying, event, uint32(len(t.awaited)))
 }
 
-// retried stops counting a call once its retry is linked to it.
-func (t *Timeline) retried(cause *Machine, role string, event uint32) {
+// noteRetry stops counting a call once its retry is linked to it.
+func (t *Timeline) noteRetry(cause *Machine, role string, event uint32) {
 	if role != catalog.RetriedAs || !t.awaited[cause] {
 		return
 	}
@@ -26,7 +26,7 @@ func (t *Timeline) retried(cause *Machine, role string, event uint32) {
 
 // unanswered returns how many calls have no answer or will be retried.
 func (v View) unanswered() int {
-	return v.open(catalog.UserRequestKinds()) + int(stepAt(&v.t.retrying, v.n))
+	return v.countOpen(catalog.UserRequestKinds()) + int(stepAt(&v.t.retrying, v.n))
 }
 
 // RetryOf returns the failed call that this one retries, or the zero view.

@@ -32,7 +32,7 @@ func (d Detour) String() string {
 
 // Address returns the address of a node in its newest life.
 func (v View) Address(node string) string {
-	if l := v.life(node); l.life != nil {
+	if l := v.life(node); l.nodeLife != nil {
 		return l.address()
 	}
 	return node

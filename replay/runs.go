@@ -1,10 +1,10 @@
 package replay
 
-// runs holds the positions of each machine's events: many short ascending lists in shared blocks.
+// positionLists holds the positions of each machine's events: many short ascending lists in shared blocks.
 // One goroutine appends while others read. Machine.run has the address and the length of a list in
 // one word, which is stored last.
-type runs struct {
-	blocks list[[]uint32]
+type positionLists struct {
+	blocks appendList[[]uint32]
 	free   []uint32 // the rest of the newest block
 	at     uint64   // address of free
 }
@@ -45,12 +45,12 @@ func (t *Timeline) addEvent(m *Machine, event uint32) {
 }
 
 // slice returns the first n elements at an address.
-func (r *runs) slice(at uint64, n uint32) []uint32 {
+func (r *positionLists) slice(at uint64, n uint32) []uint32 {
 	return backOf(&r.blocks)[at>>runBlockBits][at&(1<<runBlockBits-1):][:n]
 }
 
 // reserve returns the address of free space for n positions. A long list gets a block of its own.
-func (r *runs) reserve(n uint32) uint64 {
+func (r *positionLists) reserve(n uint32) uint64 {
 	if int(n) > len(r.free) {
 		block := make([]uint32, max(n, 1<<runBlockBits))
 		r.at = uint64(len(items(&r.blocks))) << runBlockBits

@@ -23,13 +23,13 @@ func (v View) SafeRival(entry *Machine) (rival catalog.Position, ok bool) {
 // safeRival returns a safe entry that no log can have together with this one, which may be nil.
 func (v View) safeRival(entry *Machine) (_ catalog.Position, ok bool) {
 	// Where commits prove nothing, a deposed leader may yet commit and apply its entry, whatever the others keep.
-	if !stakeOf(entry).exists() || !v.TrustsCommits() {
+	if !entryAtRiskOf(entry).exists() || !v.TrustsCommits() {
 		return catalog.Position{}, false
 	}
 
 	for _, node := range v.Roster() {
-		rival, conflicts := v.elector(node, stake{}).conflictWith(entry.key.Position)
-		if conflicts && v.safety(v.stakeAt(rival)).Risk == election.Safe && v.whyNothingIsSafe() == "" {
+		rival, conflicts := v.voterLogs(node, entryAtRisk{}).conflictWith(entry.key.Position)
+		if conflicts && v.safety(v.entryAtRiskAt(rival)).Risk == election.Safe && v.whyNothingIsSafe() == "" {
 			return rival, true
 		}
 	}
@@ -38,7 +38,7 @@ func (v View) safeRival(entry *Machine) (_ catalog.Position, ok bool) {
 
 // conflictWith returns the first stored entry that excludes another one, because the first is the safest. It has a later term at
 // a lower index, or any other term at the same index.
-func (e elector) conflictWith(entry catalog.Position) (first catalog.Position, ok bool) {
+func (e voterLogs) conflictWith(entry catalog.Position) (first catalog.Position, ok bool) {
 	last := min(entry.Index, e.stored.Index)
 	first.Index = uint64(sort.Search(int(last), func(index int) bool { return e.termAt(uint64(index)) > entry.Term }))
 	first.Term = e.termAt(first.Index)

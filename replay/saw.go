@@ -9,19 +9,19 @@ import (
 	"raftscope/sm"
 )
 
-// sawMax is how many machines an answer of Saw lists.
-const sawMax = 5
+// describedMax is how many machines an answer of View.DescribeActual lists.
+const describedMax = 5
 
-// sawBoth explains the part that does not hold. If both or neither hold, it explains both.
-func (v View) sawBoth(c cond.And) string {
+// describeAnd explains the part that does not hold. If both or neither hold, it explains both.
+func (v View) describeAnd(c cond.And) string {
 	a, b := v.Holds(c.A), v.Holds(c.B)
 	switch {
 	case a && !b:
-		return v.Saw(c.B)
+		return v.DescribeActual(c.B)
 	case b && !a:
-		return v.Saw(c.A)
+		return v.DescribeActual(c.A)
 	}
-	return bothSaw(v.Saw(c.A), v.Saw(c.B))
+	return bothSaw(v.DescribeActual(c.A), v.DescribeActual(c.B))
 }
 
 // bothSaw joins two answers. Conditions on the same event have the same answer, which is then given
@@ -33,14 +33,14 @@ func bothSaw(a, b string) string {
 	return a + "; " + b
 }
 
-func (v View) saw(r cond.Ref, say func(MachineView) string) string {
+func (v View) describeRef(r cond.Ref, say func(MachineView) string) string {
 	if m := v.Find(r); m.Known() {
 		return say(m)
 	}
 	return "there is no " + r.String()
 }
 
-func (m MachineView) sawAttr(key string) string {
+func (m MachineView) describeAttr(key string) string {
 	a, ok := m.compared(key)
 	if !ok {
 		return fmt.Sprintf("%s has no attribute %s", m.Name(), key)
@@ -48,8 +48,8 @@ func (m MachineView) sawAttr(key string) string {
 	return fmt.Sprintf("%s has %s %s", m.Name(), key, a)
 }
 
-// sawEvent describes the newest event. For a move, it adds the time in the state before.
-func (v View) sawEvent() string {
+// describeNewestEvent describes the newest event. For a move, it adds the time in the state before.
+func (v View) describeNewestEvent() string {
 	if v.n == 0 {
 		return "nothing has happened"
 	}
@@ -61,17 +61,17 @@ func (v View) sawEvent() string {
 	return text
 }
 
-func (v View) sawEventAttr(key string) string {
+func (v View) describeEventAttr(key string) string {
 	if v.n == 0 {
 		return "nothing has happened"
 	}
 	if _, m := v.t.eventAt(v.n - 1); m != nil {
-		return v.sawEvent() + "; " + v.Of(m).sawAttr(key)
+		return v.describeNewestEvent() + "; " + v.Of(m).describeAttr(key)
 	}
-	return v.sawEvent()
+	return v.describeNewestEvent()
 }
 
-func (v View) sawTold(m MachineView) string {
+func (v View) describeTold(m MachineView) string {
 	o := v.outcome(m)
 	switch {
 	case o.Never:
@@ -86,21 +86,21 @@ func (v View) sawTold(m MachineView) string {
 	return fmt.Sprintf("the client of %s was told %s", m.Name(), o.Told)
 }
 
-func (v View) sawRole(name string) string {
+func (v View) describeRole(name string) string {
 	if m := v.life(name).machine(); m.Known() {
 		return name + " is " + m.StateName()
 	}
 	return name + " has not started"
 }
 
-func (v View) sawLeader(c cond.Leader) string {
+func (v View) describeLeader(c cond.Leader) string {
 	if c.Node != "" {
-		return v.sawRole(c.Node)
+		return v.describeRole(c.Node)
 	}
 	var parts []string
 	for l := range v.eachLife {
 		name := l.node.name
-		s := v.sawRole(name)
+		s := v.describeRole(name)
 		if l.up() {
 			s += fmt.Sprintf(" in term %d", l.termOnDisk())
 			if leader := l.leader(); leader != "" && leader != name {
@@ -118,12 +118,12 @@ func (v View) sawLeader(c cond.Leader) string {
 	return strings.Join(parts, ", ")
 }
 
-func (v View) sawIndex(c cond.Index) string {
+func (v View) describeIndex(c cond.Index) string {
 	var parts []string
 	for l := range v.eachLife {
 		name := l.node.name
 		if name == c.Node || c.Node == cond.AllNodes && l.up() && v.Suffrage(name) != Outside {
-			parts = append(parts, fmt.Sprintf("%s has %s %d", name, markWords[c.What], l.mark(c.What)))
+			parts = append(parts, fmt.Sprintf("%s has %s %d", name, markWords[c.What], l.comparedNumber(c.What)))
 		}
 	}
 	switch {
@@ -135,11 +135,11 @@ func (v View) sawIndex(c cond.Index) string {
 	return c.Node + " has not started"
 }
 
-func (v View) sawOpen(none string, kinds []*sm.Kind) string {
+func (v View) describeOpen(none string, kinds []*sm.Kind) string {
 	var names []string
 	for _, kind := range kinds {
 		for _, m := range v.Unfinished(kind) {
-			if len(names) == sawMax {
+			if len(names) == describedMax {
 				return strings.Join(append(names, "and more"), ", ")
 			}
 			names = append(names, m.Name()+" is "+m.StateName())
@@ -154,7 +154,7 @@ func (v View) sawOpen(none string, kinds []*sm.Kind) string {
 	return strings.Join(names, ", ")
 }
 
-func (v View) sawOrder(c cond.Order) string {
+func (v View) describeOrder(c cond.Order) string {
 	var parts []string
 	for i := range c.Steps {
 		s := &c.Steps[i]

@@ -38,20 +38,20 @@ const (
 	eventsKept  = 256  // the newest ones of a machine, and the newest routine commands
 )
 
-// selector chooses the events of a keyframe.
-type selector struct {
+// keyframeSelector chooses the events of a keyframe.
+type keyframeSelector struct {
 	View
-	machines    map[*Machine]reach
+	machines    map[*Machine]followedLinks
 	events      map[uint32]bool
 	waitsSince  uint32 // the birth of the oldest open write, or else the end
 	withBacklog bool   // all entries that a node has not applied. Without it, only those at both ends
 }
 
-// reach says which links of a kept machine have been followed.
-type reach uint8
+// followedLinks says which links of a kept machine have been followed.
+type followedLinks uint8
 
 const (
-	toCauses reach = 1 << iota
+	toCauses followedLinks = 1 << iota
 	toEffects
 	toCopies
 	toAll = toCauses | toEffects | toCopies
@@ -59,7 +59,7 @@ const (
 
 // selection returns the positions of the events that a keyframe after v carries, ascending. Only the writer may call it.
 func (v View) selection(withBacklog bool) []uint32 {
-	s := selector{v, map[*Machine]reach{}, map[uint32]bool{}, v.n, withBacklog}
+	s := keyframeSelector{v, map[*Machine]followedLinks{}, map[uint32]bool{}, v.n, withBacklog}
 	for _, write := range v.Unfinished(catalog.Exec) {
 		s.waitsSince = min(s.waitsSince, write.born)
 	}
@@ -87,7 +87,7 @@ func (v View) selection(withBacklog bool) []uint32 {
 }
 
 // keep keeps a machine, which may be nil, and those that it reaches.
-func (s *selector) keep(m *Machine, far reach) {
+func (s *keyframeSelector) keep(m *Machine, far followedLinks) {
 	had, kept := s.machines[m]
 	if m == nil || kept && had&far == far {
 		return
@@ -101,7 +101,7 @@ func (s *selector) keep(m *Machine, far reach) {
 		s.keep(w.retried(false).Machine, toEffects|toCopies)
 		s.keep(w.retried(true).Machine, toEffects|toCopies)
 	}
-	for _, direction := range []reach{toCauses, toEffects} {
+	for _, direction := range []followedLinks{toCauses, toEffects} {
 		if more&direction == 0 {
 			continue
 		}
@@ -118,7 +118,7 @@ func (s *selector) keep(m *Machine, far reach) {
 }
 
 // event keeps an event, with its machine.
-func (s *selector) event(at uint32) {
+func (s *keyframeSelector) event(at uint32) {
 	w := s.t.rows.at(at)
 	if w == &noRow {
 		return
@@ -128,7 +128,7 @@ func (s *selector) event(at uint32) {
 }
 
 // index keeps all entries that any node has ever had at some indexes.
-func (s *selector) index(from, to uint64) {
+func (s *keyframeSelector) index(from, to uint64) {
 	for _, n := range s.t.roster.Load().nodes {
 		for _, life := range tail(items(&n.lives), keyframe.RareKept) {
 			all := life.value.log.allCells()
@@ -145,7 +145,7 @@ func (s *selector) index(from, to uint64) {
 }
 
 // operations keeps the machines that may still move, and the newest ones of each kind.
-func (s *selector) operations() {
+func (s *keyframeSelector) operations() {
 	for _, k := range items(&s.t.kindList) {
 		far := toAll
 		if catalog.IsLongLived(k.model) { // all that happens on a node is their effect
@@ -175,10 +175,10 @@ func (s *selector) operations() {
 }
 
 // queues keeps the appends that an open write may have waited for, from the one that ran when it came. No link leads to them.
-func (s *selector) queues() {
+func (s *keyframeSelector) queues() {
 	for _, write := range s.Unfinished(catalog.Exec) {
 		all := s.ByKindOn(catalog.Append, write.Node())
-		next := len(born(all, write.born))
+		next := len(bornBefore(all, write.born))
 		for _, m := range all[max(0, next-1):min(next+busyKept, len(all))] {
 			s.keep(m, 0)
 		}
@@ -186,11 +186,11 @@ func (s *selector) queues() {
 }
 
 // newest keeps the newest machines of a group, and the late messages in it.
-func (s *selector) newest(g *group, far reach) {
+func (s *keyframeSelector) newest(g *machineGroup, far followedLinks) {
 	all, busy := items(&g.machines), catalog.IsFrequent(g.kind.model)
 	count := busyKept
 	if !busy {
-		awaited := len(all) - len(born(all, s.waitsSince)) // an open write may have waited for these
+		awaited := len(all) - len(bornBefore(all, s.waitsSince)) // an open write may have waited for these
 		count = keyframe.RareKept + min(awaited, awaitedKept)
 	}
 	for _, m := range tail(all, count) {
@@ -215,7 +215,7 @@ func (s *selector) newest(g *group, far reach) {
 }
 
 // streak keeps the newest of some machines, back to the first one that has ended well.
-func (s *selector) streak(all []*Machine, endedWell func(MachineView) bool) {
+func (s *keyframeSelector) streak(all []*Machine, endedWell func(MachineView) bool) {
 	for _, m := range slices.Backward(tail(all, keyframe.StreakKept)) {
 		if s.keep(m, 0); endedWell(MachineView{m, s.n}) {
 			return
@@ -224,7 +224,7 @@ func (s *selector) streak(all []*Machine, endedWell func(MachineView) bool) {
 }
 
 // commandsAndNotes keeps the commands whose effect lasts, the newest of the others, and all notes.
-func (s *selector) commandsAndNotes() {
+func (s *keyframeSelector) commandsAndNotes() {
 	all := s.Commands()
 	for i, at := range all {
 		c := s.t.CommandAt(int(at))
@@ -240,7 +240,7 @@ func (s *selector) commandsAndNotes() {
 }
 
 // log keeps the part of all logs in which a node has not applied everything, or differs from another one.
-func (s *selector) log(l lifeView) {
+func (s *keyframeSelector) log(l lifeView) {
 	end := l.end().Index
 	from := min(max(l.applied(), l.snapshot().Index), end)
 	if to := max(end, l.first()); s.withBacklog {
@@ -253,7 +253,7 @@ func (s *selector) log(l lifeView) {
 		s.index(last.key.Index-min(last.key.Index, marginKept), last.key.Index)
 	}
 	if first := l.first(); first > 0 {
-		s.keep(l.slot(first), 0)
+		s.keep(l.entryAt(first), 0)
 	}
 	undecided := s.LogBetween(l.node.name, max(from, l.commit())+1, end)
 	if !s.withBacklog {
@@ -270,7 +270,7 @@ func (s *selector) log(l lifeView) {
 }
 
 // replication keeps what a node knows of its peers, and how it has caught up itself.
-func (s *selector) replication(l lifeView) {
+func (s *keyframeSelector) replication(l lifeView) {
 	for _, to := range items(&l.replications) {
 		if a, ok := lastItem(&to.answers); ok {
 			s.event(a.value.event)
@@ -288,7 +288,7 @@ func (s *selector) replication(l lifeView) {
 }
 
 // stepDown keeps what a node did at the end of its newest leadership, which tells why it ended.
-func (s *selector) stepDown(l lifeView) {
+func (s *keyframeSelector) stepDown(l lifeView) {
 	m := l.machine()
 	if !m.Known() {
 		return
@@ -312,7 +312,7 @@ func (s *selector) stepDown(l lifeView) {
 }
 
 // pauses keeps the pauses of a real server that an open operation may have waited for.
-func (s *selector) pauses(l lifeView) {
+func (s *keyframeSelector) pauses(l lifeView) {
 	if !s.t.Records().ProcessPauses {
 		return
 	}
@@ -334,10 +334,10 @@ func (v View) samples() []View {
 			all = append(all, v.t.At(at), v.t.At(at+1))
 		}
 	}
-	least := sm.Time(v.leastPatience())
+	least := sm.Time(v.leastLivenessDeadline())
 	back, every := max(least+least/4, 4*v.Overdue()), checkEvery(least)
 	first := v.t.live.next - least
-	for at := first + (v.Now()-first)/every*every; at > max(0, v.Now()-back) && len(all) < 8*(NodesMax+checksPerPatience); at -= every {
+	for at := first + (v.Now()-first)/every*every; at > max(0, v.Now()-back) && len(all) < 8*(NodesMax+checksPerDeadline); at -= every {
 		all = append(all, v.t.AtTime(at))
 	}
 	return slices.Concat(all, v.aroundInstalls(), v.durableMoments())
@@ -358,7 +358,7 @@ func (v View) aroundInstalls() (all []View) {
 }
 
 // state keeps what Node and RaftEnd need to be exact at a moment.
-func (s *selector) state(then View) {
+func (s *keyframeSelector) state(then View) {
 	for l := range then.eachLife {
 		steps := []int{
 			lastStep(&l.log.lasts, l.n), lastStep(&l.applies, l.n), lastStep(&l.leaders, l.n),
@@ -380,7 +380,7 @@ func (s *selector) state(then View) {
 		}
 		s.keep(stepAt(&l.machines, l.n), 0)
 		s.keep(l.last(), 0)
-		s.keep(l.slot(then.LogSpan(l.node.name).Stored), 0)
+		s.keep(l.entryAt(then.LogSpan(l.node.name).Stored), 0)
 		s.keep(then.Newest(catalog.Append, l.node.name).Machine, 0)
 		if write := then.Newest(catalog.Exec, l.node.name); write.Known() {
 			s.keep(write.Machine, 0)
@@ -390,7 +390,7 @@ func (s *selector) state(then View) {
 }
 
 // remembered keeps what the timeline holds on to for the whole run.
-func (s *selector) remembered() {
+func (s *keyframeSelector) remembered() {
 	t := s.t
 	for _, m := range slices.Concat(items(&t.backups), items(&t.recoveries), s.ByKind(catalog.JoinedServer)) {
 		s.keep(m, 0)
@@ -419,7 +419,7 @@ func (s *selector) remembered() {
 }
 
 // eventsOf keeps a machine's newest events, and the last one of each sort. It leaves out links to machines that are not kept.
-func (s *selector) eventsOf(m MachineView) {
+func (s *keyframeSelector) eventsOf(m MachineView) {
 	type sort struct {
 		typ   sm.EventType
 		key   uint32

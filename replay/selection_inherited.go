@@ -8,7 +8,7 @@ import (
 )
 
 // inheritance keeps what a real server's truncation needs to name the entries of earlier lives: see inherited.go.
-func (s *selector) inheritance(l lifeView) {
+func (s *keyframeSelector) inheritance(l lifeView) {
 	if !s.t.Records().LogsAsFound {
 		return
 	}
@@ -23,9 +23,9 @@ func (s *selector) inheritance(l lifeView) {
 	holder := l.lastWithLog()
 	s.proof(holder)
 	s.uncommitted(holder.inherited(holder.untracked()), holder.commit())
-	if holder != l { // selector.log only knows the newest life
+	if holder != l { // keyframeSelector.log only knows the newest life
 		s.keep(holder.last(), 0)
-		s.uncommitted(holder.left(holder.lastInLog().Index), holder.commit())
+		s.uncommitted(holder.entriesLeft(holder.lastInLog().Index), holder.commit())
 	}
 }
 
@@ -36,13 +36,13 @@ func (l lifeView) lastWithLog() lifeView {
 		if holder.last() != nil {
 			break
 		}
-		holder.life = earlier.value
+		holder.nodeLife = earlier.value
 	}
 	return holder
 }
 
 // uncommitted keeps the end of a log that a truncation can still remove, with its writes. The last entry comes first.
-func (s *selector) uncommitted(entries iter.Seq[*Machine], commit uint64) {
+func (s *keyframeSelector) uncommitted(entries iter.Seq[*Machine], commit uint64) {
 	left := awaitedKept
 	for m := range entries {
 		if left == 0 || m.key.Index <= commit || s.Of(m).history().committed {
@@ -54,18 +54,18 @@ func (s *selector) uncommitted(entries iter.Seq[*Machine], commit uint64) {
 	}
 }
 
-// proof keeps what proves the legacies of a life.
-func (s *selector) proof(l lifeView) {
+// proof keeps what proves which logs a life has inherited.
+func (s *keyframeSelector) proof(l lifeView) {
 	s.beginning(l)
-	for part := range l.legacies {
+	for part := range l.inheritedLogs {
 		s.keep(part.witness, toCauses)
 		s.beginning(part.from)
 	}
 }
 
 // beginning keeps the entry that a life has found, and each change of its untracked entries.
-func (s *selector) beginning(l lifeView) {
-	s.keep(l.found(), 0)
+func (s *keyframeSelector) beginning(l lifeView) {
+	s.keep(l.lastEntryAtStart(), 0)
 	for _, change := range items(&l.untrackeds) {
 		s.event(change.event)
 	}

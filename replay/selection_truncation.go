@@ -7,7 +7,7 @@ import (
 )
 
 // truncation keeps what the newest injected truncation has lost. Its result stays on the screen for any length of time.
-func (s *selector) truncation() {
+func (s *keyframeSelector) truncation() {
 	for _, at := range slices.Backward(s.Commands()) {
 		plan, ok := s.t.CommandAt(int(at)).Plan()
 		if !ok || plan.Loser == "" {
@@ -23,7 +23,7 @@ func (s *selector) truncation() {
 }
 
 // lostFrom keeps the lost entries of a term from an index on, or up to it, with their writes and removals.
-func (s *selector) lostFrom(term, index uint64, dir int) {
+func (s *keyframeSelector) lostFrom(term, index uint64, dir int) {
 	for i := range keyframe.LostKept {
 		entry := s.Entry("", term, index+uint64(dir*i))
 		if !entry.Known() || !(Outcome{Fate: s.Fate(entry.Machine)}).IsGone() {

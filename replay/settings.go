@@ -20,8 +20,8 @@ func (t *Timeline) Options() (options *grammar.Cluster, ok bool) {
 	return defaultOptions(), false
 }
 
-// reloaded has the settings after the command reload at an event. The cluster only records one that it accepts.
-type reloaded struct {
+// reloadedSettings has the settings after the command reload at an event. The cluster only records one that it accepts.
+type reloadedSettings struct {
 	event    uint32
 	settings *grammar.Settings
 }
@@ -42,7 +42,7 @@ func (t *Timeline) noteReload(c grammar.Reload, at uint32) {
 	if all := items(&t.reloads); len(all) > 0 {
 		before = all[len(all)-1].settings
 	}
-	push(&t.reloads, reloaded{at, before.After(c)})
+	push(&t.reloads, reloadedSettings{at, before.After(c)})
 }
 
 // rateLimit is a bandwidth command, and its position.

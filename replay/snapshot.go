@@ -6,7 +6,7 @@ import (
 )
 
 // snapshotChanged records which snapshot the node's raft uses.
-func (l *life) snapshotChanged(value string, event uint32) {
+func (l *nodeLife) snapshotChanged(value string, event uint32) {
 	if p, ok := catalog.ParsePosition(value); ok {
 		set(&l.snapshots, event, p)
 		l.commit(event, p.Index) // also if raft does not restore it: NoSnapshotRestoreOnStart
@@ -14,35 +14,35 @@ func (l *life) snapshotChanged(value string, event uint32) {
 }
 
 // snapshotMoved records a snapshot that has reached the disk. Raft only uses a leader's snapshot after restoring it.
-func (l *life) snapshotMoved(m MachineView) {
+func (l *nodeLife) snapshotMoved(m MachineView) {
 	if m.tookEffect() {
 		l.save(catalog.Position{Term: m.Number(catalog.AttrTerm), Index: m.Number(catalog.AttrIndex)})
 	}
 }
 
 // save keeps the snapshot that the node would start from. The store sorts them by term and index.
-func (l *life) save(p catalog.Position) {
+func (l *nodeLife) save(p catalog.Position) {
 	if p.Compare(l.saved) > 0 {
 		l.saved = p
 	}
 }
 
 // showSaved shows the newest snapshot on the disk, because the node's raft does not run.
-func (l *life) showSaved(event uint32) {
+func (l *nodeLife) showSaved(event uint32) {
 	if l.saved.Compare(lastValue(&l.snapshots)) > 0 {
 		set(&l.snapshots, event, l.saved)
 	}
 }
 
 // loseSnapshots records that a user has deleted the snapshots of a stopped node.
-func (l *life) loseSnapshots(event uint32) {
+func (l *nodeLife) loseSnapshots(event uint32) {
 	l.saved = catalog.Position{}
 	set(&l.snapshots, event, l.saved)
 }
 
 // restoreMoved records that the FSM has restored a snapshot. This implies that all entries in the
 // snapshot are committed and applied.
-func (l *life) restoreMoved(m *Machine, to sm.State, event uint32) {
+func (l *nodeLife) restoreMoved(m *Machine, to sm.State, event uint32) {
 	if m.key == nil || m.group.kind.StateName(to) != catalog.Done {
 		return
 	}

@@ -48,7 +48,7 @@ var spentWords = map[string]string{
 	cond.Execute: "being executed", cond.FSM: "being applied", cond.Queue: "in queues", cond.Quorum: "waiting for a majority",
 }
 
-func (v View) sawSpent(m MachineView, part string) string {
+func (v View) describeSpent(m MachineView, part string) string {
 	if !m.isWrite() {
 		return m.Name() + " is not a write"
 	}

@@ -12,12 +12,12 @@ import (
 const lineRoom = 1024
 
 // eventAt returns the event at a position and its machine, nil if it has none.
-func (t *Timeline) eventAt(at uint32) (*row, *Machine) {
+func (t *Timeline) eventAt(at uint32) (*eventRow, *Machine) {
 	w := t.rows.at(at)
 	if w.machine == 0 {
 		return w, nil
 	}
-	return w, t.named(sm.ID(w.machine))
+	return w, t.machineOrStub(sm.ID(w.machine))
 }
 
 // eventFits reports whether the event at a position meets c.
@@ -56,8 +56,8 @@ func (t *Timeline) eventFits(at uint32, c cond.Cond) bool {
 	return false
 }
 
-// fits reports whether the machine meets c.
-func (m MachineView) fits(c cond.Cond) bool {
+// meetsCondition reports whether the machine meets c.
+func (m MachineView) meetsCondition(c cond.Cond) bool {
 	switch c := c.(type) {
 	case cond.NodeIs:
 		return m.Node() == c.Node
@@ -66,9 +66,9 @@ func (m MachineView) fits(c cond.Cond) bool {
 	case cond.StateIs:
 		return strings.EqualFold(m.StateName(), c.State)
 	case cond.MoveIs:
-		return m.anyEvent(func(w *row) bool { return m.group.kind.isMove(w, c) })
+		return m.anyEvent(func(w *eventRow) bool { return m.group.kind.isMove(w, c) })
 	case cond.TypeIs:
-		return m.anyEvent(func(w *row) bool { return w.typ == c.Type })
+		return m.anyEvent(func(w *eventRow) bool { return w.typ == c.Type })
 	case cond.Slow:
 		_, took := m.Motion()
 		return took > sm.Time(c.Than)
@@ -87,7 +87,7 @@ func (m *Machine) writesKeyOf(c cond.Says) bool {
 }
 
 // anyEvent reports whether one of the machine's events fits. The links to its effects do not count.
-func (m MachineView) anyEvent(fits func(*row) bool) bool {
+func (m MachineView) anyEvent(fits func(*eventRow) bool) bool {
 	for _, event := range m.events() {
 		if w := m.row(event); w.machine == m.id && fits(w) {
 			return true
@@ -111,20 +111,20 @@ func (m MachineView) searchText() string {
 }
 
 // entersNamed reports whether the event moves the machine into the named state, or ends it there.
-func entersNamed(w *row, m *Machine, state string) bool {
+func entersNamed(w *eventRow, m *Machine, state string) bool {
 	ends := w.typ == sm.Closed || w.typ == sm.Abandoned
 	return m != nil && (ends || w.entersState()) && strings.EqualFold(m.group.kind.StateName(w.state), state)
 }
 
 // isMove reports whether the event is the move that c describes.
-func (k *Kind) isMove(w *row, c cond.MoveIs) bool {
+func (k *Kind) isMove(w *eventRow, c cond.MoveIs) bool {
 	return w.leavesState() && (c.From == "" || strings.EqualFold(k.StateName(w.from), c.From)) &&
 		(c.To == "" || strings.EqualFold(k.StateName(w.state), c.To))
 }
 
 // timeInState returns how long the machine was in the state that the event at a position leaves. It
 // returns false if the event leaves none.
-func timeInState(w *row, m *Machine, at uint32) (d sm.Time, ok bool) {
+func timeInState(w *eventRow, m *Machine, at uint32) (d sm.Time, ok bool) {
 	if m == nil || m.onlyNamed() || !w.leavesState() {
 		return 0, false
 	}

@@ -58,7 +58,7 @@ func TestHoldsOfEvent(t *testing.T) {
 		if got := v.Holds(c); got != test.holds {
 			t.Errorf("%s of event %d: %t", test.text, test.event, got)
 		}
-		if got := v.Saw(c); strings.ReplaceAll(got, "1.900000", "1.900") != test.saw {
+		if got := v.DescribeActual(c); strings.ReplaceAll(got, "1.900000", "1.900") != test.saw {
 			t.Errorf("%s of event %d: saw %q, expected %q", test.text, test.event, got, test.saw)
 		}
 	}

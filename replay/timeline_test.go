@@ -148,10 +148,10 @@ func askEverything(t *testing.T, tl *replay.Timeline) {
 		if m := tl.View().Newest(k, "").Machine; m != nil {
 			var b strings.Builder
 			tree := tl.View().Tree(m, replay.Options{})
-			if err := tree.Text(&b, replay.Style{Moves: true, Real: true}); err != nil {
+			if err := tree.Text(&b, replay.TreeStyle{Moves: true, Real: true}); err != nil {
 				t.Fatal(err)
 			}
-			if err := tree.JSON(&b, replay.Style{Moves: true, Real: true}); err != nil {
+			if err := tree.JSON(&b, replay.TreeStyle{Moves: true, Real: true}); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -46,13 +46,13 @@ func (m MachineView) OrdinaryState() string {
 // SameCluster reports whether the logs of two nodes can be compared. A trace can have several tests, each with its own cluster.
 func (v View) SameCluster(a, b string) bool {
 	x, y := v.life(a), v.life(b)
-	return x.life == nil || y.life == nil || x.node.sameCluster(y.node)
+	return x.nodeLife == nil || y.nodeLife == nil || x.node.sameCluster(y.node)
 }
 
 func (n *node) sameCluster(other *node) bool { return n.cluster.Load() == other.cluster.Load() }
 
-// enroll adds the nodes that a new machine names to the Roster of a trace. A thread or a process that only owns machines is no node.
-func (t *Timeline) enroll(m *Machine, event uint32) {
+// addTracedNodes adds the nodes that a new machine names to the Roster of a trace. A thread or a process that only owns machines is no node.
+func (t *Timeline) addTracedNodes(m *Machine, event uint32) {
 	from, to, ok := m.Ends()
 	if m.model() == catalog.Node {
 		from = m.Node()
@@ -68,7 +68,7 @@ func (t *Timeline) enroll(m *Machine, event uint32) {
 }
 
 // beginsAt notes that the trace shows nothing of a log between its snapshot and an index.
-func (l *life) beginsAt(index uint64, event uint32) {
+func (l *nodeLife) beginsAt(index uint64, event uint32) {
 	var unknown catalog.Range
 	if first := (lifeView{l, event}).covered() + 1; first < index {
 		unknown = catalog.Range{First: first, Last: index - 1}

@@ -33,10 +33,10 @@ type TreeWait struct {
 // Tree is a machine with its effects, their effects and so on, or with its causes. A machine that
 // occurs twice is only shown in full the first time.
 type Tree struct {
-	root    *branch  // nil if the machine was not born yet
-	size    int      // machines
-	leftOut []string // what Options.All adds to a story
-	partial bool     // see TreeWalk
+	root    *treeBranch // nil if the machine was not born yet
+	size    int         // machines
+	leftOut []string    // what Options.All adds to a story
+	partial bool        // see TreeWalk
 	waits   []TreeWait
 	words   func(*Machine) (what, detail string)
 }
@@ -45,18 +45,18 @@ type Tree struct {
 // then get a column of their own. JSON does not change.
 func (tr *Tree) SetWords(words func(*Machine) (what, detail string)) { tr.words = words }
 
-// branch is a row with those below it. The past of an older machine counts as Omitted, so Outside only has entries of other writes.
-type branch struct {
+// treeBranch is a row with those below it. The past of an older machine counts as Omitted, so Outside only has entries of other writes.
+type treeBranch struct {
 	TreeRow
 	motion   Motion
 	took     sm.Time
-	children []*branch
+	children []*treeBranch
 }
 
 // Tree returns the tree of root's effects, in order of the links.
 func (v View) Tree(root *Machine, o Options) *Tree {
-	tr := v.tree(root, o, heading{})
-	if o.All = true; tr.leftOut != nil && v.tree(root, o, heading{}).size <= tr.size {
+	tr := v.tree(root, o, treeDirection{})
+	if o.All = true; tr.leftOut != nil && v.tree(root, o, treeDirection{}).size <= tr.size {
 		tr.leftOut = nil // the depth or the kinds would leave it out anyway
 	}
 	if len(o.Kinds) == 0 {
@@ -71,16 +71,16 @@ func (v View) UpTree(root *Machine, o Options) *Tree { return v.UpTreeToward(roo
 // UpTreeToward is UpTree, but also follows an entry back through the snapshots that have delivered it: see [MachineView.AllCauses].
 func (v View) UpTreeToward(root, entry *Machine, o Options) *Tree {
 	o.Story = false
-	return v.tree(root, o, heading{up: true, toward: entry})
+	return v.tree(root, o, treeDirection{up: true, toward: entry})
 }
 
-// heading says where the links of a tree lead.
-type heading struct {
+// treeDirection says where the links of a tree lead.
+type treeDirection struct {
 	up     bool     // to causes
 	toward *Machine // the entry to which they lead from a snapshot, or nil
 }
 
-func (v View) tree(root *Machine, o Options, h heading) *Tree {
+func (v View) tree(root *Machine, o Options, h treeDirection) *Tree {
 	links := MachineView.Effects
 	if h.up {
 		links = MachineView.Causes
@@ -93,9 +93,9 @@ func (v View) tree(root *Machine, o Options, h heading) *Tree {
 		return &Tree{}
 	}
 	w := TreeWalk{
-		All:     func(int) bool { return o.All },
-		links:   func(m MachineView) []Link { return distinct(links(m)) },
-		heading: h,
+		All:           func(int) bool { return o.All },
+		links:         func(m MachineView) []Link { return distinct(links(m)) },
+		treeDirection: h,
 	}
 	w.Place = func(at int, _ MachineView, _ int) Placement {
 		if w.Rows[at].Depth == o.Depth {
@@ -139,7 +139,7 @@ func (m MachineView) outsideBatch() func(*TreeRow, *Machine) bool {
 
 // branches returns the tree of the rows. It drops those that o.Kinds leave out.
 func (v View) branches(rows []TreeRow, o Options) *Tree {
-	all := make([]branch, len(rows))
+	all := make([]treeBranch, len(rows))
 	tr := &Tree{root: &all[0]}
 	for i, r := range slices.Backward(rows) {
 		b := &all[i]

@@ -52,7 +52,7 @@ var motionNames = [...]string{NeverMoved: "", Running: "running", Finished: "res
 
 // JSON prints the tree as an indented JSON object, or null if the machine was not born yet. The
 // same run gives the same output unless s.Real is set. It returns w's error.
-func (tr *Tree) JSON(w io.Writer, s Style) error {
+func (tr *Tree) JSON(w io.Writer, s TreeStyle) error {
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", "  ")
@@ -71,7 +71,7 @@ func (tr *Tree) JSON(w io.Writer, s Style) error {
 	return enc.Encode(root)
 }
 
-func (b *branch) json(s Style, root sm.Time) *jsonBranch {
+func (b *treeBranch) json(s TreeStyle, root sm.Time) *jsonBranch {
 	m := b.MachineView
 	j := &jsonBranch{Machine: m.Name(), Role: b.role, Above: b.above, Others: b.Outside}
 	if b.above {
@@ -84,7 +84,7 @@ func (b *branch) json(s Style, root sm.Time) *jsonBranch {
 	if b.motion != NeverMoved {
 		j.Motion, j.Took = motionNames[b.motion], &b.took
 	}
-	j.Cached = m.caching().State == InCache
+	j.Cached = m.cachedCopy().State == InCache
 	if loss, isLost := m.copyLoss(); isLost {
 		j.Lost = new(loss.At - born)
 	}

@@ -53,7 +53,7 @@ func (m MachineView) emptiedBy() MachineView {
 	}
 
 	v := m.view()
-	for _, earlier := range slices.Backward(born(v.ByKindOn(catalog.Compact, m.Node()), m.lastMove())) {
+	for _, earlier := range slices.Backward(bornBefore(v.ByKindOn(catalog.Compact, m.Node()), m.lastMove())) {
 		if earlier.born < m.born {
 			break
 		}

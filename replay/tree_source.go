@@ -5,17 +5,17 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// source is what a row must say about where its machine comes from.
-type source uint8
+// rowSource is what a row must say about where its machine comes from.
+type rowSource uint8
 
 const (
-	sourcePlain      source = iota // the rows around it say that
-	sourceReloaded                 // an earlier life of its node has written it
-	sourceRevived                  // a power cut has undone its removal
-	sourceSurvived                 // a power cut has left it on the disk
-	sourceFound                    // it was on the disk, and no event says who wrote it
-	sourceUnrecorded               // no event says who sent it
-	sourceNotLoaded                // the events that may say it are in another part of a long run
+	sourcePlain      rowSource = iota // the rows around it say that
+	sourceReloaded                    // an earlier life of its node has written it
+	sourceRevived                     // a power cut has undone its removal
+	sourceSurvived                    // a power cut has left it on the disk
+	sourceFound                       // it was on the disk, and no event says who wrote it
+	sourceUnrecorded                  // no event says who sent it
+	sourceNotLoaded                   // the events that may say it are in another part of a long run
 )
 
 // Source says where an entry or a snapshot comes from, if no recorded link does: "reloaded after a restart". brief has at most
@@ -23,7 +23,7 @@ const (
 func (r *TreeRow) Source() (long, brief string) { return r.source.words() }
 
 // sourceOf returns the source of a row's machine.
-func (w *TreeWalk) sourceOf(m MachineView) source {
+func (w *TreeWalk) sourceOf(m MachineView) rowSource {
 	if !m.isRaftEntry() && m.model() != catalog.Restore && m.model() != catalog.InstallRPC {
 		return sourcePlain
 	}
@@ -49,7 +49,7 @@ func (w *TreeWalk) sourceOf(m MachineView) source {
 }
 
 // words returns nothing for sourcePlain. brief has at most three words.
-func (s source) words() (long, brief string) {
+func (s rowSource) words() (long, brief string) {
 	switch s {
 	case sourceReloaded:
 		return "reloaded after a restart", "reloaded"

@@ -12,7 +12,7 @@ import (
 func treeText(t *testing.T, tl *replay.Timeline, root *replay.Machine, o replay.Options) string {
 	t.Helper()
 	var b strings.Builder
-	if err := tl.View().Tree(root, o).Text(&b, replay.Style{}); err != nil {
+	if err := tl.View().Tree(root, o).Text(&b, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()

@@ -15,8 +15,8 @@ import (
 	"raftscope/sm/diskwork"
 )
 
-// Style says what the output of a tree contains.
-type Style struct {
+// TreeStyle says what the output of a tree contains.
+type TreeStyle struct {
 	Moves bool // the states of each machine, with times since its birth
 	Real  bool // durations in real time, which differ from run to run
 }
@@ -29,7 +29,7 @@ const (
 
 // Text prints the tree as a table with a line for each machine. It prints nothing if the machine
 // was not born yet. It returns w's error.
-func (tr *Tree) Text(w io.Writer, s Style) error {
+func (tr *Tree) Text(w io.Writer, s TreeStyle) error {
 	if tr.root == nil {
 		return nil
 	}
@@ -51,7 +51,7 @@ func (tr *Tree) Text(w io.Writer, s Style) error {
 
 type treePrinter struct {
 	table human.Table
-	style Style
+	style TreeStyle
 	start sm.Time
 	waits []TreeWait // that are not printed yet
 	words func(*Machine) (what, detail string)
@@ -61,7 +61,7 @@ type treePrinter struct {
 
 // branch prints b and everything below it. first is the indent of its own line, rest that of the
 // lines below.
-func (p *treePrinter) branch(b *branch, first, rest string) {
+func (p *treePrinter) branch(b *treeBranch, first, rest string) {
 	m := b.MachineView
 	what, about, id := p.name(m.Machine, cmp.Or(m.About(), m.newEntries()))
 	if b.above {
@@ -226,7 +226,7 @@ func appendAbout(b []byte, m *Machine) []byte {
 }
 
 // how returns how long the machine took, or has been running.
-func (b *branch) how() string {
+func (b *treeBranch) how() string {
 	switch b.motion {
 	case Running:
 		return "running " + human.Exact(b.took)
@@ -240,7 +240,7 @@ func (b *branch) how() string {
 
 // remark returns why the machine failed or was rejected, what happened to its entry, and how much
 // is left out below it. blocker is what a write that timed out has waited for, if that is known.
-func (b *branch) remark(blocker string) string {
+func (b *treeBranch) remark(blocker string) string {
 	var parts []string
 	reason, code, failed := b.Failure()
 	if !failed || reason == "" {
@@ -273,7 +273,7 @@ func (b *branch) remark(blocker string) string {
 	}
 	if loss, isLost := b.copyLoss(); isLost {
 		parts = append(parts, loss.Cause.Phrase())
-	} else if b.caching().State == InCache {
+	} else if b.cachedCopy().State == InCache {
 		parts = append(parts, "(only cached)")
 	}
 	if b.MayBeOutdated() {

@@ -37,7 +37,7 @@ type TreeWalk struct {
 	// For a Tree:
 	links   func(MachineView) []Link      // replaces the effects. A machine that was seen gets another row
 	outside func(*TreeRow, *Machine) bool // replaces the rules of the story
-	heading
+	treeDirection
 }
 
 // TreeRow is a machine in a tree.
@@ -60,7 +60,7 @@ type TreeRow struct {
 	above   bool   // it has a row further up
 	derived bool   // no event states its link to the parent
 	carries bool   // it is a step of a snapshot that takes Entry to a node
-	source  source
+	source  rowSource
 }
 
 // treeLink is a link that a tree may follow.
@@ -195,14 +195,14 @@ func (w *TreeWalk) collect(at int) {
 	m, all := w.Rows[at].MachineView, w.All != nil && w.All(at)
 	if w.links != nil {
 		for _, l := range w.links(m) {
-			w.take(at, treeLink{Link: l}, all)
+			w.collectEffect(at, treeLink{Link: l}, all)
 		}
 		return
 	}
 
 	from := len(w.effects)
 	for l := range m.EffectsBack { // unlike Effects, it allocates nothing
-		w.take(at, treeLink{Link: l}, all)
+		w.collectEffect(at, treeLink{Link: l}, all)
 	}
 	slices.Reverse(w.effects[from:])
 }
@@ -224,22 +224,22 @@ func (w *TreeWalk) collectDerived(at int) {
 	for _, l := range links {
 		switch effect := w.Rows[at].view().Of(l.Machine); {
 		case w.up || l.Role != linkReloaded:
-			w.take(at, treeLink{l, true}, all)
+			w.collectEffect(at, treeLink{l, true}, all)
 		case effect.isRevived():
 			revived = append(revived, l)
 		case !effect.isOnlyListed():
-			w.take(at, treeLink{l, true}, all)
+			w.collectEffect(at, treeLink{l, true}, all)
 		}
 	}
 
 	w.collectRemoval(at)
 	for _, l := range revived {
-		w.take(at, treeLink{l, true}, all)
+		w.collectEffect(at, treeLink{l, true}, all)
 	}
 }
 
-// take collects an effect of a row, or counts why it is left out.
-func (w *TreeWalk) take(at int, l treeLink, all bool) {
+// collectEffect collects an effect of a row, or counts why it is left out.
+func (w *TreeWalk) collectEffect(at int, l treeLink, all bool) {
 	r, outside := &w.Rows[at], w.outside
 	if w.isStory() {
 		outside = outsideStory

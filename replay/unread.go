@@ -9,8 +9,8 @@ import (
 // A life begins a moment before it reads its log, and it can end without ever reading it. The log is on the disk all the same.
 // So until a life has read it, its views show the log of the life that wrote it.
 
-// disk returns the life whose log is on the node's disk.
-func (l lifeView) disk() lifeView {
+// lifeOnDisk returns the life whose log is on the node's disk.
+func (l lifeView) lifeOnDisk() lifeView {
 	if writer := stepAt(&l.unread, l.n); writer != nil && !l.node.onlyReadLogs.Load() {
 		return lifeView{writer, l.n}
 	}
@@ -29,17 +29,17 @@ func (l lifeView) termOnDisk() uint64 {
 func (t *Timeline) OnlyReadLogs(on bool) { t.onlyReadLogs.Store(on) }
 
 // leaveLog gives a new life the log on its disk. old is the life before, or nil.
-func (t *Timeline) leaveLog(l, old *life, event uint32) {
+func (t *Timeline) leaveLog(l, old *nodeLife, event uint32) {
 	switch {
 	case t.Records().ExternalNodes: // anything can happen to the files of a real server
 	case old != nil && old.number > 0:
 		l.forgedTerm = old.forgedTerm
-		set(&l.unread, event, lifeView{old, event}.disk().life)
+		set(&l.unread, event, lifeView{old, event}.lifeOnDisk().nodeLife)
 	case l.number == 1:
 		forged := t.forgedBefore(l.node.name, event)
 		l.forgedTerm = forged.Term
 		if forged.Last() > 0 {
-			forger := &life{node: l.node, forged: &forged}
+			forger := &nodeLife{node: l.node, forged: &forged}
 			set(&forger.untrackeds, event, catalog.Range{First: cmp.Or(forged.Untracked.First, forged.First), Last: forged.Last()})
 			set(&l.unread, event, forger)
 		}
@@ -47,7 +47,7 @@ func (t *Timeline) leaveLog(l, old *life, event uint32) {
 }
 
 // noteRead notices that a life has read its log: a new machine is the last entry of that log, or the next use of the disk.
-func (l *life) noteRead(m *Machine, event uint32) {
+func (l *nodeLife) noteRead(m *Machine, event uint32) {
 	writer := stepAt(&l.unread, event)
 	if writer == nil {
 		return
@@ -59,7 +59,7 @@ func (l *life) noteRead(m *Machine, event uint32) {
 }
 
 // noteTerm notices that a life has read its log, because raft only reports its term after that. A disk that runs alone has no raft.
-func (l *life) noteTerm(event uint32) {
+func (l *nodeLife) noteTerm(event uint32) {
 	if stepAt(&l.unread, event) != nil && (lifeView{l, event}).role() != catalog.Alone {
 		set(&l.unread, event, nil)
 	}
@@ -70,7 +70,7 @@ func (l lifeView) lastInLog() catalog.Position {
 	if last := l.last(); last != nil {
 		return last.key.Position
 	}
-	if forged := l.disk().forged; forged != nil {
+	if forged := l.lifeOnDisk().forged; forged != nil {
 		return forged.End()
 	}
 	return catalog.Position{}

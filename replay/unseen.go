@@ -30,7 +30,7 @@ func (v View) Unseen(node string) bool {
 		return false
 	}
 	l := v.life(node)
-	return l.life == nil || l.unseen()
+	return l.nodeLife == nil || l.unseen()
 }
 
 // LastRole returns the role that an unseen node had when its recording ended. It is "" for all other nodes.
@@ -49,11 +49,11 @@ func (m MachineView) StateBefore() sm.State { return m.row(m.lastMove()).from }
 func (v View) UnseenLeader() string {
 	var newest lifeView
 	for l := range v.eachLife {
-		if l.up() && (newest.life == nil || l.term() > newest.term() || l.term() == newest.term() && l.leader() != "") {
+		if l.up() && (newest.nodeLife == nil || l.term() > newest.term() || l.term() == newest.term() && l.leader() != "") {
 			newest = l
 		}
 	}
-	if newest.life == nil || newest.leader() == "" || !v.Unseen(newest.leader()) {
+	if newest.nodeLife == nil || newest.leader() == "" || !v.Unseen(newest.leader()) {
 		return ""
 	}
 	return newest.leader()
@@ -71,7 +71,7 @@ func (m MachineView) Resumed() bool { return m.Number(catalog.AttrResumed) != 0 
 func (m MachineView) Inferred() bool { return m.Number(catalog.AttrInferred) != 0 }
 
 // fateOnServers is fate for a joined run. There, a committed entry is never taken back, and an entry that is not seen may exist.
-func (v View) fateOnServers(entry *Machine, had history, alive bool) string {
+func (v View) fateOnServers(entry *Machine, had entryHistory, alive bool) string {
 	switch {
 	case had.applied, len(v.fsmApplies(entry)) > 0:
 		return FateApplied
@@ -175,7 +175,7 @@ func (t *Timeline) isSampling(e *sm.Event, m *Machine, event uint32) bool {
 	if e.Type == sm.Born {
 		l = lifeView{stepAt(&m.life.node.lives, event), event}
 	}
-	return l.life != nil && l.number == e.Life && l.sampledOut()
+	return l.nodeLife != nil && l.number == e.Life && l.sampledOut()
 }
 
 func (l lifeView) sampledOut() bool {

@@ -52,7 +52,7 @@ func everything(t *testing.T, v replay.View) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		fmt.Fprintln(&b, text, v.Holds(c), v.Saw(c))
+		fmt.Fprintln(&b, text, v.Holds(c), v.DescribeActual(c))
 	}
 	for _, err := range []error{v.LogsText(&b, 100), v.NodesText(&b), v.OutcomesText(&b)} {
 		if err != nil {
@@ -117,8 +117,8 @@ func everyMachine(b *strings.Builder, v replay.View, k *replay.Kind) {
 		}
 	}
 	if m := v.Newest(k, ""); m.Known() {
-		_ = v.Tree(m.Machine, replay.Options{}).Text(b, replay.Style{Moves: true, Real: true}) // a Builder takes everything
-		_ = v.UpTree(m.Machine, replay.Options{}).JSON(b, replay.Style{Moves: true})
+		_ = v.Tree(m.Machine, replay.Options{}).Text(b, replay.TreeStyle{Moves: true, Real: true}) // a Builder takes everything
+		_ = v.UpTree(m.Machine, replay.Options{}).JSON(b, replay.TreeStyle{Moves: true})
 	}
 }
 
@@ -257,10 +257,10 @@ func TestNotYetBorn(t *testing.T) {
 		t.Error("known before its birth, or not known after it")
 	}
 	var out strings.Builder
-	if err := v.Tree(later, replay.Options{}).Text(&out, replay.Style{}); err != nil || out.String() != "" {
+	if err := v.Tree(later, replay.Options{}).Text(&out, replay.TreeStyle{}); err != nil || out.String() != "" {
 		t.Errorf("tree of a machine not yet born: %q, %v", out.String(), err)
 	}
-	if err := v.UpTree(later, replay.Options{}).JSON(&out, replay.Style{}); err != nil || out.String() != "null\n" {
+	if err := v.UpTree(later, replay.Options{}).JSON(&out, replay.TreeStyle{}); err != nil || out.String() != "null\n" {
 		t.Errorf("JSON of a machine not yet born: %q, %v", out.String(), err)
 	}
 	if v.Phases(later) != nil || v.Outcome(later) != (replay.Outcome{}) {
@@ -301,7 +301,7 @@ func TestPending(t *testing.T) {
 func TestUpTree(t *testing.T) {
 	tl := build(t, [][]sm.Event{workload()})
 	var b strings.Builder
-	if err := tl.View().UpTree(tl.View().NthOn(catalog.Append, "n2", 1).Machine, replay.Options{}).Text(&b, replay.Style{}); err != nil {
+	if err := tl.View().UpTree(tl.View().NthOn(catalog.Append, "n2", 1).Machine, replay.Options{}).Text(&b, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	golden.Same(t, "testdata/tree-up.txt", b.String())

@@ -22,13 +22,13 @@ type LogViews struct {
 	// Leader is the newest leader, and Derived what it knows of this node's log. Both are empty if
 	// there is no leader or if this node leads.
 	Leader  string
-	Derived Progress
+	Derived PeerProgress
 	// Differences are the contradictions between the views.
-	Differences []Difference
+	Differences []ViewDifference
 }
 
-// Difference is a contradiction between two views of a log.
-type Difference struct {
+// ViewDifference is a contradiction between two views of a log.
+type ViewDifference struct {
 	Which WhichView // the view to mark
 	Text  string    // a sentence
 }
@@ -46,7 +46,7 @@ const (
 
 // Differs reports whether a view contradicts another one.
 func (l *LogViews) Differs(which WhichView) bool {
-	return slices.ContainsFunc(l.Differences, func(d Difference) bool { return d.Which == which })
+	return slices.ContainsFunc(l.Differences, func(d ViewDifference) bool { return d.Which == which })
 }
 
 // LogViews returns the four views of each node's log, sorted by node.
@@ -75,7 +75,7 @@ func (v View) compare(l *LogViews, before []LogViews) {
 	}
 	n := &l.Node
 	differ := func(which WhichView, format string, args ...any) {
-		l.Differences = append(l.Differences, Difference{which, fmt.Sprintf(format, args...)})
+		l.Differences = append(l.Differences, ViewDifference{which, fmt.Sprintf(format, args...)})
 	}
 	store := fmt.Sprintf("ends with entry %d of term %d", n.Last, n.LastTerm)
 	if n.Last == 0 {
@@ -90,7 +90,7 @@ func (v View) compare(l *LogViews, before []LogViews) {
 	if l.Store.hasHole() {
 		differ(StoreView, "%s's snapshot ends with entry %d, but its log begins with entry %d: the entries in between are missing", n.Name, l.Store.Covered(), l.Store.First)
 	}
-	if e := v.kept(n.Name); e != nil {
+	if e := v.conflictAtSnapshotEnd(n.Name); e != nil {
 		differ(StoreView, "%s's store still holds entry %d of term %d, though its snapshot ends there with one of term %d: it goes by the entry, and refuses what the leader sends to follow the snapshot",
 			n.Name, e.key.Index, e.key.Term, n.SnapTerm)
 	}
@@ -102,15 +102,15 @@ func (v View) compare(l *LogViews, before []LogViews) {
 	v.compareMatch(l, store, differ)
 }
 
-// kept returns the entry in a node's store at the index where its snapshot ends, if the snapshot
+// conflictAtSnapshotEnd returns the entry in a node's store at the index where its snapshot ends, if the snapshot
 // ends with another one and the node has not got past it.
-func (v View) kept(node string) *Machine {
+func (v View) conflictAtSnapshotEnd(node string) *Machine {
 	l := v.life(node)
 	if !l.up() {
 		return nil
 	}
 	end := l.snapshot()
-	if e := l.slot(end.Index); e != nil && e.key.Term != end.Term && l.commit() <= end.Index {
+	if e := l.entryAt(end.Index); e != nil && e.key.Term != end.Term && l.commit() <= end.Index {
 		return e
 	}
 	return nil
@@ -125,7 +125,7 @@ func (v View) compareMatch(l *LogViews, store string, differ func(WhichView, str
 		return
 	}
 	match, name := l.Derived.Match, l.Node.Name
-	if next := l.Derived.Next; l.Leader != "" && l.Node.Up && next > 0 && next <= l.Store.Compacted && next < l.Store.First && v.life(l.Leader).slot(next) != nil {
+	if next := l.Derived.Next; l.Leader != "" && l.Node.Up && next > 0 && next <= l.Store.Compacted && next < l.Store.First && v.life(l.Leader).entryAt(next) != nil {
 		differ(DerivedView, "%s sends %s entries from index %d on, but %s's log begins at %d, and it has nothing to compare them with: it refuses them until %s has compacted its own log and sends a snapshot",
 			l.Leader, name, next, name, l.Store.First, l.Leader)
 	}
@@ -200,9 +200,9 @@ func (v View) storeCell(l *LogViews) string {
 		parts = append(parts, fmt.Sprintf("snapshot to %d", covered))
 	}
 	if spans := v.life(l.Node.Name).spans(l.Store.Stored); len(spans) > 0 {
-		parts = append(parts, strings.Join(spans, " and "), "last "+v.stored(l.Node.Name).String())
+		parts = append(parts, strings.Join(spans, " and "), "last "+v.lastStored(l.Node.Name).String())
 	} else if l.Store.Stored > 0 { // a forged log has no machines until it is read
-		parts = append(parts, "last "+v.stored(l.Node.Name).String())
+		parts = append(parts, "last "+v.lastStored(l.Node.Name).String())
 	} else {
 		parts = append(parts, "no entries")
 	}

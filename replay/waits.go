@@ -6,8 +6,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Wait says that a leader sends no entries to a peer at the moment.
-type Wait struct {
+// ReplicationWait says that a leader sends no entries to a peer at the moment.
+type ReplicationWait struct {
 	Replication *Machine
 	Leader      string
 	Stuck       bool    // it never will, as long as it leads
@@ -22,15 +22,15 @@ const second = sm.Time(1e9)
 
 // Waits returns why a node gets no entries from its leader. It returns false if the node does get
 // them, or will within a second.
-func (v View) Waits(peer string) (w Wait, ok bool) {
+func (v View) Waits(peer string) (w ReplicationWait, ok bool) {
 	if w, ok = v.Paused(peer); !ok || !w.Stuck && w.Due-v.Now() < waitMin {
-		return Wait{}, false
+		return ReplicationWait{}, false
 	}
 	return w, true
 }
 
 // Paused is like Waits, but also reports a backoff that is short, or whose end is not known.
-func (v View) Paused(peer string) (w Wait, ok bool) {
+func (v View) Paused(peer string) (w ReplicationWait, ok bool) {
 	for _, m := range v.Unfinished(catalog.Replication) {
 		leader, to, _ := m.Ends()
 		if to != peer || !v.Node(leader).Up {
@@ -39,18 +39,18 @@ func (v View) Paused(peer string) (w Wait, ok bool) {
 		// The newest leader counts. An older one may not have noticed that it was replaced.
 		switch m.StateName() {
 		case catalog.Stuck:
-			w = Wait{Replication: m.Machine, Leader: leader, Stuck: true}
+			w = ReplicationWait{Replication: m.Machine, Leader: leader, Stuck: true}
 		case catalog.Backoff:
-			w = Wait{Replication: m.Machine, Leader: leader, Due: m.continuesAt(), Failures: m.Number(catalog.AttrFailures)}
+			w = ReplicationWait{Replication: m.Machine, Leader: leader, Due: m.continuesAt(), Failures: m.Number(catalog.AttrFailures)}
 		default:
-			w = Wait{}
+			w = ReplicationWait{}
 		}
 	}
 	return w, w.Replication != nil
 }
 
 // Short returns how long the leader waits: "for another 7.7 s" or "(stuck)".
-func (w Wait) Short(now sm.Time) string {
+func (w ReplicationWait) Short(now sm.Time) string {
 	if w.Stuck {
 		return "(stuck)"
 	}

@@ -115,7 +115,7 @@ func TestSawOpenChange(t *testing.T) {
 	h.Born("config-change", "n1", 1, "", "", "add voter n4")
 	v := h.timeline().View()
 	for _, c := range []cond.Cond{cond.Answered{}, cond.Idle{}} {
-		if saw := v.Saw(c); v.Holds(c) || !strings.Contains(saw, "config-change#2") {
+		if saw := v.DescribeActual(c); v.Holds(c) || !strings.Contains(saw, "config-change#2") {
 			t.Errorf("%s: %q", c, saw)
 		}
 	}

@@ -18,12 +18,12 @@ func (v View) beforeStep() View {
 
 // holdsChanged counts the events of an instant as one change, like FieldChange.
 func (v View) holdsChanged(c cond.Changed) bool {
-	return v.n > 0 && v.t.IsSettled(v.Events()) && v.beforeStep().Field(c.Node, Field(c.Field)) != v.Field(c.Node, Field(c.Field))
+	return v.n > 0 && v.t.IsSettled(v.Events()) && v.beforeStep().Field(c.Node, NodeField(c.Field)) != v.Field(c.Node, NodeField(c.Field))
 }
 
-// sawChanged gives the old value, the new one and, if the events have it, the cause.
-func (v View) sawChanged(c cond.Changed) string {
-	f := Field(c.Field)
+// describeChanged gives the old value, the new one and, if the events have it, the cause.
+func (v View) describeChanged(c cond.Changed) string {
+	f := NodeField(c.Field)
 	name, is := c.Node+"'s "+f.Noun(), v.Field(c.Node, f)
 	if !v.holdsChanged(c) {
 		return name + " is still " + is
@@ -33,16 +33,16 @@ func (v View) sawChanged(c cond.Changed) string {
 	if before.Node(c.Node).Life != v.Node(c.Node).Life {
 		return text + " when it started"
 	}
-	if cause := v.CauseSince(before, c.Node, []Field{f}); cause.Known() {
+	if cause := v.CauseSince(before, c.Node, []NodeField{f}); cause.Known() {
 		return text + ", because of " + strings.TrimSpace(cause.Name()+" "+cause.Label())
 	}
 	return text
 }
 
-// Met says why a condition that holds stops a run: the change, the event, or what has become true.
-func (v View) Met(c cond.Cond) string {
+// DescribeHit says why a condition that holds stops a run: the change, the event, or what has become true.
+func (v View) DescribeHit(c cond.Cond) string {
 	if !cond.AboutEvent(c) {
-		return v.Saw(c)
+		return v.DescribeActual(c)
 	}
 	return cmp.Or(v.changeIn(c), v.t.Describe(v.Events()-1, false))
 }
@@ -58,7 +58,7 @@ func (v View) changeIn(c cond.Cond) string {
 	case cond.Or:
 		return cmp.Or(v.changeIn(c.A), v.changeIn(c.B))
 	case cond.Changed:
-		return v.sawChanged(c)
+		return v.describeChanged(c)
 	}
 	return ""
 }

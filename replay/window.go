@@ -15,8 +15,8 @@ import (
 // raftscope holds only a part of a long run in memory. Then most earlier events are blank, and have no type.
 func (t *Timeline) FirstEvent() int { return t.origin.Events }
 
-// origin is where a timeline begins in its run. It is zero unless the timeline has begun at a keyframe.
-type origin struct {
+// timelineStart is where a timeline begins in its run. It is zero unless the timeline has begun at a keyframe.
+type timelineStart struct {
 	keyframe.Point
 	unborn   []keyframe.IDs     // before it
 	excerpts []keyframe.Excerpt // only their positions
@@ -59,7 +59,7 @@ func (v View) Point() keyframe.Point {
 // ForgottenTerm returns the term of an entry that a node has applied and still stores, but that has no machine in this window.
 // Otherwise it returns 0.
 func (v View) ForgottenTerm(node string, index uint64) uint64 {
-	if l := v.life(node); l.life != nil {
+	if l := v.life(node); l.nodeLife != nil {
 		return l.forgottenTerm(index)
 	}
 	return 0
@@ -81,19 +81,19 @@ func (t *Timeline) Touched(from, to int, upTo sm.ID) (ids []sm.ID) {
 
 // TakeOver makes the timeline check the rules in place of one with the same last event. That one must get no more events.
 func (t *Timeline) TakeOver(old *Timeline) {
-	t.Know(old.Findings())
-	t.continueChecks(old.checks)
+	t.SetKnownFindings(old.Findings())
+	t.continueChecks(old.invariantChecks)
 	old.watcher = nil
 }
 
-// skipped numbers a list of machines from which a keyframe has left some out.
-type skipped struct {
+// skippedMachines numbers a list of machines from which a keyframe has left some out.
+type skippedMachines struct {
 	count    int
 	ordinals []int // of those that the keyframe carries, which begin the list
 }
 
 // ordinal returns the ordinal of the machine at a position of the list.
-func (s *skipped) ordinal(i int) int {
+func (s *skippedMachines) ordinal(i int) int {
 	if i < len(s.ordinals) {
 		return s.ordinals[i]
 	}
@@ -103,11 +103,11 @@ func (s *skipped) ordinal(i int) int {
 // ordinals returns those of keyframe.Carried.
 func (m *Machine) ordinals() (nth, nthOn int) {
 	k := m.group.kind
-	return k.skipped.ordinal(len(born(items(&k.machines), m.born))), m.group.skipped.ordinal(len(born(items(&m.group.machines), m.born)))
+	return k.skipped.ordinal(len(bornBefore(items(&k.machines), m.born))), m.group.skipped.ordinal(len(bornBefore(items(&m.group.machines), m.born)))
 }
 
 // position returns the position of the nth machine in the list, or -1 if it is left out.
-func (s *skipped) position(n int) int {
+func (s *skippedMachines) position(n int) int {
 	if n > s.count+len(s.ordinals) {
 		return n - s.count - 1
 	}
@@ -140,14 +140,14 @@ func (t *Timeline) takeForgotten(e *sm.Event, at uint32) {
 	}
 }
 
-// named is machine, but for a forgotten entry it returns a machine that only has a name and a kind.
-func (t *Timeline) named(id sm.ID) *Machine {
+// machineOrStub is machine, but for a forgotten entry it returns a machine that only has a name and a kind.
+func (t *Timeline) machineOrStub(id sm.ID) *Machine {
 	m := t.machine(id)
 	if m != nil || !t.isForgotten(id) {
 		return m
 	}
 	if entry := t.Kind(catalog.Entry.Name()); entry != nil {
-		return &Machine{id: uint32(id), group: &group{kind: entry}}
+		return &Machine{id: uint32(id), group: &machineGroup{kind: entry}}
 	}
 	return nil
 }

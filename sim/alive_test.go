@@ -20,7 +20,7 @@ func TestStuckServersAreFound(t *testing.T) {
 			t.Parallel()
 			a := register(t, public(bug.App))
 			for seed := range uint64(*seeds) {
-				s := &search{app: a, first: 1 + 1000*seed}
+				s := &failureSearch{app: a, first: 1 + 1000*seed}
 				if err := s.run(t.Context(), 10*time.Minute); err != nil || s.failure == nil {
 					t.Errorf("no failure in %s: %v", s, err)
 					continue

@@ -12,7 +12,7 @@ const sharingAdvice = "Your clusters may share a fixed port or path: use port 0,
 
 // runConfirmed is run, but does not trust what goes wrong next to other clusters, because they may share a port or a path.
 // If a failure does not repeat alone, it says so, and searches with one cluster at a time.
-func (s *search) runConfirmed(ctx context.Context, length time.Duration, say func(string)) error {
+func (s *failureSearch) runConfirmed(ctx context.Context, length time.Duration, say func(string)) error {
 	err := s.run(ctx, length)
 	if s.jobs == nil {
 		return err
@@ -44,7 +44,7 @@ func (s *search) runConfirmed(ctx context.Context, length time.Duration, say fun
 }
 
 // repeatAlone replaces the failure by that of the same cluster on its own, which may be nil. If the cluster cannot run, the failure stays.
-func (s *search) repeatAlone(ctx context.Context) {
+func (s *failureSearch) repeatAlone(ctx context.Context) {
 	suspect := s.failure
 	trial, err := random.Repeat(ctx, suspect.seed, suspect.trial, s.options())
 	if err != nil {
@@ -52,13 +52,13 @@ func (s *search) repeatAlone(ctx context.Context) {
 		return
 	}
 
-	alone := search{app: s.app, ignored: s.ignored}
+	alone := failureSearch{app: s.app, ignored: s.ignored}
 	alone.take(suspect.seed, trial)
 	s.failure = alone.failure
 }
 
 // runSerially begins again, with one cluster at a time. Those that have passed may have been disturbed too.
-func (s *search) runSerially(ctx context.Context, length time.Duration) error {
-	*s = search{app: s.app, first: s.first}
+func (s *failureSearch) runSerially(ctx context.Context, length time.Duration) error {
+	*s = failureSearch{app: s.app, first: s.first}
 	return s.run(ctx, length)
 }

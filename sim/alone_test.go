@@ -35,9 +35,9 @@ func disturbedOnce(t *testing.T, a App, disturbed func() (raft.FSM, error)) App 
 }
 
 // confirmed returns a finished search that takes itself for parallel, and what it has said.
-func confirmed(t *testing.T, a App, length time.Duration) (s *search, said string) {
+func confirmed(t *testing.T, a App, length time.Duration) (s *failureSearch, said string) {
 	t.Helper()
-	s = &search{app: register(t, a), first: 1, jobs: func() int { return 1 }}
+	s = &failureSearch{app: register(t, a), first: 1, jobs: func() int { return 1 }}
 	if err := s.runConfirmed(t.Context(), length, func(text string) { said += text }); err != nil {
 		t.Fatal(err)
 	}

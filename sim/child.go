@@ -33,7 +33,7 @@ func nextCall(t *testing.T) string {
 
 // enter registers the app of a call of Test. In a cluster's process, it runs the cluster and exits.
 // If that process is for another call, both results are nil.
-func enter(t *testing.T, a App) (*app.Registered, error) {
+func enter(t *testing.T, a App) (*app.RegisteredApp, error) {
 	call := nextCall(t)
 	if name, isDebuggee := engine.DebuggeeApp(); isDebuggee {
 		if slices.Contains(os.Args, call) {

@@ -36,10 +36,10 @@ const (
 	columnsMax = 200
 )
 
-// failure is a run that fails a test.
-type failure struct {
+// failedRun is a run that fails a test.
+type failedRun struct {
 	knownbugs.Diagnosis
-	app      *app.Registered
+	app      *app.RegisteredApp
 	seed     uint64
 	trial    int // its number within the seed
 	scenario string
@@ -51,12 +51,12 @@ type failure struct {
 }
 
 // headline names the broken rule and the violation.
-func (f *failure) headline() string {
+func (f *failedRun) headline() string {
 	return f.Class.Rule + ": " + human.Clean(f.Violation.Sentence)
 }
 
 // announce tells of the failure at once, in case the test is killed while it shrinks.
-func (f *failure) announce(t *testing.T) {
+func (f *failedRun) announce(t *testing.T) {
 	t.Helper()
 	logNow(t, fmt.Sprintf("found with %s=%d: %s", seedEnv, f.seed, f.headline()))
 }
@@ -72,7 +72,7 @@ func logNow(t *testing.T, text string) {
 }
 
 // shrink replaces the run by a shorter one, if there is one that fails again. It returns by the deadline of ctx.
-func (f *failure) shrink(ctx context.Context) {
+func (f *failedRun) shrink(ctx context.Context) {
 	if f.Class.Rule == catalog.RuleStateVisible {
 		return // no command is to blame
 	}
@@ -110,7 +110,7 @@ func (f *failure) shrink(ctx context.Context) {
 }
 
 // report saves the run, and returns the message for the test.
-func (f *failure) report(t *testing.T) string {
+func (f *failedRun) report(t *testing.T) string {
 	var b strings.Builder
 	fmt.Fprintln(&b, f.headline())
 	if f.unrepeated != nil {
@@ -141,7 +141,7 @@ func (f *failure) report(t *testing.T) string {
 }
 
 // commands returns the lines of the scenario that a report shows.
-func (f *failure) commands() []string {
+func (f *failedRun) commands() []string {
 	lines := slices.DeleteFunc(strings.Split(f.portable(f.scenario), "\n"), func(line string) bool { return line == "" || line[0] == '#' })
 	if more := len(lines) - linesMax; more > 1 {
 		lines = slices.Replace(lines, linesMax/2, linesMax/2+more, fmt.Sprintf("# %d more commands", more))
@@ -150,7 +150,7 @@ func (f *failure) commands() []string {
 }
 
 // remark returns a comment with what App.Describe says about a line's command, or "".
-func (f *failure) remark(line string) string {
+func (f *failedRun) remark(line string) string {
 	write, ok := grammar.Recorded(line).(grammar.Write)
 	if !ok || write.Op != grammar.ApplyOp {
 		return ""
@@ -164,7 +164,7 @@ func (f *failure) remark(line string) string {
 }
 
 // described returns the scenario as it is saved: portable, and with remarks.
-func (f *failure) described() string {
+func (f *failedRun) described() string {
 	lines := strings.Split(f.portable(f.scenario), "\n")
 	for i, line := range lines {
 		lines[i] += f.remark(line)
@@ -173,13 +173,13 @@ func (f *failure) described() string {
 }
 
 // portable gives the app in a cluster line the name by which sim.Use knows it.
-func (f *failure) portable(text string) string {
+func (f *failedRun) portable(text string) string {
 	const option = " " + grammar.AppOption + "="
 	return strings.Replace(text, option+f.app.Name, option+f.app.Base, 1)
 }
 
 // save writes the scenario and the recording into a directory that outlives the test.
-func (f *failure) save(t *testing.T) (scenario, recording string, err error) {
+func (f *failedRun) save(t *testing.T) (scenario, recording string, err error) {
 	parent := ""
 	if artifacts := flag.Lookup("test.artifacts"); artifacts != nil && artifacts.Value.String() == "true" {
 		parent = t.ArtifactDir()
@@ -193,7 +193,7 @@ func (f *failure) save(t *testing.T) (scenario, recording string, err error) {
 }
 
 // record saves the events that were seen. A new run might not fail.
-func (f *failure) record(path string) error {
+func (f *failedRun) record(path string) error {
 	file, err := grammar.ParseFile(path, strings.NewReader(f.scenario))
 	if err != nil {
 		return err

@@ -166,7 +166,7 @@ func readingAtAppliedIndex() App {
 func TestSearchLetsAConnectedFollowerLag(t *testing.T) {
 	tier.Slow(t)
 	needRepeatableRuns(t)
-	s := &search{app: register(t, readingAtAppliedIndex()), first: 1}
+	s := &failureSearch{app: register(t, readingAtAppliedIndex()), first: 1}
 	if err := s.run(t.Context(), time.Minute); s.failure == nil || s.failure.Class.Rule != catalog.RuleOneServer {
 		t.Errorf("no stale read in %s: %v", s, err)
 	}

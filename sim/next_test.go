@@ -105,6 +105,6 @@ func TestNextDoesNotChangeTheRun(t *testing.T) {
 func TestNextPanics(t *testing.T) {
 	a := leases(false)
 	a.Next = func(_ *rand.Rand, earlier []Call) []byte { return earlier[0].Answer.([]byte) }
-	s := &search{app: register(t, a), first: 1}
+	s := &failureSearch{app: register(t, a), first: 1}
 	wantError(t, s.run(t.Context(), time.Minute), `App.Next panics: .*next_test.go:\d+`)
 }

@@ -20,7 +20,7 @@ const outputEnv = "RAFTSCOPE_OUTPUT"
 var searching atomic.Int64
 
 // jobsFor returns how many clusters of an app may run at once. It returns nil if they must run one by one.
-func jobsFor(a *app.Registered) func() int {
+func jobsFor(a *app.RegisteredApp) func() int {
 	orderMatters := keepsState(a) || os.Getenv(outputEnv) != "" // parallel clusters would mix their commands, or their lines
 	jobs := explore.DefaultJobs()
 	if orderMatters || jobs == 1 {
@@ -30,7 +30,7 @@ func jobsFor(a *app.Registered) func() int {
 }
 
 // keepsState reports whether Command is seen to depend on more than its argument, such as a counter of requests.
-func keepsState(a *app.Registered) bool {
+func keepsState(a *app.RegisteredApp) bool {
 	if a.Next != nil {
 		return false // each cluster draws in its own process
 	}

@@ -14,9 +14,9 @@ import (
 )
 
 // outcome searches with so many jobs, and returns all that a report is made from.
-func outcome(t *testing.T, a *app.Registered, length time.Duration, jobs func() int) (text string, failed bool) {
+func outcome(t *testing.T, a *app.RegisteredApp, length time.Duration, jobs func() int) (text string, failed bool) {
 	t.Helper()
-	s := &search{app: a, first: 1, jobs: jobs}
+	s := &failureSearch{app: a, first: 1, jobs: jobs}
 	if err := s.run(t.Context(), length); err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func TestJobsMakeNoDifference(t *testing.T) {
 func TestJobsFor(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
 	t.Setenv(outputEnv, "")
-	pure := &app.Registered{App: correct().internal()}
+	pure := &app.RegisteredApp{App: correct().internal()}
 	jobs := jobsFor(pure)
 	if jobs == nil || jobs() != 2 {
 		t.Fatal("want a job for each processor")
@@ -67,7 +67,7 @@ func TestJobsFor(t *testing.T) {
 	searching.Add(-3)
 
 	requests := 0
-	counting := &app.Registered{Command: func(*rand.Rand) []byte {
+	counting := &app.RegisteredApp{Command: func(*rand.Rand) []byte {
 		requests++
 		return fmt.Append(nil, requests)
 	}}

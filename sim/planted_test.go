@@ -35,7 +35,7 @@ func public(a app.App) App {
 	return out
 }
 
-func register(t *testing.T, a App) *app.Registered {
+func register(t *testing.T, a App) *app.RegisteredApp {
 	t.Helper()
 	r, err := enter(t, a)
 	if err != nil {
@@ -45,9 +45,9 @@ func register(t *testing.T, a App) *app.Registered {
 }
 
 // find returns the first failure of an app, without shrinking it.
-func find(t *testing.T, a App) *failure {
+func find(t *testing.T, a App) *failedRun {
 	t.Helper()
-	s := &search{app: register(t, a), first: 1}
+	s := &failureSearch{app: register(t, a), first: 1}
 	if err := s.run(t.Context(), 10*time.Minute); err != nil || s.failure == nil {
 		t.Fatalf("no failure in %s: %v", s, err)
 	}

@@ -210,7 +210,7 @@ func TestBinaryCommandsAreEscaped(t *testing.T) {
 func TestReportHasTheLabelsOfCommands(t *testing.T) {
 	a := leasing()
 	a.Describe = func(command []byte) string { return "lease\x1b of " + string(command) }
-	f := &failure{app: register(t, a), scenario: "cluster\n" + `write n1 apply "a" wait` + "\n"}
+	f := &failedRun{app: register(t, a), scenario: "cluster\n" + `write n1 apply "a" wait` + "\n"}
 	const want = `write n1 apply "a" wait  # lease of a` + "\n"
 	if got := f.described(); !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -15,28 +15,28 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// search runs random clusters with an app until one fails.
-type search struct {
-	app   *app.Registered
+// failureSearch runs random clusters with an app until one fails.
+type failureSearch struct {
+	app   *app.RegisteredApp
 	first uint64     // seed
 	jobs  func() int // see random.Options
 
 	clusters int
 	virtual  time.Duration
 	known    []knownbugs.Diagnosis // by raft's own bugs
-	calls    knownbugs.Answers
-	ignored  scenario.Ignored
-	failure  *failure
+	calls    knownbugs.CheckedAnswers
+	ignored  scenario.IgnoredPaths
+	failure  *failedRun
 }
 
-func (s *search) options() random.Options {
+func (s *failureSearch) options() random.Options {
 	opt := random.Options{Cluster: grammar.DefaultCluster(), Given: []string{grammar.AppOption}, Runs: true, Jobs: s.jobs}
 	opt.Cluster.App = s.app.Name
 	return opt
 }
 
 // run searches for so much virtual time. A failure is no error.
-func (s *search) run(ctx context.Context, length time.Duration) error {
+func (s *failureSearch) run(ctx context.Context, length time.Duration) error {
 	opt := s.options()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -57,7 +57,7 @@ func (s *search) run(ctx context.Context, length time.Duration) error {
 }
 
 // take adds a trial. Those that finish after the first failure do not count.
-func (s *search) take(seed uint64, t random.Trial) {
+func (s *failureSearch) take(seed uint64, t random.Trial) {
 	if s.failure != nil {
 		return
 	}
@@ -76,14 +76,14 @@ func (s *search) take(seed uint64, t random.Trial) {
 		if !d.Class.New() {
 			s.known, damaged = append(s.known, d), true
 		} else if d.Class.InApp() || !damaged {
-			s.failure = &failure{Diagnosis: d, app: s.app, seed: seed, trial: t.Number, scenario: t.Scenario, run: t.Run, ignored: s.ignored}
+			s.failure = &failedRun{Diagnosis: d, app: s.app, seed: seed, trial: t.Number, scenario: t.Scenario, run: t.Run, ignored: s.ignored}
 			return
 		}
 	}
 }
 
 // unchecked returns an error if a search without a failure is no all-clear.
-func (s *search) unchecked() error {
+func (s *failureSearch) unchecked() error {
 	if s.calls.NoneChecked() {
 		return fmt.Errorf("no answer of the handler was checked in %s", s)
 	}
@@ -94,7 +94,7 @@ func (s *search) unchecked() error {
 }
 
 // String says what was searched.
-func (s *search) String() string {
+func (s *failureSearch) String() string {
 	text := fmt.Sprintf("%s and %s of virtual time, with %s=%d", human.Plural(s.clusters, "cluster"), s.virtual.Round(time.Second), seedEnv, s.first)
 	if names := knownbugs.Names(s.known); len(names) > 0 {
 		slices.Sort(names)

@@ -30,7 +30,7 @@ func TestBugsOfServersAreFound(t *testing.T) {
 			t.Parallel()
 			a := register(t, public(bug.App))
 			for seed := range uint64(*seeds) {
-				s := &search{app: a, first: 1 + 1000*seed}
+				s := &failureSearch{app: a, first: 1 + 1000*seed}
 				if err := s.run(t.Context(), 10*time.Minute); err != nil || s.failure == nil {
 					t.Errorf("no failure in %s: %v", s, err)
 					continue
@@ -51,7 +51,7 @@ func TestCorrectServersPass(t *testing.T) {
 		t.Run(a.Name, func(t *testing.T) {
 			sampleServer(t, i)
 			t.Parallel()
-			s := &search{app: register(t, public(a))}
+			s := &failureSearch{app: register(t, public(a))}
 			for s.first = 1; s.clusters < *clusters; s.first++ {
 				if err := s.run(t.Context(), s.virtual+min(10*time.Minute, time.Duration(*clusters-s.clusters)*5*time.Second)); err != nil {
 					t.Fatal(err)

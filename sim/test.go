@@ -55,7 +55,7 @@ func test(t *testing.T, a App, length time.Duration) error {
 	defer cancel()
 	searching.Add(1)
 	defer searching.Add(-1)
-	s := &search{app: registered, first: seed, jobs: jobsFor(registered)}
+	s := &failureSearch{app: registered, first: seed, jobs: jobsFor(registered)}
 	say := func(text string) { logNow(t, text) }
 	switch err := s.runConfirmed(ctx, length, say); {
 	case s.failure != nil:

@@ -107,7 +107,7 @@ func TestShrinkingShortensAnOutage(t *testing.T) {
 	tier.FullOnly(t)
 	needRepeatableRuns(t)
 	t.Parallel()
-	f := &failure{app: register(t, public(planted.Named("lease-1s")))}
+	f := &failedRun{app: register(t, public(planted.Named("lease-1s")))}
 	f.scenario = "cluster nodes=1 app=" + f.app.Name + `
 		run until leader; write n1 apply "lease k0 1 r1" wait; write n1 apply "add k1 1 r2" wait; write n1 apply "expire k0 1 r3" wait
 		crash n1; advance 2m; start all; advance 5s`
@@ -124,7 +124,7 @@ func TestEachCallGetsItsApp(t *testing.T) {
 	check := func(t *testing.T, word string) {
 		a := correct()
 		a.New = func(string, string) (raft.FSM, error) { return panicking(word), nil }
-		if s := (&search{app: register(t, a)}); s.app != nil {
+		if s := (&failureSearch{app: register(t, a)}); s.app != nil {
 			if err := s.run(t.Context(), time.Second); s.failure == nil || !strings.Contains(s.failure.Violation.Sentence, word) {
 				t.Errorf("got %v and %v, want %s", s.failure, err, word)
 			}

@@ -20,7 +20,7 @@ func TestBadUpgradesAreFound(t *testing.T) {
 		for seed := range uint64(*seeds) {
 			t.Run(fmt.Sprint(bug.App.Name, "/", seed+1), func(t *testing.T) {
 				tier.Sample(t, i)
-				s := &search{app: register(t, public(bug.App)), first: seed + 1}
+				s := &failureSearch{app: register(t, public(bug.App)), first: seed + 1}
 				if err := s.run(t.Context(), 10*time.Minute); err != nil || s.failure == nil {
 					t.Fatalf("no failure in %s: %v", s, err)
 				}
@@ -42,7 +42,7 @@ func TestBadUpgradesAreFound(t *testing.T) {
 func TestCorrectUpgradePassesAndFinishes(t *testing.T) {
 	tier.Slow(t)
 	opt := random.Options{Cluster: grammar.DefaultCluster(), Given: []string{grammar.AppOption}, Runs: true}
-	s, finished := &search{app: register(t, public(planted.CorrectUpgrade())), first: 1}, 0
+	s, finished := &failureSearch{app: register(t, public(planted.CorrectUpgrade())), first: 1}, 0
 	opt.Cluster.App = s.app.Name
 	err := random.Run(t.Context(), 1, min(2**length, random.SeedLength), opt, func(trial random.Trial) {
 		s.take(1, trial)
@@ -75,7 +75,7 @@ func TestShrinkingDropsANeedlessUpgrade(t *testing.T) {
 	needRepeatableRuns(t)
 	clock := public(planted.Named("clock"))
 	clock.Old = clock.New
-	f := &failure{app: register(t, clock)}
+	f := &failedRun{app: register(t, clock)}
 	f.scenario = "cluster app=" + f.app.Name + "\nrun until leader\ncrash n3\nrun until leader\nwrite leader apply \"lease k0\" wait\nrestart n3 upgraded\nadvance 2s\n"
 	f.Diagnosis = run(t, f.scenario).Diagnoses[0]
 	if f.shrink(t.Context()); f.Class.Upgrade || !strings.Contains(f.Violation.Sentence, "Both ran App.Old") {

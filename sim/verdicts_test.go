@@ -162,7 +162,7 @@ func TestAdviceNamesNoOptionThatIsSet(t *testing.T) {
 	set := all.internal()
 	for _, rule := range append(rules.All(), rules.OfApps()...) {
 		for _, upgrade := range []bool{false, true} {
-			class := knownbugs.Class{Rule: rule.Name, Place: "your state machine", Upgrade: upgrade}
+			class := knownbugs.ViolationClass{Rule: rule.Name, Place: "your state machine", Upgrade: upgrade}
 			advice := class.Blame() + set.Suggest(class.Option())
 			if strings.Contains(strings.ReplaceAll(advice, "App.Ignore", ""), "App.") { // that list can always grow
 				t.Errorf("%s: %s", rule.Name, advice)

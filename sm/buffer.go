@@ -19,8 +19,8 @@ type Lane uint16
 // other lanes.
 const laneEnd Lane = 1<<16 - 1
 
-// record is an event before it is numbered: it refers to machines, not to ids.
-type record struct {
+// pendingEvent is an event before it is numbered: it refers to machines, not to ids.
+type pendingEvent struct {
 	at    Time
 	wall  int64
 	due   Time
@@ -47,11 +47,11 @@ type Buffer struct {
 	life    uint32
 
 	mu     sync.Mutex
-	recs   []record   // since the last flush, in the order of recording
-	spare  []record   // the slice that the last flush emptied
-	last   Time       // time of the newest record, so that time never runs backwards
-	births uint64     // machines born here
-	open   []*Machine // machines that AbandonAll will abandon, in no order
+	recs   []pendingEvent // since the last flush, in the order of recording
+	spare  []pendingEvent // the slice that the last flush emptied
+	last   Time           // time of the newest record, so that time never runs backwards
+	births uint64         // machines born here
+	open   []*Machine     // machines that AbandonAll will abandon, in no order
 	ended  bool
 
 	outliving int // machines that still record after the end
@@ -206,7 +206,7 @@ func (b *Buffer) hasEnded() bool {
 
 // add returns a new record with time, machine and lane filled in, or nil if the
 // buffer has ended. The caller holds b.mu.
-func (b *Buffer) add(typ EventType, m *Machine) *record {
+func (b *Buffer) add(typ EventType, m *Machine) *pendingEvent {
 	if b.ended && (m == nil || !m.outlives) {
 		b.tracker.late.Add(1)
 		return nil

@@ -54,7 +54,7 @@ func (t *Tracker) take() {
 	batches, live := t.order.batches[:0], t.buffers[:0]
 	for _, b := range t.buffers {
 		if len(b.recs) > 0 {
-			batches = append(batches, batch{buf: b, recs: b.recs})
+			batches = append(batches, flushBatch{buf: b, recs: b.recs})
 			b.recs, b.spare = b.spare, nil
 		}
 	}
@@ -77,12 +77,12 @@ func (t *Tracker) releaseBatches() {
 		b.buf.mu.Lock()
 		b.buf.spare = reuse(b.recs)
 		b.buf.mu.Unlock()
-		*b = batch{}
+		*b = flushBatch{}
 	}
 }
 
 // number makes the next event of a record.
-func (t *Tracker) number(b *Buffer, r *record) {
+func (t *Tracker) number(b *Buffer, r *pendingEvent) {
 	var id, cause ID
 	var kind string
 	if m := r.m; m != nil {

@@ -2,28 +2,28 @@ package sm
 
 import "slices"
 
-// batch holds the records that a flush took from one buffer. recs[next:] are not
+// flushBatch holds the records that a flush took from one buffer. recs[next:] are not
 // in order yet.
-type batch struct {
+type flushBatch struct {
 	buf  *Buffer
-	recs []record
+	recs []pendingEvent
 	next int
 }
 
-// queue is a range of orderer.slots: the records of one instant, life and lane,
+// laneQueue is a range of eventOrderer.slots: the records of one instant, life and lane,
 // in the order in which they were made.
-type queue struct {
+type laneQueue struct {
 	next, end int
 }
 
-// slot is a record of the instant that is being ordered.
-type slot struct {
+// orderSlot is a record of the instant that is being ordered.
+type orderSlot struct {
 	batch int32 // batches are sorted by node and life
 	lane  Lane
-	rec   *record
+	rec   *pendingEvent
 }
 
-// orderer puts records into canonical order. This order depends on what happened,
+// eventOrderer puts records into canonical order. This order depends on what happened,
 // but not on how goroutines were scheduled. These rules apply in turn:
 //
 //   - Earlier records come first.
@@ -33,14 +33,14 @@ type slot struct {
 //
 // The order in which records were made satisfies the second rule, so there is
 // always a record that can come next. All slices are reused from flush to flush.
-type orderer struct {
-	batches []batch
-	slots   []slot
-	queues  []queue
+type eventOrderer struct {
+	batches []flushBatch
+	slots   []orderSlot
+	queues  []laneQueue
 }
 
 // records returns how many records the batches have.
-func (o *orderer) records() (n int) {
+func (o *eventOrderer) records() (n int) {
 	for i := range o.batches {
 		n += len(o.batches[i].recs)
 	}
@@ -49,7 +49,7 @@ func (o *orderer) records() (n int) {
 
 // instant calls emit for each record of the next instant, in order. It returns
 // false when no instant is left.
-func (o *orderer) instant(emit func(b *Buffer, r *record)) bool {
+func (o *eventOrderer) instant(emit func(b *Buffer, r *pendingEvent)) bool {
 	at, first, several := o.earliest()
 	if first < 0 {
 		return false
@@ -65,7 +65,7 @@ func (o *orderer) instant(emit func(b *Buffer, r *record)) bool {
 
 // earliest returns the time of the next instant, the first batch with records of
 // it (-1 if no records are left), and whether other batches have some too.
-func (o *orderer) earliest() (at Time, first int, several bool) {
+func (o *eventOrderer) earliest() (at Time, first int, several bool) {
 	first = -1
 	for i := range o.batches {
 		b := &o.batches[i]
@@ -84,7 +84,7 @@ func (o *orderer) earliest() (at Time, first int, several bool) {
 
 // oneLane handles the common case, where all records of an instant are of one
 // lane and so already in order. Otherwise it does nothing and returns false.
-func (o *orderer) oneLane(i int, at Time, emit func(*Buffer, *record)) bool {
+func (o *eventOrderer) oneLane(i int, at Time, emit func(*Buffer, *pendingEvent)) bool {
 	b := &o.batches[i]
 	end := b.next
 	for ; end < len(b.recs) && b.recs[end].at == at; end++ {
@@ -100,20 +100,20 @@ func (o *orderer) oneLane(i int, at Time, emit func(*Buffer, *record)) bool {
 
 // gather fills slots with the records of one instant, sorted by batch and lane,
 // and adds a queue for each lane.
-func (o *orderer) gather(at Time) {
+func (o *eventOrderer) gather(at Time) {
 	o.slots, o.queues = o.slots[:0], o.queues[:0]
 	for i := range o.batches {
 		b := &o.batches[i]
 		start := len(o.slots)
 		for ; b.next < len(b.recs) && b.recs[b.next].at == at; b.next++ {
 			r := &b.recs[b.next]
-			o.slots = append(o.slots, slot{batch: int32(i), lane: r.lane, rec: r})
+			o.slots = append(o.slots, orderSlot{batch: int32(i), lane: r.lane, rec: r})
 		}
-		slices.SortStableFunc(o.slots[start:], func(x, y slot) int { return int(x.lane) - int(y.lane) })
+		slices.SortStableFunc(o.slots[start:], func(x, y orderSlot) int { return int(x.lane) - int(y.lane) })
 	}
 	for i, s := range o.slots {
 		if i == 0 || s.batch != o.slots[i-1].batch || s.lane != o.slots[i-1].lane {
-			o.queues = append(o.queues, queue{next: i})
+			o.queues = append(o.queues, laneQueue{next: i})
 		}
 		o.queues[len(o.queues)-1].end = i + 1
 	}
@@ -121,9 +121,9 @@ func (o *orderer) gather(at Time) {
 
 // merge emits all slots. Each time, it takes the first queue whose next record is
 // ready.
-func (o *orderer) merge(emit func(*Buffer, *record)) {
+func (o *eventOrderer) merge(emit func(*Buffer, *pendingEvent)) {
 	for len(o.queues) > 0 {
-		i := slices.IndexFunc(o.queues, func(q queue) bool { return o.slots[q.next].rec.ready() })
+		i := slices.IndexFunc(o.queues, func(q laneQueue) bool { return o.slots[q.next].rec.ready() })
 		if i < 0 {
 			panic("sm: records of one instant wait for each other")
 		}
@@ -137,6 +137,6 @@ func (o *orderer) merge(emit func(*Buffer, *record)) {
 }
 
 // ready reports whether all records that must come before r were emitted.
-func (r *record) ready() bool {
+func (r *pendingEvent) ready() bool {
 	return (r.m == nil || r.nth == r.m.out) && (r.cause == nil || r.cause.out >= r.after)
 }

@@ -51,7 +51,7 @@ type Tracker struct {
 	buffers []*Buffer  // ordered by node, then life
 
 	flushing sync.Mutex // held during Flush; guards what follows
-	order    orderer
+	order    eventOrderer
 	events   []Event // reused by every flush
 	last     Time    // At of the newest event
 	seq      uint64

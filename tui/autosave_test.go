@@ -28,9 +28,9 @@ func TestAFailingAutosaveStaysInTheHeader(t *testing.T) {
 }
 
 // autosaveInto starts the automatic copy. stop ends it as a signal does.
-func autosaveInto(t *testing.T, src Source, reserve func() (*kept.Slot, error)) (stop func() debugger.Remains) {
+func autosaveInto(t *testing.T, src Source, reserve func() (*kept.Slot, error)) (stop func() debugger.AutosaveResult) {
 	autosaver := src.Saver.Autosave(reserve)
-	stop = sync.OnceValue(func() debugger.Remains { return autosaver.Stop(kept.Interrupted) })
+	stop = sync.OnceValue(func() debugger.AutosaveResult { return autosaver.Stop(kept.Interrupted) })
 	t.Cleanup(func() { stop() })
 	return stop
 }

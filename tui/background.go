@@ -14,28 +14,28 @@ import (
 
 // All work in the background is a task of Model.work. Package background has the rules.
 
-// askedFor is what a result is asked for.
-type askedFor struct {
+// requestOrigin is where the user was when they asked for a result.
+type requestOrigin struct {
 	branch *debugger.Branch
 	dialog dialog.Dialog // nil for the search line, which belongs to its search
 
 	moment   debugger.Moment
 	view     int
-	wish     place.Wish
-	span     pane.Range
+	wish     place.ViewRequest
+	span     pane.TimeRange
 	selected pane.Select
 	jobs     int // a command acts at the present, and the user expects to see that
 }
 
-// HasScreenOf implements background.Place.
-func (w askedFor) HasScreenOf(other askedFor) bool {
+// HasScreenOf implements background.UserPlace.
+func (w requestOrigin) HasScreenOf(other requestOrigin) bool {
 	return w.branch == other.branch && w.dialog == other.dialog
 }
 
-func (m *Model) standpoint() askedFor {
+func (m *Model) requestOrigin() requestOrigin {
 	at := m.waypoint()
-	w := askedFor{
-		branch: m.current(), moment: at.Moment, view: at.View, wish: at.Wish, span: at.Range, selected: at.Cursor.Selected,
+	w := requestOrigin{
+		branch: m.currentBranch(), moment: at.Moment, view: at.View, wish: at.Wish, span: at.Range, selected: at.Cursor.Selected,
 		jobs: m.queue.asked,
 	}
 	if !m.display.dialogs.searching() {
@@ -44,9 +44,9 @@ func (m *Model) standpoint() askedFor {
 	return w
 }
 
-// launch starts a task. Once that has ended, it calls the result on the goroutine of the cockpit. canceled means that the work
+// startTask starts a task. Once that has ended, it calls the result on the goroutine of the cockpit. canceled means that the work
 // may be incomplete.
-func (m *Model) launch(rules background.Rules, work func(context.Context) (done func(canceled bool))) *background.Task {
+func (m *Model) startTask(rules background.Rules, work func(context.Context) (done func(canceled bool))) *background.Task {
 	task := m.work.Start(m.ctx, rules)
 	ctx := task.Context()
 	m.spawn(offload(func() func() {
@@ -60,8 +60,8 @@ func (m *Model) launch(rules background.Rules, work func(context.Context) (done 
 	return task
 }
 
-// upkeep is launch for a command from offload, whose result only updates the screen. It may be nil.
-func (m *Model) upkeep(cmd tea.Cmd) {
+// spawnUpkeep starts a task for a command from offload, whose result only updates the screen. cmd may be nil.
+func (m *Model) spawnUpkeep(cmd tea.Cmd) {
 	if cmd == nil {
 		return
 	}
@@ -80,14 +80,14 @@ func (m *Model) upkeep(cmd tea.Cmd) {
 	})
 }
 
-// holding returns the Hold of a task for which that never changes.
-func holding(h background.Hold) func() background.Hold {
-	return func() background.Hold { return h }
+// constantHold returns the Hold of a task for which that never changes.
+func constantHold(h background.InputHold) func() background.InputHold {
+	return func() background.InputHold { return h }
 }
 
 // interrupt stops whatever is running, for both esc and ctrl+c. It returns false if nothing was.
 func (m *Model) interrupt() bool {
-	passesTime := m.pace.on || m.dbg.AwaitsStop()
+	passesTime := m.playback.on || m.dbg.AwaitsStop()
 	if m.dbg.AwaitsStop() {
 		m.leaveTail()
 	}

@@ -79,15 +79,15 @@ func TestLateResultNeverMovesTheUser(t *testing.T) {
 				c, work := task.hold(t)
 				c.frame()
 				waits := c.m.work.Hold() != background.Free
-				before := c.m.standpoint()
+				before := c.m.requestOrigin()
 				input.give(c)
-				chosen := c.m.standpoint()
+				chosen := c.m.requestOrigin()
 				if waits && chosen != before {
 					t.Fatalf("the input has not waited:\n%s", c.screen())
 				}
 
 				c.resume(work)
-				now := c.m.standpoint()
+				now := c.m.requestOrigin()
 				hasMoved := now.branch != chosen.branch || now.moment != chosen.moment || now.view != chosen.view
 				if !waits && hasMoved || len(c.m.typed) > 0 {
 					t.Errorf("it has moved from %+v to %+v, or %d keys still wait", chosen, now, len(c.m.typed))

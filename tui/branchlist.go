@@ -13,7 +13,7 @@ import (
 
 // listBranches opens the list of branches.
 func (m *Model) listBranches() {
-	m.pace.stop()
+	m.playback.stop()
 	parting := func(number int) string {
 		c, err := m.dbg.Compare(number)
 		if errors.Is(err, debugger.ErrUnread) {
@@ -24,19 +24,19 @@ func (m *Model) listBranches() {
 		}
 		return m.scene.Alias.In(rundiff.Parting(c.Old, c.New, c.Fork.Events))
 	}
-	m.whenChecked(func(saved debugger.Saved) {
-		m.display.dialogs.open(dialog.NewBranches(m.branchRows(saved, nil, 0), parting))
+	m.whenChecked(func(saved debugger.SaveStatus) {
+		m.display.dialogs.open(dialog.NewBranchList(m.branchRows(saved, nil, 0), parting))
 	})
 }
 
 // branchRows returns the rows for the descendants of a branch, each before its own children.
-func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth int) (rows []dialog.Branch) {
+func (m *Model) branchRows(saved debugger.SaveStatus, below *debugger.Branch, depth int) (rows []dialog.BranchRow) {
 	for _, b := range m.dbg.Children(below) {
 		if below == nil {
 			m.limitFirstRow(m.branches.of(b))
 		}
-		rows = append(rows, dialog.Branch{
-			Number: b.Number(), Depth: depth, Here: b == m.current(),
+		rows = append(rows, dialog.BranchRow{
+			Number: b.Number(), Depth: depth, Here: b == m.currentBranch(),
 			Began: human.Rounded(b.Began(), 3), Until: human.Rounded(b.Until(), 3),
 			With: b.BeganWith(m.src.Name), Writes: m.branches.of(b).writesText(),
 			Unsaved: m.lacksRun(saved, b) || saved.LacksMarks(b) || saved.LacksNotes(b.Notes()),
@@ -48,7 +48,7 @@ func (m *Model) branchRows(saved debugger.Saved, below *debugger.Branch, depth i
 
 // updateBranchList updates the list of branches, if that is open.
 func (m *Model) updateBranchList() {
-	if list, isOpen := m.display.dialogs.top().(*dialog.Branches); isOpen {
+	if list, isOpen := m.display.dialogs.top().(*dialog.BranchList); isOpen {
 		list.Set(m.branchRows(m.checked, nil, 0))
 	}
 }
@@ -74,7 +74,7 @@ func branchName(d *debugger.Debugger, width int) string {
 }
 
 // branchCommand goes to the end of a branch, or drops it.
-func branchCommand(m *Model, c prompt.Branch, then sequel) {
+func branchCommand(m *Model, c prompt.BranchArgs, then restOfLine) {
 	m.whenIdle(func() {
 		if c.Drop {
 			if dropped, ok := m.dbg.DropMissing(c.Number); ok {
@@ -106,9 +106,9 @@ func branchCommand(m *Model, c prompt.Branch, then sequel) {
 		if m.message.fail(err) {
 			return
 		}
-		m.look()
-		if d, ok := m.display.dialogs.top().(*dialog.Branches); ok {
-			m.whenChecked(func(saved debugger.Saved) { d.Set(m.branchRows(saved, nil, 0)) })
+		m.updateScene()
+		if d, ok := m.display.dialogs.top().(*dialog.BranchList); ok {
+			m.whenChecked(func(saved debugger.SaveStatus) { d.Set(m.branchRows(saved, nil, 0)) })
 			if len(dropped.Notes) > 0 { // the list shows no notes, and would cover a message
 				m.display.dialogs.showText("dropped", human.Indent("", dropped.String(), max(m.display.size.W-4, 40)))
 			}

@@ -18,7 +18,7 @@ import (
 
 // writeCount says what became of the writes of a branch since its fork.
 type writeCount struct {
-	recent   perMoment[string]              // of those in memory
+	recent   momentCache[string]            // of those in memory
 	all      pane.Scan[rundiff.BranchTally] // if that is not all of them
 	unloaded string                         // while the branch is unread; empty if they are not counted
 }
@@ -29,7 +29,7 @@ func countSince(fork int) writeCount {
 }
 
 // writes returns the count for the branch's fork. That moves when the user drops its parent.
-func (b *branch) writes() *writeCount {
+func (b *branchState) writes() *writeCount {
 	if fork := b.of.Shared(); fork != b.counted.all.From {
 		b.counted = countSince(fork)
 	}
@@ -38,7 +38,7 @@ func (b *branch) writes() *writeCount {
 
 // forkedSpan is the time from the first fork of all branches to the end of the last one, with the first branch's writes in it.
 type forkedSpan struct {
-	fork   rundiff.Fork
+	fork   rundiff.ForkPoint
 	until  sm.Time // 0 if the row counts all of its branch
 	events int     // of the whole branch, which can lose writes after the span
 	writes string  // empty until they are counted
@@ -46,13 +46,13 @@ type forkedSpan struct {
 
 // limitFirstRow chooses the span of a branch without a parent. It has no fork of its own, and its totals under a long load cannot be
 // compared with a what-if of a few seconds. So it counts the time that the other branches cover.
-func (m *Model) limitFirstRow(root *branch) {
+func (m *Model) limitFirstRow(root *branchState) {
 	var span forkedSpan
-	forks := m.dbg.Those(func(b *debugger.Branch) bool { return b.Parent() != nil })
+	forks := m.dbg.BranchesWhere(func(b *debugger.Branch) bool { return b.Parent() != nil })
 	if len(forks) > 0 && root.of.Events() > quickEvents {
 		first := slices.MinFunc(forks, func(a, b *debugger.Branch) int { return cmp.Compare(a.Began(), b.Began()) })
 		last := slices.MaxFunc(forks, func(a, b *debugger.Branch) int { return cmp.Compare(a.Until(), b.Until()) })
-		span.fork = rundiff.Fork{Events: min(first.Shared(), root.of.Events()), At: first.Began()}
+		span.fork = rundiff.ForkPoint{Events: min(first.Shared(), root.of.Events()), At: first.Began()}
 		span.until = min(last.Until(), root.of.Until())
 		span.events = root.of.Events()
 	}
@@ -64,23 +64,23 @@ func (m *Model) limitFirstRow(root *branch) {
 }
 
 // limitTo lets the row count a span, or all of the branch for the zero value. The same span keeps its count.
-func (b *branch) limitTo(span forkedSpan) {
+func (b *branchState) limitTo(span forkedSpan) {
 	if span.fork != b.span.fork || span.until != b.span.until || span.events != b.span.events {
 		b.span = span
 	}
 }
 
 // isLimited reports whether the row only counts the forkedSpan.
-func (b *branch) isLimited() bool { return b.span.until > 0 && b.of.Parent() == nil }
+func (b *branchState) isLimited() bool { return b.span.until > 0 && b.of.Parent() == nil }
 
 // countSpan returns the step that counts the writes of the forkedSpan, and then calls counted. It is zero if they are counted.
-func (b *branch) countSpan(counted func()) pane.Step {
+func (b *branchState) countSpan(counted func()) pane.ScanStep {
 	if b.span.writes != "" {
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
 
 	span, end := b.span, b.of.End()
-	return pane.Step{Of: &b.span, Loads: true, Run: func(ctx context.Context) func() error {
+	return pane.ScanStep{Of: &b.span, Loads: true, Run: func(ctx context.Context) func() error {
 		writes, err := rundiff.WritesInSpan(ctx, end, span.fork, span.until)
 		if err != nil {
 			writes = "not counted"
@@ -96,12 +96,12 @@ func (b *branch) countSpan(counted func()) pane.Step {
 }
 
 // isInMemory reports whether all events that its row needs are, so that the writes can be counted at once.
-func (b *branch) isInMemory() bool {
+func (b *branchState) isInMemory() bool {
 	return !b.of.Unread() && !b.isLimited() && rundiff.HasAllWrites(b.of.End(), b.of.Shared())
 }
 
 // writesText counts the writes of a branch. Until all of a long one is added up, it says since when.
-func (b *branch) writesText() string {
+func (b *branchState) writesText() string {
 	counted := b.countedWrites()
 	if b.of.Unread() || b.isLimited() || counted != "" {
 		return cmp.Or(counted, "not read yet")
@@ -109,12 +109,12 @@ func (b *branch) writesText() string {
 	return b.recentWrites()
 }
 
-func (b *branch) recentWrites() string {
+func (b *branchState) recentWrites() string {
 	return b.writes().recent.of(b.of.End(), func(end replay.View) string { return rundiff.Writes(end, b.of.Shared()) })
 }
 
 // countedWrites is writesText if all writes of the branch are counted, and else empty.
-func (b *branch) countedWrites() string {
+func (b *branchState) countedWrites() string {
 	switch w := b.writes(); {
 	case b.isLimited():
 		return b.span.writes
@@ -132,11 +132,11 @@ func (b *branch) countedWrites() string {
 }
 
 // countWrites returns the next step toward the writes of a long branch.
-func (b *branch) countWrites() pane.Step { return b.writes().all.Toward(b.of.End()) }
+func (b *branchState) countWrites() pane.ScanStep { return b.writes().all.Toward(b.of.End()) }
 
 // neededByList returns the branches whose runs the list needs now, the most urgent one first.
 func (m *Model) neededByList() (all []*debugger.Branch) {
-	list, isOpen := m.display.dialogs.top().(*dialog.Branches)
+	list, isOpen := m.display.dialogs.top().(*dialog.BranchList)
 	if !isOpen {
 		return nil
 	}
@@ -144,7 +144,7 @@ func (m *Model) neededByList() (all []*debugger.Branch) {
 	if compared := m.dbg.Compared(list.Selected()); compared != nil {
 		all = append(all, compared)
 	}
-	for _, b := range slices.Insert(m.dbg.Branches(), 0, m.current()) {
+	for _, b := range slices.Insert(m.dbg.Branches(), 0, m.currentBranch()) {
 		if missing := m.neededByRow(b); len(missing) > 0 {
 			return append(all, missing...)
 		}
@@ -169,12 +169,12 @@ func (m *Model) neededByRow(b *debugger.Branch) []*debugger.Branch {
 }
 
 // scanBranches returns the next step for the list of branches, if that is open. It shows what is counted so far.
-func (m *Model) scanBranches() pane.Step {
-	list, isOpen := m.display.dialogs.top().(*dialog.Branches)
+func (m *Model) scanBranches() pane.ScanStep {
+	list, isOpen := m.display.dialogs.top().(*dialog.BranchList)
 	if !isOpen {
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
-	for _, b := range m.dbg.Those(func(b *debugger.Branch) bool { return !b.Unread() && b.Whole().Long() }) {
+	for _, b := range m.dbg.BranchesWhere(func(b *debugger.Branch) bool { return !b.Unread() && b.Whole().Long() }) {
 		list.SetWrites(b.Number(), m.branches.of(b).writesText())
 	}
 
@@ -183,31 +183,31 @@ func (m *Model) scanBranches() pane.Step {
 			return step
 		}
 	}
-	return pane.Step{}
+	return pane.ScanStep{}
 }
 
 // stepForRow returns the step that reads a branch or counts its writes. It is zero if neither is due.
-func (m *Model) stepForRow(b *branch) pane.Step {
+func (m *Model) stepForRow(b *branchState) pane.ScanStep {
 	switch {
 	case b.unreadable != nil:
-		return pane.Step{}
+		return pane.ScanStep{}
 	case b.of.Unread():
 		return m.readForList(b)
 	case b.isLimited():
 		return b.countSpan(m.updateBranchList)
 	case b.isInMemory():
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
 	return b.countWrites()
 }
 
 // finishReading takes the result of reading the branch, and remembers if that has failed.
-func (b *branch) finishReading(commit debugger.Commit) { _, b.unreadable = commit(false) }
+func (b *branchState) finishReading(commit debugger.TaskCommit) { _, b.unreadable = commit(false) }
 
 // readForList returns the step that reads a branch, and fills in its row.
-func (m *Model) readForList(b *branch) pane.Step {
+func (m *Model) readForList(b *branchState) pane.ScanStep {
 	task := m.dbg.Read(b.of)
-	return pane.Step{Of: b, Loads: true, Run: func(ctx context.Context) func() error {
+	return pane.ScanStep{Of: b, Loads: true, Run: func(ctx context.Context) func() error {
 		commit := task(ctx)
 		return func() error {
 			b.finishReading(commit)

@@ -19,10 +19,10 @@ import (
 // breadcrumbs are the path from the list of all subjects, through a request, to the subject:
 //
 //	all › set x 1 › proposal › entry 3 › disk write
-type breadcrumbs []crumb
+type breadcrumbs []breadcrumb
 
-// crumb is a step of that path.
-type crumb struct {
+// breadcrumb is a step of that path.
+type breadcrumb struct {
 	machine  sm.ID // 0: the list of all
 	text     string
 	from, to int // its columns, once it is drawn
@@ -47,7 +47,7 @@ func (d *display) breadcrumbs() breadcrumbs {
 
 	all := breadcrumbs{{text: "all"}}
 	for _, m := range chain {
-		setsStage := facts.InLesson(s.View) && facts.Is(s.View.Of(m), catalog.TimeoutNow) && m != subject.Machine
+		setsStage := facts.InLesson(s.View) && facts.IsKind(s.View.Of(m), catalog.TimeoutNow) && m != subject.Machine
 		if !setsStage {
 			all = append(all, d.crumbOf(m))
 		}
@@ -64,13 +64,13 @@ func (d *display) subjectCrumb() breadcrumbs {
 	return breadcrumbs{d.crumbOf(subject.Machine)}
 }
 
-func (d *display) crumbOf(m *replay.Machine) crumb {
+func (d *display) crumbOf(m *replay.Machine) breadcrumb {
 	s := d.scene
 	text := m.Name()
 	if !s.Names {
 		text = narrate.LabelOf(s.View, m).What
 	}
-	return crumb{machine: m.ID(), text: s.Shown(text)}
+	return breadcrumb{machine: m.ID(), text: s.Shown(text)}
 }
 
 func isEntry(m replay.MachineView) bool { return m.Known() && m.Kind().Ordinary() == catalog.Entry }
@@ -129,17 +129,17 @@ func (m *Model) clickCrumb(x int) {
 func (m *Model) openCrumb(id sm.ID) {
 	if id != 0 {
 		m.leaveQuestion()
-		m.act(pane.Subject{Machine: id})
+		m.runAction(pane.OpenSubject{Machine: id})
 		return
 	}
 	m.showList(tree.MainList())
 }
 
 // showList shows a list of subjects.
-func (m *Model) showList(l tree.Listing) {
+func (m *Model) showList(l tree.ListChoice) {
 	m.message.clear()
 	m.leaveQuestion()
-	m.goTo(m.display.here().Overview(place.Page(pageLists), l))
+	m.goTo(m.display.currentPlace().Overview(place.Page(pageLists), l))
 }
 
 // parentKey opens the step of the path before the subject.
@@ -156,10 +156,10 @@ func parentKey(m *Model) {
 }
 
 // diskKey lists the disk operations of the selected node, or of the node of what is selected.
-func diskKey(m *Model) intent {
+func diskKey(m *Model) keyIntent {
 	d := &m.display
 	if d.derived() {
-		return m.declines("server logs do not show disk operations")
+		return m.declineIntent("server logs do not show disk operations")
 	}
 
 	node := cmp.Or(m.scene.Node, m.scene.View.NewestLeader())
@@ -169,7 +169,7 @@ func diskKey(m *Model) intent {
 
 	list := tree.DiskList(node)
 	isShown := d.page() == pageLists && d.focus == regionSubject && d.panes.tree.Listing() == list
-	return intent{refuses: isShown, do: func() {
+	return keyIntent{refuses: isShown, do: func() {
 		d.selectCursor()
 		m.showList(list)
 	}}

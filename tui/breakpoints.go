@@ -16,7 +16,7 @@ import (
 // showBreaks updates everything that shows breakpoints.
 func (m *Model) showBreaks() {
 	m.scene.Breaks = m.dbg.Breakpoints()
-	if d, ok := m.display.dialogs.top().(*dialog.Breaks); ok {
+	if d, ok := m.display.dialogs.top().(*dialog.BreakpointList); ok {
 		d.Set(m.scene.Breaks)
 	}
 }
@@ -24,7 +24,7 @@ func (m *Model) showBreaks() {
 // showStop shows why time has stopped at the moment on the screen. For a watch, it also shows what caused the change.
 func (m *Model) showStop(stop debugger.Stop) {
 	m.subjects().openForHit(func() {
-		m.opens(func() { m.openHitOf(stop) })
+		m.openWithHistory(func() { m.openHitOf(stop) })
 	})
 }
 
@@ -46,7 +46,7 @@ func (m *Model) openHitOf(stop debugger.Stop) {
 
 	if watch, ok := stop.Met[0].Cond.(cond.Changed); ok {
 		m.changed.forget() // else it would skip this change if it has shown it before
-		if m.goToChange(target{node: watch.Node, field: replay.Field(watch.Field)}) {
+		if m.goToChange(changeTarget{node: watch.Node, field: replay.NodeField(watch.Field)}) {
 			stop.Why = m.message.text
 			m.message.say(stop.String())
 			return

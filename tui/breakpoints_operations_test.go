@@ -31,7 +31,7 @@ func TestBreakStopsAtTheOperationThatItNames(t *testing.T) {
 			}
 
 			c.command(test.line + " ; continue")
-			stop := c.m.current().Report().Stop
+			stop := c.m.currentBranch().Report().Stop
 			if stop == nil {
 				t.Fatalf("no stop: %s", c.message())
 			}

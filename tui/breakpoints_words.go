@@ -30,7 +30,7 @@ func hitWords(t *replay.Timeline, stop debugger.Stop) string {
 	v := t.At(i + 1)
 	c = metPart(v, c)
 	if watch, ok := c.(cond.Changed); ok {
-		_, text, hasChanged := target{node: watch.Node, field: replay.Field(watch.Field)}.lastChange(v)
+		_, text, hasChanged := changeTarget{node: watch.Node, field: replay.NodeField(watch.Field)}.lastChange(v)
 		if hasChanged {
 			return text
 		}
@@ -77,8 +77,8 @@ func moveWords(t *replay.Timeline, i int) string {
 		return ""
 	}
 
-	onlyIt := narrate.Focus{Omits: func(m replay.MachineView) bool { return m.ID() != e.Machine }}
-	from, to := narrate.Bounds(t, i)
+	onlyIt := narrate.WriteFocus{Omits: func(m replay.MachineView) bool { return m.ID() != e.Machine }}
+	from, to := narrate.StepBounds(t, i)
 	for part := range narrate.InstantParts(t, from, to) {
 		if i < part.To {
 			return narrate.TellAbout(t, part.From, part.To, onlyIt)

@@ -20,17 +20,17 @@ import (
 type bugPlace struct {
 	branch *debugger.Branch // nil until the scenario has come that far
 	pages  int              // that have run by then
-	knownbugs.Step
-	culprit *knownbugs.Culprit // nil if the run does not reach it
+	knownbugs.CockpitStep
+	culprit *knownbugs.FaultyCode // nil if the run does not reach it
 }
 
 // reach notes the step in which the scenario has done the damage, after some pages.
-func (p *bugPlace) reach(b *debugger.Branch, pages int, step knownbugs.Step) {
-	*p = bugPlace{branch: b, pages: pages, Step: step}
+func (p *bugPlace) reach(b *debugger.Branch, pages int, step knownbugs.CockpitStep) {
+	*p = bugPlace{branch: b, pages: pages, CockpitStep: step}
 }
 
 // blame notes the line at fault.
-func (p *bugPlace) blame(culprit knownbugs.Culprit) { p.culprit = &culprit }
+func (p *bugPlace) blame(culprit knownbugs.FaultyCode) { p.culprit = &culprit }
 
 // seekBug runs the pages of a bug's scenario until one does the damage.
 func (m *Model) seekBug() {
@@ -43,8 +43,8 @@ func (m *Model) seekBug() {
 		case m.message.fail(err):
 			return
 		case ok:
-			m.bug.reach(m.current(), ran, step)
-			m.current().MarkReproducible()
+			m.bug.reach(m.currentBranch(), ran, step)
+			m.currentBranch().MarkReproducible()
 			if culprit, err := m.src.Bug.CulpritIn(step); !m.message.fail(err) {
 				m.bug.blame(culprit)
 			}
@@ -57,7 +57,7 @@ func (m *Model) seekBug() {
 		return
 	}
 	w.Hurry(walk.FindBug)
-	m.play(w, walk.Next{})
+	m.runWalkActions(w, walk.BeginPage{})
 }
 
 // showBug goes to one step before the damage.
@@ -71,8 +71,8 @@ func (m *Model) showBug() {
 		m.moveTo(debugger.Moment{Events: m.bug.Before.Events()})
 		m.display.switchView(viewTree)
 		m.subjects().forgetWayBack()
-		m.look()
-		m.line(m.src.Bug.Show)
+		m.updateScene()
+		m.runLine(m.src.Bug.Show)
 	}
 	m.whenIdle(func() { m.whenRead(show, m.bug.branch) })
 }
@@ -85,14 +85,14 @@ func (d *display) offerCulprit(b bugView, changes *source.Diff) {
 	d.scene.Culprit, d.scene.Diff = b.culprit, changes
 }
 
-// blame decides whether the source view shows the line at fault, or the selection.
-func (d *display) blame(on bool) { d.scene.Blames = on }
+// showCulprit decides whether the source view shows the line at fault, or the selection.
+func (d *display) showCulprit(on bool) { d.scene.Blames = on }
 
 // bugView is how the moment on the screen relates to the damage of a bug. It is zero if there is no bug.
 type bugView struct {
-	*knownbugs.Exhibit
+	*knownbugs.GalleryEntry
 	name          string
-	culprit       *knownbugs.Culprit
+	culprit       *knownbugs.FaultyCode
 	source        bool      // the source view needs the room
 	size          grid.Rect // of the screen
 	seeking       bool      // the scenario is running toward the damage. A command of the user would change its way
@@ -108,25 +108,25 @@ func (m *Model) bugView() bugView {
 	}
 	p, v := &m.bug, m.scene.View
 	b := bugView{
-		Exhibit: m.src.Bug, name: m.src.Name, culprit: p.culprit, source: m.display.view == viewSource, size: m.display.size,
-		seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.pace.on,
+		GalleryEntry: m.src.Bug, name: m.src.Name, culprit: p.culprit, source: m.display.view == viewSource, size: m.display.size,
+		seeking: p.branch == nil && m.queue.busy, found: p.branch != nil && !m.playback.on,
 	}
-	if b.found && m.current() == p.branch && m.walk() != nil {
+	if b.found && m.currentBranch() == p.branch && m.walk() != nil {
 		b.before = v.Events() == p.Before.Events() && v.Now() < p.After.Now()
-		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.current().Moment().End)
+		b.after = v.Now() == p.After.Now() && (m.walk().Progress().Shown == p.pages || !m.currentBranch().Moment().End)
 	}
 	return b
 }
 
 // keys returns the candidates for the last place of the row.
-func (b bugView) keys() []hint {
+func (b bugView) keys() []keyHint {
 	switch {
 	case b.seeking:
-		return []hint{hintFor("q")}
+		return []keyHint{hintFor("q")}
 	case b.before, b.after:
-		return []hint{hintFor("6"), {"6", "source"}}
+		return []keyHint{hintFor("6"), {"6", "source"}}
 	case b.found:
-		return []hint{hintFor("!")}
+		return []keyHint{hintFor("!")}
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ func (b bugView) adviceShown() bool {
 
 // headline says what has just gone wrong, in the views whose own headline is about the whole
 // cluster. At other times, it is empty.
-func (b bugView) headline(v view) string {
+func (b bugView) headline(v viewNumber) string {
 	if !b.after || v != viewLogs && v != viewMessages {
 		return ""
 	}
@@ -163,24 +163,24 @@ func (b bugView) headline(v view) string {
 
 // rows returns what replaces the page of the scenario around the damage, or nil. It is equally
 // high before and after the step, so that the picture above it stays in place.
-func (b bugView) rows() [][]walk.Span {
+func (b bugView) rows() [][]walk.TextSpan {
 	if !b.before && !b.after {
 		return nil
 	}
-	e := b.Exhibit
+	e := b.GalleryEntry
 	width := min(b.size.W-2, knownbugs.LabelWidth+pane.ProseWidth)
 	wide, high := b.room()
 	if wide {
 		width = min(width, (b.size.W-2-bugGap)/2)
 	}
-	rows := noteRows(width, theme.Strong, knownbugs.Note{Label: "Look", Text: e.Look}, knownbugs.Note{Label: "Press s", Text: e.Next})
-	done := noteRows(width, theme.Strong, knownbugs.Note{Label: "Damage", Text: e.After})
+	rows := noteRows(width, theme.Strong, knownbugs.LabeledText{Label: "Look", Text: e.Look}, knownbugs.LabeledText{Label: "Press s", Text: e.Next})
+	done := noteRows(width, theme.Strong, knownbugs.LabeledText{Label: "Damage", Text: e.After})
 	height := max(len(rows), len(done))
 	if b.after {
 		rows = done
 	}
-	rows = append(rows, make([][]walk.Span, height-len(rows))...)
-	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(b.size.W-2, theme.Soft, append(e.Trial(), e.Links()...)...), [][]walk.Span{nil}
+	rows = append(rows, make([][]walk.TextSpan, height-len(rows))...)
+	advice, links, gap := noteRows(width, theme.Soft, e.Advice()...), noteRows(b.size.W-2, theme.Soft, append(e.Trial(), e.Links()...)...), [][]walk.TextSpan{nil}
 	switch {
 	case wide:
 		return slices.Concat(gap, sideBySide(rows, advice, width+bugGap), links)
@@ -191,25 +191,25 @@ func (b bugView) rows() [][]walk.Span {
 }
 
 // noteRows wraps notes to the right of their labels, which get a style.
-func noteRows(width int, label grid.Style, notes ...knownbugs.Note) (rows [][]walk.Span) {
+func noteRows(width int, label grid.Style, notes ...knownbugs.LabeledText) (rows [][]walk.TextSpan) {
 	for _, n := range notes {
-		rows = append(rows, walk.Item(width, walk.Span{Text: fmt.Sprintf("%-*s", knownbugs.LabelWidth, n.Label), Style: label}, walk.Span{Text: n.Text})...)
+		rows = append(rows, walk.Item(width, walk.TextSpan{Text: fmt.Sprintf("%-*s", knownbugs.LabelWidth, n.Label), Style: label}, walk.TextSpan{Text: n.Text})...)
 	}
 	return rows
 }
 
 // sideBySide returns the rows of left, with those of right from column x on.
-func sideBySide(left, right [][]walk.Span, x int) [][]walk.Span {
+func sideBySide(left, right [][]walk.TextSpan, x int) [][]walk.TextSpan {
 	for y, row := range right {
 		if y == len(left) {
 			left = append(left, nil)
 		}
-		left[y] = slices.Concat(left[y], []walk.Span{{Text: strings.Repeat(" ", max(1, x-grid.Width(plainRow(left[y]))))}}, row)
+		left[y] = slices.Concat(left[y], []walk.TextSpan{{Text: strings.Repeat(" ", max(1, x-grid.Width(plainRow(left[y]))))}}, row)
 	}
 	return left
 }
 
-func plainRow(row []walk.Span) (text string) {
+func plainRow(row []walk.TextSpan) (text string) {
 	for _, s := range row {
 		text += s.Text
 	}
@@ -218,9 +218,9 @@ func plainRow(row []walk.Span) (text string) {
 
 // advice returns a dialog with what the screen does not say yet about the bug.
 func (b bugView) advice() dialog.Dialog {
-	e := b.Exhibit
+	e := b.GalleryEntry
 	f, _ := knownbugs.Named(b.name)
-	title, notes := "more about ", append([]knownbugs.Note{{Label: "Cause", Text: f.Cause}}, e.Details...)
+	title, notes := "more about ", append([]knownbugs.LabeledText{{Label: "Cause", Text: f.Cause}}, e.Details...)
 	if !b.adviceShown() {
 		title, notes = "what to do about ", slices.Concat(e.Advice(), e.Trial(), e.Details, notes[:1], e.Links())
 	}
@@ -228,5 +228,5 @@ func (b bugView) advice() dialog.Dialog {
 	for _, row := range noteRows(min(b.size.W-4, knownbugs.LabelWidth+pane.ProseWidth), theme.Soft, notes...) {
 		lines = append(lines, plainRow(row))
 	}
-	return dialog.NewText(title+b.name, strings.Join(lines, "\n"))
+	return dialog.NewTextViewer(title+b.name, strings.Join(lines, "\n"))
 }

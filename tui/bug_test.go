@@ -12,7 +12,7 @@ import (
 	"raftscope/replay"
 )
 
-func exhibitOf(t *testing.T, name string) *knownbugs.Exhibit {
+func exhibitOf(t *testing.T, name string) *knownbugs.GalleryEntry {
 	t.Helper()
 	f, _ := knownbugs.Named(name)
 	e, ok := f.Exhibit()

@@ -14,23 +14,23 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// target is something that changes: a machine, a node, or a cell of a node's log.
-type target struct {
+// changeTarget is something that changes: a machine, a node, or a cell of a node's log.
+type changeTarget struct {
 	machine sm.ID
 	node    string
-	index   uint64       // of the cell; 0: the node itself
-	field   replay.Field // of the node; empty: any of shownFields
+	index   uint64           // of the cell; 0: the node itself
+	field   replay.NodeField // of the node; empty: any of shownFields
 }
 
 // shownFields are the fields of a node that the screen shows.
-var shownFields = []replay.Field{
+var shownFields = []replay.NodeField{
 	replay.FieldRole, replay.FieldTerm, replay.FieldLast, replay.FieldCommit, replay.FieldApplied, replay.FieldSnapshot,
 }
 
 // fields returns the fields of a node that count.
-func (of target) fields() []replay.Field {
+func (of changeTarget) fields() []replay.NodeField {
 	if of.field != "" {
-		return []replay.Field{of.field}
+		return []replay.NodeField{of.field}
 	}
 	return shownFields
 }
@@ -40,12 +40,12 @@ type lastChange struct {
 	replay.Change
 	run      *replay.Timeline
 	events   int // of the moment that the cursor went to
-	of       target
-	selected target // what the cursor was on then. It has no field, and cannot be on every cell.
+	of       changeTarget
+	selected changeTarget // what the cursor was on then. It has no field, and cannot be on every cell.
 }
 
 // reach notes that the cursor has gone to a change of a target, after some events of a run, and what it is on there.
-func (c *lastChange) reach(change replay.Change, of target, run *replay.Timeline, events int, selected target) {
+func (c *lastChange) reach(change replay.Change, of changeTarget, run *replay.Timeline, events int, selected changeTarget) {
 	*c = lastChange{Change: change, run: run, events: events, of: of, selected: selected}
 }
 
@@ -60,20 +60,20 @@ func (c *lastChange) move(from, to *replay.Timeline) {
 }
 
 // target returns what the cursor is on.
-func (d *display) target() target {
+func (d *display) target() changeTarget {
 	s := d.scene
-	if p, ok := d.focused().(pane.Cells); ok {
+	if p, ok := d.focused().(pane.LogPane); ok {
 		if node, index := p.Cell(s); node != "" {
-			return target{node: node, index: index}
+			return changeTarget{node: node, index: index}
 		}
 	}
 	if w := s.Machine(); s.Node == "" && w.Known() && w.Kind().Model() == catalog.Node {
-		return target{node: w.Node()}
+		return changeTarget{node: w.Node()}
 	}
 	if s.Node != "" {
-		return target{node: s.Node}
+		return changeTarget{node: s.Node}
 	}
-	return target{machine: s.Selected}
+	return changeTarget{machine: s.Selected}
 }
 
 // holds reports whether the cursor has stayed at the change.
@@ -101,7 +101,7 @@ func (m *Model) selectedChanged() {
 
 // goToChange moves the cursor after the last change of a target, and says what changed. It returns
 // false if there is none.
-func (m *Model) goToChange(of target) bool {
+func (m *Model) goToChange(of changeTarget) bool {
 	v := m.scene.View
 	if m.changed.holds(&m.display) && m.changed.of == of {
 		v = v.Timeline().At(m.changed.From)
@@ -110,13 +110,13 @@ func (m *Model) goToChange(of target) bool {
 }
 
 // goToChangeIn is goToChange for the last change in a view.
-func (m *Model) goToChangeIn(of target, v replay.View) bool {
+func (m *Model) goToChangeIn(of changeTarget, v replay.View) bool {
 	t := v.Timeline()
 	c, text, ok := of.lastChange(v)
 	switch term := t.At(v.Events()).ForgottenTerm(of.node, of.index); {
 	case !ok && term > 0: // a keyframe has the last change of everything else
 		entry := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: of.node, Term: term, Index: of.index}
-		m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {
+		m.runSeek(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {
 			pinned, _, err := window.With(ctx, v, entry)
 			if err != nil {
 				return pinned, err
@@ -129,11 +129,11 @@ func (m *Model) goToChangeIn(of target, v replay.View) bool {
 		}, func() { m.goToChangeIn(of, m.scene.View) }))
 		return true
 	case !ok:
-		m.take(debugger.None(-1, "change of "+m.scene.Alias.In(text)))
+		m.runSeek(debugger.None(-1, "change of "+m.scene.Alias.In(text)))
 		return false
-	case c.Event+1 < window.Own(t):
-		whole, before := m.current().Whole(), v.Events()
-		m.take(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {
+	case c.Event+1 < window.ExactFrom(t):
+		whole, before := m.currentBranch().Whole(), v.Events()
+		m.runSeek(m.cursor().Visit(func(ctx context.Context) (replay.View, error) {
 			return debugger.WithMachine(ctx, of.machine)(whole.At(ctx, c.Event+1))
 		}, func() {
 			part := m.dbg.Window().Part()
@@ -147,11 +147,11 @@ func (m *Model) goToChangeIn(of target, v replay.View) bool {
 			events++
 		}
 		if cause = t.At(events).Of(causeOf(t, c.Event, of.node, of.fields()).Machine); cause.Known() {
-			text += because(t.At(events), cause)
+			text += causeClause(t.At(events), cause)
 		}
 	}
-	m.take(m.cursor().JumpBack(events))
-	m.look()
+	m.runSeek(m.cursor().JumpBack(events))
+	m.updateScene()
 	switch node := pane.SelectNode(m.scene.View, of.node); {
 	case c.Of != nil:
 		m.scene.Choose(pane.Select{Machine: c.Of.ID()})
@@ -176,7 +176,7 @@ func (m *Model) goToChangeIn(of target, v replay.View) bool {
 
 // lastChange returns the last change in a view, and says what changed. If there is none, the text
 // names the target.
-func (of target) lastChange(v replay.View) (c replay.Change, text string, ok bool) {
+func (of changeTarget) lastChange(v replay.View) (c replay.Change, text string, ok bool) {
 	t := v.Timeline()
 	switch {
 	case of.node == "":

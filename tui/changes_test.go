@@ -133,7 +133,7 @@ func TestRunBackToTheLastEvent(t *testing.T) {
 
 func TestRunBackCompletes(t *testing.T) {
 	for text, want := range map[string]string{"run ": "back", "run back ": "until", "run back until lea": "leader", "changed n1 ": "vote"} {
-		got := prompt.Complete(text, len(text), prompt.Scope{Parser: promptParser()})
+		got := prompt.Complete(text, len(text), prompt.CompletionScope{Parser: promptParser()})
 		if !slices.ContainsFunc(got.Candidates, func(c prompt.Candidate) bool { return c.Text == want }) ||
 			strings.HasPrefix(text, "run back") != strings.HasPrefix(got.Usage, "run back") {
 			t.Errorf("%q: %+v, expected %s", text, got, want)

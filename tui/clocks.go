@@ -14,7 +14,7 @@ import (
 const widthTimed, widthDated = 80, 120
 
 // joinedParts returns the first parts of the header, given the state of the run.
-func (st *status) joinedParts(state headerPart) (parts []headerPart) {
+func (st *runStatus) joinedParts(state headerPart) (parts []headerPart) {
 	switch c, now := st.Run.Calendar(), st.now(); {
 	case st.width >= widthDated:
 		parts = []headerPart{{c.Full(now) + " " + c.Zone(), theme.Ink}}
@@ -30,7 +30,7 @@ func (st *status) joinedParts(state headerPart) (parts []headerPart) {
 }
 
 // trustParts returns the parts of the header that say how far you can trust a joined run. Other runs have none.
-func (st *status) trustParts() (parts []headerPart) {
+func (st *runStatus) trustParts() (parts []headerPart) {
 	j := st.Part.Join()
 	if j == nil {
 		return nil
@@ -46,7 +46,7 @@ func (st *status) trustParts() (parts []headerPart) {
 
 // showClocks opens a dialog with the facts about a joined run.
 func (d *display) showClocks() {
-	j := d.run().Join()
+	j := d.timeline().Join()
 	var b strings.Builder
 	for _, warning := range narrate.JoinWarnings(j) {
 		lines := grid.Wrap(grid.Clean(warning), d.size.W-10, d.size.H)

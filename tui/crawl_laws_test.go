@@ -280,7 +280,7 @@ func (k *crawler) checkScreen(at path) {
 		k.check(headlineFits, at, k.headlineFault(subject, c.headlineWords()+" "+c.rowsOf(c.layout().notices)))
 	}
 
-	if w.page == pageTree && facts.Is(c.subject(), catalog.Exec) {
+	if w.page == pageTree && facts.IsKind(c.subject(), catalog.Exec) {
 		k.check(followersShow, at, c.followerFault())
 	}
 
@@ -323,7 +323,7 @@ func (c *cockpit) followerFault() string {
 
 	lacksRow := map[string]bool{}
 	for effect := range entry.EffectsBack {
-		if message := v.Of(effect.Machine); facts.Is(message, catalog.AppendRPC) {
+		if message := v.Of(effect.Machine); facts.IsKind(message, catalog.AppendRPC) {
 			_, to, _ := message.Ends()
 			if !regexp.MustCompile(`[├└] Append\S* to [\w, ]*\b` + to + `\b`).MatchString(tree) {
 				lacksRow[to] = true

@@ -10,26 +10,26 @@ import (
 
 // A command opens what it creates, at once or never. Only the slides of a scenario wait for what comes later: their text is about it.
 
-// finished opens what a command has created. A node that could not start comes first. from is the number of events before the command.
-func (m *Model) finished(cmd grammar.Command, from int) {
-	b := m.current()
+// afterCommand opens what a command has created. A node that could not start comes first. from is the number of events before the command.
+func (m *Model) afterCommand(cmd grammar.Command, from int) {
+	b := m.currentBranch()
 	if _, isLoad := cmd.(grammar.Client); isLoad && m.scene.Loaded && b.Moment().End {
 		m.showLive()
 	}
 
 	isStep := grammar.Waits(cmd) && !m.isGuided()
-	life, kind := failedStart(b.Run(), from), causes(cmd, m.scene.End)
+	life, kind := failedStart(b.Run(), from), causedKind(cmd, m.scene.End)
 	switch {
 	case life != 0 && b.Moment().End && !isStep:
 		m.openCreated(life)
 	case kind != nil && m.isGuided():
-		m.subjects().expect(awaited{kind, from})
-		m.follow()
+		m.subjects().expect(awaitedSubject{kind, from})
+		m.followSubject()
 	case !b.Moment().End: // the user is looking at the past
 	case !m.isGuided() && callsForElection(cmd, b.Run().At(from), m.scene.End):
 		m.openElections(from)
 	case kind != nil && kind != catalog.Election:
-		created, _ := awaited{kind, from}.in(m.scene.End)
+		created, _ := awaitedSubject{kind, from}.in(m.scene.End)
 		m.openCreated(idOf(created))
 	case isCall(cmd):
 		m.leaveFigureFor(cmd)
@@ -40,7 +40,7 @@ func (m *Model) finished(cmd grammar.Command, from int) {
 // openCreated opens a machine, unless id is 0.
 func (m *Model) openCreated(id sm.ID) {
 	if id != 0 {
-		m.opens(func() { m.display.pick(id) })
+		m.openWithHistory(func() { m.display.pick(id) })
 	}
 }
 
@@ -66,7 +66,7 @@ func (m *Model) openElections(command int) {
 		return
 	}
 
-	m.opens(func() {
+	m.openWithHistory(func() {
 		node, focus := s.Node, d.focus
 		d.pickOn(pageVoters, 0)
 		m.subjects().followElectionsSince(command + 1)

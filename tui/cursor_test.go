@@ -47,7 +47,7 @@ func (c *cockpit) cursorFault() error {
 
 	name, peer, _ := strings.Cut(narrate.LabelOf(c.at(), selected.Machine).What, " to ")
 	hasPeer := strings.Contains(row, peer) || strings.Contains(row, " nodes")
-	hasNode := node == selected.Node() || facts.Is(selected, catalog.Exec) // a table of lost writes has none
+	hasNode := node == selected.Node() || facts.IsKind(selected, catalog.Exec) // a table of lost writes has none
 	if !strings.Contains(row, name) || !hasPeer || !hasNode {
 		return fmt.Errorf("%s on %s is selected", selected.Name(), selected.Node())
 	}

@@ -14,12 +14,12 @@ import (
 )
 
 // debugCommand opens Delve at the line that the source view shows, or would show.
-func debugCommand(m *Model, then sequel) {
+func debugCommand(m *Model, then restOfLine) {
 	var delve debugger.Delve
-	m.perform(job{label: "debug"}, func() (debugger.Task, error) {
+	m.runTaskWhenIdle(queuedJob{label: "debug"}, func() (debugger.Task, error) {
 		q := m.changed.question(&m.display)
 		chosen := m.display.sourcePlace()
-		return reading(func(ctx context.Context) (err error) {
+		return readOnlyTask(func(ctx context.Context) (err error) {
 			delve, err = m.src.debugger(ctx, q, chosen)
 			return err
 		}), nil
@@ -27,7 +27,7 @@ func debugCommand(m *Model, then sequel) {
 }
 
 // debugger returns the debugger for a place. If that is nil, it takes the first one that the question would show.
-func (s *Source) debugger(ctx context.Context, q pane.Question, at *pane.Place) (debugger.Delve, error) {
+func (s *Source) debugger(ctx context.Context, q pane.SourceQuestion, at *pane.SourcePlace) (debugger.Delve, error) {
 	if s.Pool == nil {
 		return nil, pane.ErrNoTarget
 	}
@@ -45,8 +45,8 @@ func (s *Source) debugger(ctx context.Context, q pane.Question, at *pane.Place) 
 }
 
 // suspendFor gives a debugger the terminal, and then returns to the screen.
-func (m *Model) suspendFor(d debugger.Delve, then sequel) {
-	m.spawn(pane.Exec(&foreground{ctx: m.ctx, delve: d}, func(err error) tea.Msg {
+func (m *Model) suspendFor(d debugger.Delve, then restOfLine) {
+	m.spawn(pane.Exec(&foregroundCommand{ctx: m.ctx, delve: d}, func(err error) tea.Msg {
 		return resumeMsg(func() {
 			switch {
 			case errors.Is(err, context.Canceled):
@@ -60,15 +60,15 @@ func (m *Model) suspendFor(d debugger.Delve, then sequel) {
 	}))
 }
 
-// foreground implements tea.ExecCommand. It ignores standard error, which goes to a file while the cockpit is open.
-type foreground struct {
+// foregroundCommand implements tea.ExecCommand. It ignores standard error, which goes to a file while the cockpit is open.
+type foregroundCommand struct {
 	ctx   context.Context
 	delve debugger.Delve
 	in    io.Reader
 	out   io.Writer
 }
 
-func (f *foreground) Run() error              { return f.delve(f.ctx, f.in, f.out) }
-func (f *foreground) SetStdin(in io.Reader)   { f.in = in }
-func (f *foreground) SetStdout(out io.Writer) { f.out = out }
-func (f *foreground) SetStderr(io.Writer)     {}
+func (f *foregroundCommand) Run() error              { return f.delve(f.ctx, f.in, f.out) }
+func (f *foregroundCommand) SetStdin(in io.Reader)   { f.in = in }
+func (f *foregroundCommand) SetStdout(out io.Writer) { f.out = out }
+func (f *foregroundCommand) SetStderr(io.Writer)     {}

@@ -130,7 +130,7 @@ func (f *follower) seesChosenTruncation() bool {
 }
 
 func seesDiskWrite(f *follower) bool {
-	return facts.Is(f.subject(), catalog.Append) && f.subject().Node() == f.write().Node() && f.sees(`all › .*disk write`)
+	return facts.IsKind(f.subject(), catalog.Append) && f.subject().Node() == f.write().Node() && f.sees(`all › .*disk write`)
 }
 
 func seesDiskWriteHeld(f *follower) bool {
@@ -161,7 +161,7 @@ func seesFaultUnderLoad(f *follower) bool {
 }
 
 func seesWriteOfLoad(f *follower) bool {
-	return facts.Is(f.subject(), catalog.Exec) && f.at().Client(f.subject().Machine) > 0 && f.sees(`client +(ok|error|no response)`)
+	return facts.IsKind(f.subject(), catalog.Exec) && f.at().Client(f.subject().Machine) > 0 && f.sees(`client +(ok|error|no response)`)
 }
 
 func seesTruncationUnderLoad(f *follower) bool { return f.seesLoad() && f.seesChosenTruncation() }

@@ -9,11 +9,11 @@ import (
 	"raftscope/tui/internal/prompt"
 )
 
-// dialogs are the open dialogs, the uppermost one last.
-type dialogs []dialog.Dialog
+// dialogStack are the open dialogs, the uppermost one last.
+type dialogStack []dialog.Dialog
 
 // top returns the uppermost dialog, or nil.
-func (all dialogs) top() dialog.Dialog {
+func (all dialogStack) top() dialog.Dialog {
 	if n := len(all); n > 0 {
 		return all[n-1]
 	}
@@ -22,27 +22,27 @@ func (all dialogs) top() dialog.Dialog {
 
 // open opens a dialog above all others. If the user is typing a line, the line stays
 // on top, so that no key gets lost.
-func (all *dialogs) open(d dialog.Dialog) {
+func (all *dialogStack) open(d dialog.Dialog) {
 	at := len(*all)
 	switch all.top().(type) {
-	case *dialog.Prompt, *dialog.Search:
+	case *dialog.Prompt, *dialog.SearchLine:
 		at--
 	}
 	*all = slices.Insert(*all, at, d)
 }
 
-func (all *dialogs) closeTop() { *all = (*all)[:len(*all)-1] }
-func (all *dialogs) closeAll() { *all = nil }
+func (all *dialogStack) closeTop() { *all = (*all)[:len(*all)-1] }
+func (all *dialogStack) closeAll() { *all = nil }
 
 // showText shows a text in a dialog, unless it is empty.
-func (all *dialogs) showText(title, text string) {
+func (all *dialogStack) showText(title, text string) {
 	if text != "" {
-		all.open(dialog.NewText(title, text))
+		all.open(dialog.NewTextViewer(title, text))
 	}
 }
 
 // aboutToAct reports whether a menu of commands is open, or the prompt holds a command that acts.
-func (all dialogs) aboutToAct() bool {
+func (all dialogStack) aboutToAct() bool {
 	switch d := all.top().(type) {
 	case *dialog.Prompt:
 		return useOf(d.Line()) == toAct
@@ -53,8 +53,8 @@ func (all dialogs) aboutToAct() bool {
 }
 
 // searching reports whether the user is typing what to search for.
-func (all dialogs) searching() bool {
-	_, ok := all.top().(*dialog.Search)
+func (all dialogStack) searching() bool {
+	_, ok := all.top().(*dialog.SearchLine)
 	return ok
 }
 
@@ -67,7 +67,7 @@ func (m *Model) promptOr(text, rest string) { m.openPrompt(text, dialog.PromptOp
 
 // openPrompt adds the required options, and opens the prompt.
 func (m *Model) openPrompt(text string, o dialog.PromptOptions) {
-	m.pace.stopInPast() // the moment stays while the user types
+	m.playback.stopInPast() // the moment stays while the user types
 
 	o.Parser = m.parser()
 	o.Scope = m.completion
@@ -78,20 +78,20 @@ func (m *Model) openPrompt(text string, o dialog.PromptOptions) {
 
 // parser returns the parser for lines that the user types.
 func (m *Model) parser() grammar.Parser {
-	p := prompt.ParserOf(m.current().Run(), m.display.files.verbs().syntax()...)
+	p := prompt.ParserOf(m.currentBranch().Run(), m.display.files.verbs().syntax()...)
 	p.Roles, p.Only = true, m.display.files.alone
 	p.Shown = m.display.sourceNode()
 	return p
 }
 
 // completion returns what the prompt can complete at this moment.
-func (m *Model) completion() prompt.Scope {
-	s := prompt.Scope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected, Hides: hiddenVerbs(m)}
+func (m *Model) completion() prompt.CompletionScope {
+	s := prompt.CompletionScope{Parser: m.parser(), View: m.scene.View, Selected: m.scene.Selected, Hides: hiddenVerbs(m)}
 	for _, b := range m.scene.Breaks {
-		s.Breaks = append(s.Breaks, prompt.Number{N: b.N, Doc: b.Label()})
+		s.Breaks = append(s.Breaks, prompt.NumberedItem{N: b.N, Doc: b.Label()})
 	}
 	for _, r := range facts.StandingRules(m.scene.View) {
-		s.Rules = append(s.Rules, prompt.Number{N: r.N, Doc: r.Text})
+		s.Rules = append(s.Rules, prompt.NumberedItem{N: r.N, Doc: r.Text})
 	}
 	return s
 }

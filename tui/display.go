@@ -29,10 +29,10 @@ type display struct {
 	truncation shownTruncation
 
 	scene    *pane.Scene
-	subjects *subjects // of the current branch
+	subjects *subjectTracker // of the current branch
 	size     grid.Rect
-	view     view
-	focus    region
+	view     viewNumber
+	focus    screenRegion
 	zoom     bool
 
 	presents   bool // heartbeats take the place of most words, and the figure that of the logs view
@@ -40,19 +40,19 @@ type display struct {
 	tabbing    bool // the last key has moved the cursor to another region
 
 	panes   panes
-	live    pane.View // the pane of the watch, which outlasts a switch of branches
+	live    pane.View // the pane of the live view, which outlasts a switch of branches
 	logged  derivedPanes
 	files   openFiles
-	dialogs dialogs
+	dialogs dialogStack
 
 	theme      string // as the user has chosen it
 	background string // the theme that fits the terminal: dark until it reports its background
 
-	layout layout
-	frame  frame
+	layout screenLayout
+	frame  frameCache
 }
 
-func newDisplay(s *pane.Scene, u *subjects, live pane.View, opt Options) display {
+func newDisplay(s *pane.Scene, u *subjectTracker, live pane.View, opt Options) display {
 	d := display{scene: s, subjects: u, live: live, view: viewTree, focus: regionSubject, panes: newPanes(), background: theme.Dark}
 	if opt.ASCII {
 		d.frame.useASCII()
@@ -63,7 +63,7 @@ func newDisplay(s *pane.Scene, u *subjects, live pane.View, opt Options) display
 
 // panes are the parts of the screen.
 type panes struct {
-	timeline pane.Timeline
+	timeline pane.TimelineBar
 	cluster  *cluster.Pane
 	times    *times.Pane           // also if a message has its place
 	regions  [regionsEnd]pane.Pane // without the subject, which depends on the view
@@ -103,7 +103,7 @@ func newPanes() panes {
 }
 
 // paneIn returns the pane in a region.
-func (d *display) paneIn(r region) pane.Pane {
+func (d *display) paneIn(r screenRegion) pane.Pane {
 	if r == regionSubject {
 		return d.viewPane()
 	}
@@ -112,18 +112,18 @@ func (d *display) paneIn(r region) pane.Pane {
 
 // withoutRoles replaces the views that need to know which node leads and what is in the logs.
 func (p *panes) withoutRoles() {
-	if _, done := p.views[viewLogs].(*pane.Missing); done {
+	if _, done := p.views[viewLogs].(*pane.EmptyView); done {
 		return
 	}
-	p.views[viewLogs] = &pane.Missing{Why: "This recording does not say where the entries are in the logs. Press 5 to see all events."}
-	p.views[viewMessages] = &pane.Missing{Why: "This recording does not contain the messages between the nodes. Press 5 to see all events."}
+	p.views[viewLogs] = &pane.EmptyView{Why: "This recording does not say where the entries are in the logs. Press 5 to see all events."}
+	p.views[viewMessages] = &pane.EmptyView{Why: "This recording does not contain the messages between the nodes. Press 5 to see all events."}
 }
 
 // showFiles puts the files of servers in the place of the logs.
 func (p *panes) showFiles(files pane.View) { p.views[viewLogs] = files }
 
-// fit replaces the panes that need more than a run has.
-func (d *display) fit(t *replay.Timeline) {
+// adaptPanes replaces the panes that need more than a run has.
+func (d *display) adaptPanes(t *replay.Timeline) {
 	switch {
 	case d.derived():
 	case t.Derived():
@@ -133,12 +133,12 @@ func (d *display) fit(t *replay.Timeline) {
 	}
 }
 
-func (d *display) run() *replay.Timeline { return d.scene.Last.Timeline() }
+func (d *display) timeline() *replay.Timeline { return d.scene.Last.Timeline() }
 
-// move lets go of all timelines but one.
-func (d *display) move(to *replay.Timeline) {
+// moveToTimeline lets go of all timelines but one.
+func (d *display) moveToTimeline(to *replay.Timeline) {
 	move := func(p pane.Pane) {
-		if p, ok := p.(pane.Mover); ok {
+		if p, ok := p.(pane.TimelineMover); ok {
 			p.Move(to)
 		}
 	}
@@ -172,7 +172,7 @@ func (d *display) resize(to grid.Rect) (needsRepaint bool) {
 }
 
 // showBranch switches to the subjects of another branch, with new panes.
-func (d *display) showBranch(u *subjects, run *window.Run) {
+func (d *display) showBranch(u *subjectTracker, run *window.Run) {
 	d.subjects = u
 	d.replacePanes(run)
 }
@@ -184,10 +184,10 @@ func (d *display) replacePanes(run *window.Run) {
 }
 
 // switchView shows a view, and leaves the cursor in its region.
-func (d *display) switchView(v view) { d.view = v }
+func (d *display) switchView(v viewNumber) { d.view = v }
 
 // openView shows a view, and moves the cursor into it.
-func (d *display) openView(v view) { d.view, d.focus = v, regionSubject }
+func (d *display) openView(v viewNumber) { d.view, d.focus = v, regionSubject }
 
 // showUsualLayout ends a zoom, and the figure that a lesson has asked for.
 func (d *display) showUsualLayout() { d.zoom, d.printsLogs = false, false }
@@ -196,30 +196,30 @@ func (d *display) showUsualLayout() { d.zoom, d.printsLogs = false, false }
 func (d *display) noteKey(name string) { d.tabbing = d.tabbing && strings.HasSuffix(name, "tab") }
 
 // focusOn moves the cursor into a region. Unlike enter, it keeps the selection.
-func (d *display) focusOn(r region) { d.focus = r }
+func (d *display) focusOn(r screenRegion) { d.focus = r }
 
-// picked moves the cursor to a new subject, because it shows what is selected.
-func (d *display) picked() { d.focus = regionSubject }
+// focusSubject moves the cursor to a new subject, because it shows what is selected.
+func (d *display) focusSubject() { d.focus = regionSubject }
 
 // readOn shows the next rows of a page that is too long for the screen. It returns false if there are none.
-func (d *display) readOn(st *status) bool {
-	sheet := d.sheet(st)
-	return sheet.ReadOn(arrange(d.shape(st, sheet)).page.H)
+func (d *display) readOn(st *runStatus) bool {
+	sheet := d.lessonPageLayout(st)
+	return sheet.ReadOn(arrange(d.layoutInputs(st, sheet)).page.H)
 }
 
 // hasMoreToRead reports whether readOn would show more rows.
-func (d *display) hasMoreToRead(st *status) bool {
-	sheet := d.sheet(st)
-	return sheet.HasMore(arrange(d.shape(st, sheet)).page.H)
+func (d *display) hasMoreToRead(st *runStatus) bool {
+	sheet := d.lessonPageLayout(st)
+	return sheet.HasMore(arrange(d.layoutInputs(st, sheet)).page.H)
 }
 
 // moveFocus moves the cursor to the next region from top to bottom, or to the previous one if by is -1. From the subject, a
 // series of tabs begins at the top, because people look for the nodes first.
-func (d *display) moveFocus(by int, st *status) {
+func (d *display) moveFocus(by int, st *runStatus) {
 	if d.page().has(timeless) { // it covers the other regions
-		d.subjects.uncover()
+		d.subjects.hideRecap()
 	}
-	s := d.shape(st, d.sheet(st))
+	s := d.layoutInputs(st, d.lessonPageLayout(st))
 	s.explain = false
 	l, to := arrange(s), d.focus
 	if d.focus == regionSubject && by > 0 && !d.tabbing && !l.cluster.Empty() {
@@ -227,8 +227,8 @@ func (d *display) moveFocus(by int, st *status) {
 	}
 	d.tabbing = true
 	for range regionsEnd {
-		to = (to + region(by) + regionsEnd) % regionsEnd
-		explains := to == regionExplain && s.explains() && !s.quiet
+		to = (to + screenRegion(by) + regionsEnd) % regionsEnd
+		explains := to == regionExplain && s.hasExplanation() && !s.quiet
 		if was := d.selectionBeside(); (explains || to == regionSubject) && was.Machine != 0 {
 			d.scene.Choose(was) // on its way, the cursor has selected other things
 		}
@@ -240,7 +240,7 @@ func (d *display) moveFocus(by int, st *status) {
 			break
 		}
 	}
-	d.enter(to)
+	d.enterRegion(to)
 }
 
 // inspect moves the cursor into the explanation of what it is on, or back.
@@ -249,7 +249,7 @@ func (d *display) inspect() {
 	case d.focus == regionExplain:
 		d.focus = regionSubject
 		if was, ok := d.subjects.history.Beside(place.InOtherPane); ok {
-			d.focus = region(was.Pane)
+			d.focus = screenRegion(was.Pane)
 		}
 	case !d.onFiles() && d.page() != pageStory:
 		d.selectCursor()
@@ -259,12 +259,12 @@ func (d *display) inspect() {
 
 // inspectSelection moves the cursor into the explanation of what is selected.
 func (d *display) inspectSelection() {
-	d.blame(false)
+	d.showCulprit(false)
 	d.focus = regionExplain
 }
 
-// enter moves the cursor into a region, and selects what it is on.
-func (d *display) enter(r region) {
+// enterRegion moves the cursor into a region, and selects what it is on.
+func (d *display) enterRegion(r screenRegion) {
 	d.focus = r
 	if a, ok := d.focused().Enter(d.scene).(pane.Select); ok {
 		d.scene.Choose(a)
@@ -275,7 +275,7 @@ func (d *display) enter(r region) {
 // stays, so that f still finishes the write. Among the voters, the election stays selected until a key needs a node.
 func (d *display) selectCursor() {
 	if d.view == viewMessages && d.focus == regionSubject {
-		d.enter(regionSubject)
+		d.enterRegion(regionSubject)
 	}
 	if d.page() == pageVoters && d.focus == regionSubject {
 		if a, ok := d.panes.voters.SelectNode(d.scene).(pane.Select); ok {

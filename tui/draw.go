@@ -18,9 +18,9 @@ import (
 )
 
 // drawCommand draws what a view shows, and writes it to a file in the background.
-func drawCommand(m *Model, c prompt.Drawing, then sequel) {
-	c.View = cmp.Or(c.View, m.display.view.drawn())
-	picture, name, err := m.display.picture(c.View, cmp.Or(m.current().Report().Recording, m.src.Name), m.current().Seed(m.src.Seed))
+func drawCommand(m *Model, c prompt.DrawArgs, then restOfLine) {
+	c.View = cmp.Or(c.View, m.display.view.pictureName())
+	picture, name, err := m.display.picture(c.View, cmp.Or(m.currentBranch().Report().Recording, m.src.Name), m.currentBranch().Seed(m.src.Seed))
 	if m.message.fail(err) {
 		return
 	}
@@ -49,9 +49,9 @@ func drawCommand(m *Model, c prompt.Drawing, then sequel) {
 	})
 }
 
-// drawn returns the name of the picture of a view. Views without a picture are about the selected
+// pictureName returns the name of the picture of a view. Views without a picture are about the selected
 // machine, so they get its tree.
-func (v view) drawn() string {
+func (v viewNumber) pictureName() string {
 	switch v {
 	case viewMessages:
 		return draw.MessagesView

@@ -28,13 +28,13 @@ func (c *cockpit) place(events int) { c.m.dbg.Travel(debugger.SeekTo(debugger.Mo
 func (c *cockpit) pick(subject sm.ID) { c.m.display.pick(subject) }
 
 func (c *cockpit) drawFrame() {
-	c.m.look()
+	c.m.updateScene()
 	c.m.display.frame.stale = true
 	c.frame()
 }
 
 // dismiss takes back a dialog, a run or the wish to quit.
-func (c *cockpit) dismiss() { c.m.display.dialogs, c.m.quits, c.m.pace.on = nil, false, false }
+func (c *cockpit) dismiss() { c.m.display.dialogs, c.m.quits, c.m.playback.on = nil, false, false }
 
 // benchmarkFrame measures a frame in which all panes are drawn again.
 func (c *cockpit) benchmarkFrame(b *testing.B) {
@@ -60,18 +60,18 @@ func playLoad(tb testing.TB, t *replay.Timeline, from, length time.Duration, aga
 	for again() {
 		m := New(tb.Context(), runSource(t), Options{Theme: "dark"})
 		m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
-		m.opening, m.pace.on = false, true
+		m.opening, m.playback.on = false, true
 		m.subjects().isCovered = false
 		var at, changed time.Duration
 		var taken resumeMsg
 		frame := func() {
 			m.dbg.Travel(debugger.SeekTo(debugger.Moment{Events: t.AtTime(sm.Time(from + at)).Events()}))
-			m.watch.read = time.Now().Add(changed - at)
+			m.liveView.read = time.Now().Add(changed - at)
 			if taken != nil {
 				taken()
 				taken, changed = nil, at
 			}
-			m.look()
+			m.updateScene()
 			m.display.frame.stale = true
 			m.View()
 			at += sliceEvery
@@ -84,7 +84,7 @@ func playLoad(tb testing.TB, t *replay.Timeline, from, length time.Duration, aga
 			runtime.ReadMemStats(&after)
 			c, allocs := &costs[i], after.Mallocs-before.Mallocs
 			c.took, c.allocs = least(c.took, took), least(c.allocs, allocs)
-			if take := m.watch.takeFigures(&m.scene); take != nil {
+			if take := m.liveView.takeFigures(&m.scene); take != nil {
 				c.figures = least(c.figures, timed(func() { taken = take().(resumeMsg) }))
 			}
 		}
@@ -139,7 +139,7 @@ func running(tb testing.TB, client string, speed prompt.Pace) (src Source, press
 	tb.Helper()
 	src = lookingIntoRaft(tb, liveSource(tb, "cluster seed=7", "run until leader", client))
 	a := &answered{Model: New(tb.Context(), src, Options{Theme: "dark"}), shown: make(chan time.Time, 1)}
-	a.pace.set(speed)
+	a.playback.set(speed)
 	p := tea.NewProgram(a, tea.WithInput(nil), tea.WithOutput(a), tea.WithWindowSize(200, 60), tea.WithFPS(flushesPerSecond),
 		tea.WithoutSignals(), tea.WithEnvironment([]string{"TERM=xterm-256color"}))
 	over := make(chan error, 1)

@@ -26,7 +26,7 @@ type gated struct {
 	done  []string
 }
 
-func (g *gated) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
+func (g *gated) Do(ctx context.Context, cmd grammar.Command) debugger.ClusterReport {
 	if g.shut {
 		g.began <- cmd.String()
 		<-g.open
@@ -115,26 +115,26 @@ func wantDone(t *testing.T, g *gated, want ...string) {
 	}
 }
 
-type stateOnly struct{ report debugger.Report }
+type stateOnly struct{ report debugger.ClusterReport }
 
-func (s stateOnly) Do(context.Context, grammar.Command) debugger.Report { return s.report }
+func (s stateOnly) Do(context.Context, grammar.Command) debugger.ClusterReport { return s.report }
 
 func (s stateOnly) Now() sm.Time { return s.report.At }
 
-func (s stateOnly) State() debugger.Report { return s.report }
+func (s stateOnly) State() debugger.ClusterReport { return s.report }
 
-func reporting(run *replay.Timeline, r debugger.Report) Source {
+func reporting(run *replay.Timeline, r debugger.ClusterReport) Source {
 	return Source{Timeline: run, Process: stateOnly{r}}
 }
 
 // failedSource returns a cluster whose first commands have failed.
 func failedSource(run *replay.Timeline, reason string) Source {
-	return reporting(run, debugger.Report{Err: errors.New(reason)})
+	return reporting(run, debugger.ClusterReport{Err: errors.New(reason)})
 }
 
 // deadSource returns a cluster whose process has died during its first commands.
 func deadSource(run *replay.Timeline, reason string) Source {
-	return reporting(run, debugger.Report{Dead: &debugger.Death{Reason: reason, Stacks: "goroutine 1"}})
+	return reporting(run, debugger.ClusterReport{Dead: &debugger.ProcessDeath{Reason: reason, Stacks: "goroutine 1"}})
 }
 
 // recording is a cluster that claims to be recorded.
@@ -143,7 +143,7 @@ type recording struct {
 	file, stopped string
 }
 
-func (c recording) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
+func (c recording) Do(ctx context.Context, cmd grammar.Command) debugger.ClusterReport {
 	r := c.Process.Do(ctx, cmd)
 	r.Recording, r.Unrecorded = c.file, c.stopped
 	return r
@@ -161,7 +161,7 @@ type crowded struct {
 	err error
 }
 
-func (c crowded) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
+func (c crowded) Do(ctx context.Context, cmd grammar.Command) debugger.ClusterReport {
 	r := c.Process.Do(ctx, cmd)
 	r.Err, r.Full = fmt.Errorf("%w: the reason", c.err), true
 	return r
@@ -176,19 +176,19 @@ func fillingUp(err error, src Source) Source {
 // failingBranches returns a source and a function. After a call of that, no branch can start.
 func failingBranches(t *testing.T, src Source) (_ Source, fail func(error)) {
 	ctx, fail := context.WithCancelCause(t.Context())
-	return withPool(t, debugger.Options{Refuse: func(replay.View) error { return context.Cause(ctx) }}, src), fail
+	return withPool(t, debugger.PoolOptions{Refuse: func(replay.View) error { return context.Cause(ctx) }}, src), fail
 }
 
 // scripted is a cluster whose first command ends with a given report. It counts the commands.
 type scripted struct {
 	stateOnly
-	first    debugger.Report
+	first    debugger.ClusterReport
 	commands int
 }
 
-func (s *scripted) Do(context.Context, grammar.Command) debugger.Report {
+func (s *scripted) Do(context.Context, grammar.Command) debugger.ClusterReport {
 	if s.commands++; s.commands == 1 {
 		return s.first
 	}
-	return debugger.Report{}
+	return debugger.ClusterReport{}
 }

@@ -52,9 +52,9 @@ func openedSource(t testing.TB, kind runtest.Kind, path string) Source {
 		return src
 	}
 
-	journal, err := debugger.Origin(file.Header).Journal(src.Timeline.View())
+	journal, err := debugger.RunOrigin(file.Header).Journal(src.Timeline.View())
 	must(t, err)
-	src.Pool.Opened = debugger.Opened{File: file}
+	src.Pool.Opened = debugger.OpenedFile{File: file}
 	src.Return = true
 	src.Process = src.Saved.Unstarted(src.Pool, journal)
 	src.Saved.Continue(t.Context(), src.Pool)
@@ -79,8 +79,8 @@ func replayedSource(t testing.TB, r *window.Reader, file *save.File) Source {
 
 	src := namedSource(end, ownFile)
 	src.Seed = r.Header().Seed
-	src = withPool(t, debugger.Options{}, src)
-	src.Pool.Opened = debugger.Opened{File: file, Run: r.Run(), Header: r.Header, Loading: r.Progress}
+	src = withPool(t, debugger.PoolOptions{}, src)
+	src.Pool.Opened = debugger.OpenedFile{File: file, Run: r.Run(), Header: r.Header, Loading: r.Progress}
 	return src
 }
 
@@ -105,7 +105,7 @@ func (c *cockpit) investigation() (text string) {
 			describe()
 		}
 	}
-	return text + fmt.Sprintf("on branch %d, with the breakpoints %v\n", c.m.current().Number(), c.m.dbg.Snapshot().Main().Breaks)
+	return text + fmt.Sprintf("on branch %d, with the breakpoints %v\n", c.m.currentBranch().Number(), c.m.dbg.Snapshot().Main().Breaks)
 }
 
 func (c *cockpit) hasUnreadBranch() bool {

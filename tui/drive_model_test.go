@@ -60,7 +60,7 @@ func (c *cockpit) actWithoutWork(a pane.Action) tea.Cmd {
 	return c.deliver(resumeMsg(func() {
 		c.m.depart()
 		c.m.message.clear()
-		c.m.act(a)
+		c.m.runAction(a)
 	}))
 }
 
@@ -90,12 +90,12 @@ func (c *cockpit) styleAt(x, y int) grid.Style {
 	return style
 }
 
-func (c *cockpit) layout() layout { return c.m.display.layout }
-func (c *cockpit) view() view     { return c.m.display.view }
-func (c *cockpit) focus() region  { return c.m.display.focus }
+func (c *cockpit) layout() screenLayout { return c.m.display.layout }
+func (c *cockpit) view() viewNumber     { return c.m.display.view }
+func (c *cockpit) focus() screenRegion  { return c.m.display.focus }
 
 // statement returns what view 1 has to say above its tree, before that is fitted to the screen.
-func (c *cockpit) statement() statement { return c.m.display.statement("") }
+func (c *cockpit) statement() treeHeadlineText { return c.m.display.statement("") }
 
 // keyUnder returns the key that a click at a column of the last row would press, or "".
 func (c *cockpit) keyUnder(x int) string {
@@ -161,7 +161,7 @@ type position struct {
 }
 
 func (c *cockpit) position() position {
-	return position{c.at().Events(), c.at().Now(), c.m.current().Moment().End}
+	return position{c.at().Events(), c.at().Now(), c.m.currentBranch().Moment().End}
 }
 
 // chosenSubject returns the subject that the user has picked, even if it does not exist at this moment.
@@ -178,28 +178,28 @@ func (c *cockpit) actions() (all []string) {
 }
 
 // branchNumber returns the number of the current branch.
-func (c *cockpit) branchNumber() int { return c.m.current().Number() }
+func (c *cockpit) branchNumber() int { return c.m.currentBranch().Number() }
 
 // branchesFormATree checks that the list reaches every branch, including the current one.
 func (c *cockpit) branchesFormATree() {
 	c.t.Helper()
 	all, rows := c.m.dbg.Branches(), c.m.branchRows(c.m.checked, nil, 0)
-	if len(rows) != len(all) || !slices.Contains(all, c.m.current()) {
+	if len(rows) != len(all) || !slices.Contains(all, c.m.currentBranch()) {
 		c.t.Fatalf("the tree has %d of %d branches, or not the current one", len(rows), len(all))
 	}
 }
 
-func (c *cockpit) lesson() *lesson.Lesson { return c.m.src.Lesson }
-func (c *cockpit) walk() *walk.Walk       { return c.m.walk() }
-func (c *cockpit) stage() walk.Stage      { return c.m.stage() }
+func (c *cockpit) lesson() *lesson.Lesson  { return c.m.src.Lesson }
+func (c *cockpit) walk() *walk.Walk        { return c.m.walk() }
+func (c *cockpit) stage() walk.ScreenState { return c.m.walkState() }
 
 // Work.
 
 // running reports whether the run continues by itself, as after space.
-func (c *cockpit) running() bool { return c.m.pace.on }
+func (c *cockpit) running() bool { return c.m.playback.on }
 
 // onWallClock reports whether a cluster runs by itself. A recording of one does not.
-func (c *cockpit) onWallClock() bool { return c.m.current().OnWallClock() }
+func (c *cockpit) onWallClock() bool { return c.m.currentBranch().OnWallClock() }
 
 // busy reports whether a command or another job is in progress.
 func (c *cockpit) busy() bool { return c.m.queue.busy }
@@ -220,7 +220,7 @@ func (c *cockpit) panicked() error { return c.m.failure }
 
 // death says why the cluster's process has died, or is empty.
 func (c *cockpit) death() string {
-	if d := c.m.current().Report().Dead; d != nil {
+	if d := c.m.currentBranch().Report().Dead; d != nil {
 		return d.Reason
 	}
 	return ""
@@ -252,9 +252,9 @@ func (c *cockpit) interrupt() bool { return c.m.interrupt() }
 func (c *cockpit) toggleRun() { c.update(resumeMsg(c.m.runOrStop)) }
 
 // enter puts the cursor into a region of a view.
-func (c *cockpit) enter(v view, r region) {
-	c.m.show(v)
-	c.m.display.enter(r)
+func (c *cockpit) enter(v viewNumber, r screenRegion) {
+	c.m.showView(v)
+	c.m.display.enterRegion(r)
 	c.tell(resumeMsg(nothing))
 }
 
@@ -293,16 +293,16 @@ func (c *cockpit) isInTree() bool {
 
 // stallFigures keeps the live view from getting new figures, as on a computer that is overloaded.
 func (c *cockpit) stallFigures() (resume func()) {
-	c.until(func() bool { return !c.m.watch.busy })
-	c.m.watch.busy = true
-	return c.m.watch.release
+	c.until(func() bool { return !c.m.liveView.busy })
+	c.m.liveView.busy = true
+	return c.m.liveView.release
 }
 
 // outcomeRows returns the rows of the recap, which must be complete.
-func (c *cockpit) outcomeRows() []search.Row {
+func (c *cockpit) outcomeRows() []search.OutcomeRow {
 	run, _, _ := c.m.display.panes.times.Whole(c.scene().End)
 	return recap.Searchable(run, c.scene())
 }
 
 // reportedRules returns the fault rules as the cluster has last reported them.
-func (c *cockpit) reportedRules() []grammar.RuleState { return c.m.current().Report().Rules }
+func (c *cockpit) reportedRules() []grammar.RuleState { return c.m.currentBranch().Report().Rules }

@@ -10,11 +10,11 @@ import (
 
 // whereabouts is where the user is, as far as the screen shows it.
 type whereabouts struct {
-	view     view
+	view     viewNumber
 	page     viewPage
 	rows     string // which list, or whether a period is open
 	subject  sm.ID
-	focus    region
+	focus    screenRegion
 	selected pane.Select
 	events   int
 	now      sm.Time
@@ -42,7 +42,7 @@ func (c *cockpit) whereabouts() whereabouts {
 
 // openedAfter pretends that the user has typed all commands but the first ones.
 func (c *cockpit) openedAfter(commands int) {
-	if all := c.run().View().Commands(); !c.m.current().IsRecording() && commands < len(all) {
+	if all := c.run().View().Commands(); !c.m.currentBranch().IsRecording() && commands < len(all) {
 		c.m.subjects().opened = int(all[commands])
 		c.refresh()
 	}
@@ -55,19 +55,19 @@ func (c *cockpit) breadcrumbs() breadcrumbs {
 }
 
 // columnOfView returns where the header names a view.
-func (c *cockpit) columnOfView(v view) int {
+func (c *cockpit) columnOfView(v viewNumber) int {
 	c.frame()
 	return c.m.display.frame.views[v]
 }
 
 // abandon stops a cockpit whose source another one will use.
 func (c *cockpit) abandon() {
-	c.m.pace.on = false
+	c.m.playback.on = false
 	c.settle()
 	c.m.scene.Pages.Close()
 }
 
 // escapeEndsSomething reports whether esc has one of its own meanings.
 func (c *cockpit) escapeEndsSomething() bool {
-	return c.running() || c.m.hits.list != nil
+	return c.running() || c.m.searchCursor.list != nil
 }

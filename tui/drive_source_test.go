@@ -19,7 +19,7 @@ import (
 )
 
 // withPool lets the user of a source start branches and save them.
-func withPool(t testing.TB, opt debugger.Options, src Source) Source {
+func withPool(t testing.TB, opt debugger.PoolOptions, src Source) Source {
 	opt.Seed, opt.Origin.Versions = src.Seed, engine.Versions()
 	pool := debugger.NewPool(opt)
 	t.Cleanup(func() { pool.Close() })
@@ -87,7 +87,7 @@ func liveSource(t testing.TB, cluster string, first ...string) Source {
 		t.Fatal(err)
 	}
 	of := cmds[0].(grammar.Cluster)
-	src := withPool(t, debugger.Options{}, Source{Seed: of.Seed})
+	src := withPool(t, debugger.PoolOptions{}, Source{Seed: of.Seed})
 	process, err := src.Pool.Adopt(t.Context(), s)
 	if err != nil {
 		t.Fatal(err)
@@ -161,7 +161,7 @@ func savableSource(run *replay.Timeline, name string) Source {
 
 // resumableSource returns a recorded run in whose past the user can act.
 func resumableSource(t testing.TB, run *replay.Timeline) Source {
-	return withPool(t, debugger.Options{}, runSource(run))
+	return withPool(t, debugger.PoolOptions{}, runSource(run))
 }
 
 // loadingSource returns a run that is still being read. Reading ends with err, which may be nil.
@@ -190,7 +190,7 @@ func recordingSource(t testing.TB, path string) Source {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { l.Close() })
-	return withPool(t, debugger.Options{}, Source{
+	return withPool(t, debugger.PoolOptions{}, Source{
 		Timeline: l.Timeline(), Name: filepath.Base(path), Seed: l.Header().Seed, Target: stackReader(t),
 		Load: l.Run, Loading: l.Progress,
 	})
@@ -218,7 +218,7 @@ func replayCockpit(t testing.TB, path string, w, h int, options ...option) *cock
 
 // filesSource returns a source with nothing but files.
 func filesSource(f evidence.Files) Source {
-	return Source{Name: "incident", Files: &Files{Cluster: evidence.New(f), Start: func([]string, *Plan) error { return nil }}}
+	return Source{Name: "incident", Files: &ServerFiles{Cluster: evidence.New(f), Start: func([]string, *RecoveryPlan) error { return nil }}}
 }
 
 // returningTo makes the cockpit open where a saved investigation has left off.

@@ -215,7 +215,7 @@ func (c *cockpit) command(line string) {
 }
 
 // submit is command without the wait. Unlike keys, it also works while a dialog is open.
-func (c *cockpit) submit(line string) { c.act(pane.Command{Line: line}) }
+func (c *cockpit) submit(line string) { c.act(pane.RunCommand{Line: line}) }
 
 // jump moves the cursor to the moment after a number of events, and keeps the selection.
 func (c *cockpit) jump(events int) {
@@ -239,7 +239,7 @@ func (c *cockpit) handleArrived() {
 
 // submitWithoutWork is the same for a line.
 func (c *cockpit) submitWithoutWork(line string) tea.Cmd {
-	return c.actWithoutWork(pane.Command{Line: line})
+	return c.actWithoutWork(pane.RunCommand{Line: line})
 }
 
 // resume starts work that was held back, and waits for it.

@@ -8,13 +8,13 @@ import (
 )
 
 // finishKey runs until the selected row has finished. If it already has, it finishes the subject of the headline.
-func finishKey(m *Model) intent {
+func finishKey(m *Model) keyIntent {
 	c, s := m.cursor(), &m.scene
 	switch {
 	case m.finishesTruncation():
-		return intent{do: func() { m.finishTruncation(c) }}
+		return keyIntent{do: func() { m.finishTruncation(c) }}
 	case isYetToBegin(s.View, s.Selected):
-		return m.declines("this has not begun yet. Press enter to go there")
+		return m.declineIntent("this has not begun yet. Press enter to go there")
 	case m.display.awaitsWinner() && (s.Selected == s.Subject || !isUnfinished(s.View, s.Machine())):
 		return m.finishElectionIntent(c)
 	case s.Subject != 0 && !isUnfinished(s.View, s.Machine()):
@@ -30,7 +30,7 @@ func finishKey(m *Model) intent {
 
 // isUnfinished reports whether f has something to wait for. A node never finishes, and a write also needs its fate.
 func isUnfinished(v replay.View, w replay.MachineView) bool {
-	if !w.Known() || facts.Is(w, catalog.Node) {
+	if !w.Known() || facts.IsKind(w, catalog.Node) {
 		return false
 	}
 	fate := v.Outcome(w.Machine).Fate
@@ -42,37 +42,37 @@ func (m *Model) finish(t debugger.Seek) {
 	if m.scene.Subject != 0 && !t.Stays() {
 		m.keepPage()
 	}
-	m.take(t)
+	m.runSeek(t)
 }
 
 // finishTruncation runs to the end of the truncation in progress, and selects the removal.
 // If other commands come first, f decides again after them.
 func (m *Model) finishTruncation(c debugger.Cursor) {
 	holdsKeys := m.keysAwaitRemoval()
-	if m.queue.busy && m.current().AtPresent() {
-		m.do(job{holdsKeys: holdsKeys, idle: func() { finishKey(m).do() }})
+	if m.queue.busy && m.currentBranch().AtPresent() {
+		m.runJob(queuedJob{holdsKeys: holdsKeys, idle: func() { finishKey(m).do() }})
 		return
 	}
 
 	m.finish(c.FinishTruncation(m.display.truncation.Injection))
 	m.whenLoaded(func() {
-		m.do(job{holdsKeys: holdsKeys, idle: func() {
-			m.look()
+		m.runJob(queuedJob{holdsKeys: holdsKeys, idle: func() {
+			m.updateScene()
 			m.selectRemoval()
 		}})
 	})
 }
 
 // finishElectionIntent is the intent to run until a node has won. The page then has that node's election, whichever it had before.
-func (m *Model) finishElectionIntent(c debugger.Cursor) intent {
+func (m *Model) finishElectionIntent(c debugger.Cursor) keyIntent {
 	if c.Present && isHopeless(c.At) {
-		return m.declines(nobodyCanWin)
+		return m.declineIntent(nobodyCanWin)
 	}
 
 	return seekIntent(c.Present, c.FinishElection, func(t debugger.Seek) {
 		if u := m.subjects(); !t.Stays() && u.asked != pageVoters && !isYetToBegin(c.At, u.chosen) {
-			u.want(wish{asked: pageVoters, since: c.At.Events()})
+			u.setRequest(viewRequest{asked: pageVoters, since: c.At.Events()})
 		}
-		m.take(t)
+		m.runSeek(t)
 	})
 }

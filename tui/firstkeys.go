@@ -7,7 +7,7 @@ import (
 )
 
 // mainKeys are the keys that are enough for the main job. Each explanation fits one row of 80 columns.
-var mainKeys = keyTable{"main keys", []key{
+var mainKeys = keyTable{"main keys", []keyBinding{
 	{keys: "w", help: "send a write"},
 	{keys: "s", help: "step to the next change"},
 	{keys: "f", help: "run until what is selected has finished"},

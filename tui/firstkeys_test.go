@@ -28,7 +28,7 @@ func TestFirstPageOfHelp(t *testing.T) {
 
 // In each mode, the first page fits 80x24, and only has keys that work.
 func TestFirstPageOfHelpFits(t *testing.T) {
-	onWall := actKeys.only(func(k *key) bool { return k.notOnWall == nil })
+	onWall := actKeys.only(func(k *keyBinding) bool { return k.notOnWall == nil })
 	for _, c := range []struct {
 		maps     []keys.Map
 		has, not string

@@ -42,7 +42,7 @@ func TestMenuOffersTheLateMessage(t *testing.T) {
 func TestTabGoesFromTopToBottom(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	press := func(c *cockpit, key string, want ...region) {
+	press := func(c *cockpit, key string, want ...screenRegion) {
 		t.Helper()
 		for i, r := range want {
 			if c.keys(key); c.focus() != r {

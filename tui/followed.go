@@ -15,7 +15,7 @@ import (
 
 // shownChoice returns the subject that the user has chosen, if it has begun. Before that, the user's previous write takes its place
 // among a load, so that steps back retrace those that led here. It returns 0 if there is neither.
-func (u *subjects) shownChoice(s *pane.Scene) (id sm.ID) {
+func (u *subjectTracker) shownChoice(s *pane.Scene) (id sm.ID) {
 	v := s.View
 	if v.Machine(u.chosen).Known() {
 		return u.chosen
@@ -35,7 +35,7 @@ func (u *subjects) shownChoice(s *pane.Scene) (id sm.ID) {
 
 // wasOpenBeforeStep reports whether a machine is open, or has only ended in the newest step. It may be the zero view.
 func wasOpenBeforeStep(v replay.View, m replay.MachineView) bool {
-	began, _ := narrate.Bounds(v.Timeline(), v.Events()-1)
+	began, _ := narrate.StepBounds(v.Timeline(), v.Events()-1)
 	return m.Known() && (m.Open() || facts.LastMove(m) >= began)
 }
 

@@ -209,13 +209,13 @@ func rowsOf(v replay.View, write sm.ID) string {
 }
 
 func hasSucceeded(m replay.MachineView) bool {
-	return facts.IsIn(m, catalog.Done) || facts.Is(m, catalog.Entry) && m.State() != catalog.EntryCreated && !m.Failed()
+	return facts.IsIn(m, catalog.Done) || facts.IsKind(m, catalog.Entry) && m.State() != catalog.EntryCreated && !m.Failed()
 }
 
 // skipsNoChange checks that the tree of a write stays the same from a position until the newest step.
 func (c *cockpit) skipsNoChange(write sm.ID, from int) {
 	c.t.Helper()
-	began, _ := narrate.Bounds(c.run(), c.at().Events()-1)
+	began, _ := narrate.StepBounds(c.run(), c.at().Events()-1)
 	before := c.run().At(began)
 	if was, is := rowsOf(c.run().At(from), write), rowsOf(before, write); before.Events() > from && was != is {
 		c.t.Errorf("a step has skipped a change between events %d and %d:\n%s\nbecame\n%s", from, before.Events(), was, is)

@@ -12,7 +12,7 @@ import (
 
 // drawMessage draws a message at the end of the words, or above the page of a scenario if there
 // is no room for words.
-func (d *display) drawMessage(c grid.Canvas, st *status) {
+func (d *display) drawMessage(c grid.Canvas, st *runStatus) {
 	w, lines := d.size.W, st.message.lines(d.size)
 	end := d.layout.keys.Y
 	if at := &d.layout; !at.page.Empty() && at.words.Empty() {
@@ -29,7 +29,7 @@ func (d *display) drawMessage(c grid.Canvas, st *status) {
 }
 
 // drawKeys draws the last row: the steady keys of the kind of run, the one key that is needed most, and the help.
-func (d *display) drawKeys(c grid.Canvas, st *status) {
+func (d *display) drawKeys(c grid.Canvas, st *runStatus) {
 	w, _ := c.Size()
 	if top := d.dialogs.top(); top != nil {
 		d.frame.offerKeys(c, placeDialogKeys(d.frame.keys[:0], top.Keys().Bindings, w))
@@ -39,15 +39,15 @@ func (d *display) drawKeys(c grid.Canvas, st *status) {
 }
 
 // placeKeys returns the keys of a row of some width, as they are at the moment on the screen.
-func (d *display) placeKeys(spans []keySpan, st *status, width int) []keySpan {
-	help := keySpan{hint: hintFor("?"), to: width - 1}
-	help.from = help.to - hintWidth(help.hint)
+func (d *display) placeKeys(spans []keySpan, st *runStatus, width int) []keySpan {
+	help := keySpan{keyHint: hintFor("?"), to: width - 1}
+	help.from = help.to - hintWidth(help.keyHint)
 	room := roomFor(width, help.from-2)
 
 	row, lacks := d.screen().steadyKeys(d, st)
 	spans, last := row.place(spans, room, lacks)
 	for i := range spans {
-		spans[i].ask(st)
+		spans[i].showIntent(st)
 	}
 
 	for _, h := range d.screen().neededKeys(d, st) {
@@ -55,9 +55,9 @@ func (d *display) placeKeys(spans []keySpan, st *status, width int) []keySpan {
 			continue
 		}
 
-		k := keySpan{hint: h, from: last}
-		k.ask(st)
-		k.to = last + hintWidth(k.hint)
+		k := keySpan{keyHint: h, from: last}
+		k.showIntent(st)
+		k.to = last + hintWidth(k.keyHint)
 		if k.to <= room.end {
 			return append(spans, k, help)
 		}
@@ -70,43 +70,43 @@ func placeDialogKeys(spans []keySpan, bindings []keys.Binding, end int) []keySpa
 	const gap = 3
 	x := 1
 	for _, b := range bindings {
-		h := hint{b.Keys[0], b.Short}
+		h := keyHint{b.Keys[0], b.Short}
 		if h.does == "" {
 			continue
 		}
 		if x+hintWidth(h) > end {
 			break
 		}
-		spans = append(spans, keySpan{hint: h, from: x, to: x + hintWidth(h)})
+		spans = append(spans, keySpan{keyHint: h, from: x, to: x + hintWidth(h)})
 		x += hintWidth(h) + gap
 	}
 	return spans
 }
 
-// hint is a key in the last row, with its words.
-type hint struct{ key, does string }
+// keyHint is a key in the last row, with its words.
+type keyHint struct{ key, does string }
 
 // hintFor returns the usual hint for a key.
-func hintFor(name string) hint {
+func hintFor(name string) keyHint {
 	k := runKey(name)
 	if k == nil {
 		k = lookUp(name, joinedKeys, bugKeys)
 	}
-	return hint{name, k.short}
+	return keyHint{name, k.short}
 }
 
-func hintWidth(b hint) int { return grid.Width(b.key) + 1 + grid.Width(b.does) }
+func hintWidth(b keyHint) int { return grid.Width(b.key) + 1 + grid.Width(b.does) }
 
 // keySpan is a key at its place in the last row.
 type keySpan struct {
-	hint
+	keyHint
 	from, to int
 	isDim    bool
 	dimHalf  string // of a pair like "{ }", the only key that would refuse; or empty
 }
 
-// ask shows what the key would do.
-func (k *keySpan) ask(st *status) {
+// showIntent shows what the key would do.
+func (k *keySpan) showIntent(st *runStatus) {
 	first, second, isPair := strings.Cut(k.key, " ")
 	in := st.ask(first)
 	if !isPair {

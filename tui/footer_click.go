@@ -24,7 +24,7 @@ func (k keySpan) keyAt(x int) string {
 }
 
 // spanAt returns the key at a column of the last row.
-func (f *frame) spanAt(x int) (keySpan, bool) {
+func (f *frameCache) spanAt(x int) (keySpan, bool) {
 	for _, k := range f.keys {
 		if k.from <= x && x < k.to {
 			return k, true
@@ -41,14 +41,14 @@ func (m *Model) clickKey(at tea.Mouse, again bool) {
 	}
 
 	key := span.keyAt(at.X)
-	if again && key != m.clicked.key { // a dialog has opened or closed under the pointer
+	if again && key != m.lastClick.key { // a dialog has opened or closed under the pointer
 		return
 	}
-	m.clicked.begin(at, m.clock.Now(), key)
+	m.lastClick.begin(at, m.clock.Now(), key)
 	m.message.clear()
 
 	if line, isCommand := strings.CutPrefix(key, ":"); isCommand && line != "" {
-		m.line(line)
+		m.runLine(line)
 		return
 	}
 	m.onKey(key, "")

@@ -10,7 +10,7 @@ import (
 type keyRow struct {
 	// choices are lists of keys, from the narrowest to the widest. The screen gets the widest one that leaves room for the last place.
 	choices []string
-	words   map[string]string // in place of key.short
+	words   map[string]string // in place of keyBinding.short
 	widths  map[string]int    // in columns, of the keys whose words can get longer
 	last    int               // the columns that the last place needs, if that is more than usual
 }
@@ -165,7 +165,7 @@ func (r keyRow) with(name, old string) keyRow {
 }
 
 // turnPage stands for two keys. A row calls it {}.
-var turnPage = hint{"{ }", "slides"}
+var turnPage = keyHint{"{ }", "slides"}
 
 // place returns the columns of the steady keys, and the column at which the last place begins. It leaves out the keys in lacks.
 func (r *keyRow) place(spans []keySpan, room rowRoom, lacks string) (_ []keySpan, last int) {
@@ -186,13 +186,13 @@ func (r *keyRow) placeAll(spans []keySpan, names string, gap int, lacks string) 
 
 		h := r.hintFor(name)
 		width := cmp.Or(r.widths[name], hintWidth(h))
-		spans = append(spans, keySpan{hint: h, from: x, to: x + width})
+		spans = append(spans, keySpan{keyHint: h, from: x, to: x + width})
 		x += width + gap
 	}
 	return spans, x
 }
 
-func (r *keyRow) hintFor(name string) hint {
+func (r *keyRow) hintFor(name string) keyHint {
 	switch name {
 	case "{}":
 		return turnPage
@@ -200,7 +200,7 @@ func (r *keyRow) hintFor(name string) hint {
 		return paceKeys
 	}
 	if words, ok := r.words[name]; ok {
-		return hint{name, words}
+		return keyHint{name, words}
 	}
 	return hintFor(name)
 }

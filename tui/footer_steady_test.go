@@ -76,7 +76,7 @@ func (c *cockpit) hasDistinctWords() {
 	keys := c.offered()
 	for i, k := range keys[1:] {
 		isRepeated := slices.ContainsFunc(keys[:i+1], func(other keySpan) bool { return other.does == k.does })
-		if isRepeated || keys[i].from+hintWidth(keys[i].hint)+2 > k.from {
+		if isRepeated || keys[i].from+hintWidth(keys[i].keyHint)+2 > k.from {
 			c.t.Fatalf("%q repeats or touches another key:\n%s", k.key, c.screen())
 		}
 	}
@@ -178,8 +178,8 @@ type standpoint struct {
 	branch, events int
 	subject        sm.ID
 	selection      pane.Select
-	view           view
-	focus          region
+	view           viewNumber
+	focus          screenRegion
 	running        bool
 	hasDialog      bool
 }

@@ -56,38 +56,40 @@ func useOf(line string) lineUse {
 	return toLook
 }
 
-// agrees reports whether a key that has no dialog may act. In a recording, it takes a second press.
-func (m *Model) agrees(key string) bool {
-	return !m.current().IsRecording() || m.dbg.CanAct() != nil ||
-		m.message.insists("this is a recording. To continue live from here, press "+key+" again")
+// confirmKey reports whether a key that has no dialog may act. In a recording, it takes a second press.
+func (m *Model) confirmKey(key string) bool {
+	return !m.currentBranch().IsRecording() || m.dbg.CanAct() != nil ||
+		m.message.confirmWarning("this is a recording. To continue live from here, press "+key+" again")
 }
 
-// here calls act in a cluster that stands at the moment on the screen. In the past, that is a new branch.
-func (m *Model) here(act func()) {
+// actAtCursor calls act in a cluster that stands at the moment on the screen. In the past, that is a new branch.
+func (m *Model) actAtCursor(act func()) {
 	if m.message.fail(m.dbg.CanAct()) {
 		return
 	}
-	if m.current().AtPresent() {
+	if m.currentBranch().AtPresent() {
 		act()
 		return
 	}
 	from, at := m.branch(), m.scene.View
-	m.perform(goingBack(from), func() (debugger.Task, error) {
+	m.runTaskWhenIdle(goingBack(from), func() (debugger.Task, error) {
 		if m.branch() != from {
 			return nil, errMoved
 		}
 		return m.dbg.Fork(at)
 	}, func() {
-		m.message.say(fmt.Sprintf("you are on branch %d now. Press | to see all branches", m.current().Number()))
+		m.message.say(fmt.Sprintf("you are on branch %d now. Press | to see all branches", m.currentBranch().Number()))
 		act()
 	})
 }
 
 // goingBack describes a task that starts a branch in another one.
-func goingBack(from *branch) job { return job{label: "going back", forks: true, from: from} }
+func goingBack(from *branchState) queuedJob {
+	return queuedJob{label: "going back", forks: true, from: from}
+}
 
 // undo starts a branch before the last n actions up to the moment on the screen.
-func (m *Model) undo(n int, then sequel) {
+func (m *Model) undo(n int, then restOfLine) {
 	from := m.branch()
 	var left sm.Time
 	var endsDetour bool
@@ -105,7 +107,7 @@ func (m *Model) undo(n int, then sequel) {
 		}
 		then()
 	}
-	m.whenRead(func() { m.perform(goingBack(from), begin, undone) }, m.dbg.DetourOrigin())
+	m.whenRead(func() { m.runTaskWhenIdle(goingBack(from), begin, undone) }, m.dbg.DetourOrigin())
 }
 
 // noticeableRewind is how far an undo must turn the clock back for its message to say so.
@@ -121,7 +123,7 @@ func rewindWords(from, to sm.Time) string {
 
 // wayToLeftRun says where the rest of the run is, if an undo has led back to the moment at which a branch began. Else it is empty.
 func (m *Model) wayToLeftRun(undone *debugger.Branch) string {
-	isAtFork := m.current().Shared() >= undone.Shared() && m.scene.End.Now() <= undone.Began()
+	isAtFork := m.currentBranch().Shared() >= undone.Shared() && m.scene.End.Now() <= undone.Began()
 	if undone.Parent() == nil || !isAtFork || m.isGuided() {
 		return ""
 	}
@@ -129,12 +131,12 @@ func (m *Model) wayToLeftRun(undone *debugger.Branch) string {
 }
 
 // redo repeats the next action that was undone.
-func (m *Model) redo(then sequel) {
-	m.whenRead(func() { m.perform(goingBack(m.branches[m.current().Parent()]), m.dbg.Redo, then) }, m.dbg.Undone())
+func (m *Model) redo(then restOfLine) {
+	m.whenRead(func() { m.runTaskWhenIdle(goingBack(m.branches[m.currentBranch().Parent()]), m.dbg.Redo, then) }, m.dbg.Undone())
 }
 
 // fitToMoment adapts commands to a moment before a node was added. The prompt knows the nodes of the whole run.
-func fitToMoment(all []debugger.Request, v, end replay.View) (err error) {
+func fitToMoment(all []debugger.CommandRequest, v, end replay.View) (err error) {
 	nodes, later := v.Roster(), end.Roster()
 	for i := 0; i < len(all) && err == nil && len(v.Roster()) < len(later); i++ {
 		all[i].Command, err = grammar.ForNodes(all[i].Command, nodes)
@@ -147,7 +149,7 @@ func fitToMoment(all []debugger.Request, v, end replay.View) (err error) {
 func (m *Model) switchTo(b *debugger.Branch) {
 	m.noteFocus()
 	m.dbg.Switch(b)
-	m.look()
+	m.updateScene()
 }
 
 // switchToEnd shows a branch at its end.
@@ -155,7 +157,7 @@ func (m *Model) switchToEnd(b *debugger.Branch) {
 	m.noteFocus()
 	m.dbg.Switch(b)
 	m.dbg.Travel(debugger.SeekTo(debugger.Moment{End: true}))
-	m.look()
+	m.updateScene()
 	m.display.busyPane() // the view must notice the switch now, or it takes a move on the same line for a part of it
 }
 
@@ -163,7 +165,7 @@ func (m *Model) switchToEnd(b *debugger.Branch) {
 func (m *Model) followBranch() {
 	from, to := m.shown, m.branch()
 	all := m.dbg.Branches()
-	maps.DeleteFunc(m.branches, func(b *debugger.Branch, _ *branch) bool { return !slices.Contains(all, b) })
+	maps.DeleteFunc(m.branches, func(b *debugger.Branch, _ *branchState) bool { return !slices.Contains(all, b) })
 	if from == to {
 		return
 	}
@@ -181,25 +183,25 @@ func (m *Model) followBranch() {
 		Filter: s.Filter, Found: s.Found, Names: s.Names, Theme: s.Theme, Alias: s.Alias,
 		RealTime: s.RealTime,
 	}
-	m.setHits(m.hits.onBranch(to.of.End()))
+	m.setHits(m.searchCursor.onBranch(to.of.End()))
 	m.changed.forget()
 	m.opening = false
-	m.pace.stop()
+	m.playback.stop()
 	m.queue.dropKeys()
 	from.subjects.history.Stay()
 	m.display.showBranch(&to.subjects, to.of.Whole())
-	m.paging.reset()
-	m.watch.pane.Follow()
-	m.watch.move(to.of.Run())
+	m.windowLoader.reset()
+	m.liveView.pane.Follow()
+	m.liveView.move(to.of.Run())
 	m.showFocus()
 	m.showBreaks()
 }
 
 // showFocus shows what the debugger remembers of the screen.
 func (m *Model) showFocus() {
-	focus := m.current().Focus()
+	focus := m.currentBranch().Focus()
 	m.subjects().resume(focus.Subject)
-	m.look()
+	m.updateScene()
 
 	m.whenLoaded(func() {
 		exists := m.scene.View.Machine(focus.Selected).Known() || m.dbg.Window().Lacks(focus.Selected)
@@ -209,22 +211,22 @@ func (m *Model) showFocus() {
 	})
 }
 
-// prepare tells the pool where the user may act soon.
-func (m *Model) prepare() {
+// prepareCluster tells the pool where the user may act soon.
+func (m *Model) prepareCluster() {
 	if m.src.Pool != nil && !m.queue.forking() {
 		m.src.Pool.Prepare(m.momentToPrepare())
-		m.dbg.Trail()
+		m.dbg.UpdateStandby()
 	}
 }
 
 // momentToPrepare returns the moment at which a branch may soon begin, or the zero View.
 func (m *Model) momentToPrepare() replay.View {
-	if m.current().AtPresent() || m.pace.on {
+	if m.currentBranch().AtPresent() || m.playback.on {
 		return replay.View{}
 	}
 
 	// Looking at a file runs nothing. Late in a long run, each step would cost seconds of work.
-	needsSign := m.current().OnlyRead() || m.scene.View.Timeline().FirstEvent() > 0
+	needsSign := m.currentBranch().OnlyRead() || m.scene.View.Timeline().FirstEvent() > 0
 	if needsSign && !m.display.dialogs.aboutToAct() || m.dbg.CanAct() != nil {
 		return replay.View{}
 	}

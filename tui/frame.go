@@ -13,17 +13,17 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-// frame is the last drawn screen, and what it was drawn from.
-type frame struct {
+// frameCache is the last drawn screen, and what it was drawn from.
+type frameCache struct {
 	stale bool // a message has arrived since
 	nodes int
 	seen  int // number of events at the last tick
 
 	screen       grid.Grid
 	text         string
-	regions      [regionsEnd]drawn
-	tree         drawn // next to the source
-	headline     headline
+	regions      [regionsEnd]paneDrawing
+	tree         paneDrawing // next to the source
+	headline     viewHeadline
 	treeHeadline treeHeadline
 	notices      styledRows
 	crumbs       breadcrumbs
@@ -34,28 +34,28 @@ type frame struct {
 }
 
 // outdate notes that a message may change the screen. It reports whether all earlier changes are drawn.
-func (f *frame) outdate() (wasFresh bool) {
+func (f *frameCache) outdate() (wasFresh bool) {
 	wasFresh, f.stale = !f.stale, true
 	return wasFresh
 }
 
 // keep lets the last frame stay on the screen until the next message.
-func (f *frame) keep() { f.stale = false }
+func (f *frameCache) keep() { f.stale = false }
 
 // useASCII limits all frames to ASCII characters.
-func (f *frame) useASCII() { f.screen.ASCII = theme.ASCII }
+func (f *frameCache) useASCII() { f.screen.ASCII = theme.ASCII }
 
 // tick notes how many events the run has at a tick, and reports whether that has changed.
-func (f *frame) tick(events int) (grown bool) {
+func (f *frameCache) tick(events int) (grown bool) {
 	grown, f.seen = events != f.seen, events
 	return grown
 }
 
 // makeRoomFor lays out the next frames for a number of nodes.
-func (f *frame) makeRoomFor(nodes int) { f.nodes = nodes }
+func (f *frameCache) makeRoomFor(nodes int) { f.nodes = nodes }
 
 // begin starts the next frame. It is blank, unless it keeps the cells of the last one.
-func (f *frame) begin(size grid.Rect, keepsCells bool) grid.Canvas {
+func (f *frameCache) begin(size grid.Rect, keepsCells bool) grid.Canvas {
 	f.cursor = nil
 	if w, h := f.screen.Size(); w != size.W || h != size.H {
 		f.screen.Resize(size.W, size.H)
@@ -66,21 +66,21 @@ func (f *frame) begin(size grid.Rect, keepsCells bool) grid.Canvas {
 }
 
 // finish turns the cells into the text for the terminal.
-func (f *frame) finish(t *theme.Theme) {
+func (f *frameCache) finish(t *theme.Theme) {
 	f.text = f.screen.String(&t.Palette)
 	f.stale = false
 }
 
 // surroundView places the path above the view, and the notices below it.
-func (f *frame) surroundView(crumbs breadcrumbs, notices styledRows) {
+func (f *frameCache) surroundView(crumbs breadcrumbs, notices styledRows) {
 	f.crumbs, f.notices = crumbs, notices
 }
 
 // offerView notes the column of the header from which a click shows a view.
-func (f *frame) offerView(v view, x int) { f.views[v] = x }
+func (f *frameCache) offerView(v viewNumber, x int) { f.views[v] = x }
 
 // offerKeys draws the keys of the last row, and keeps them for clicks.
-func (f *frame) offerKeys(c grid.Canvas, keys []keySpan) {
+func (f *frameCache) offerKeys(c grid.Canvas, keys []keySpan) {
 	f.keys = keys
 	for _, k := range keys {
 		k.draw(c)
@@ -88,53 +88,53 @@ func (f *frame) offerKeys(c grid.Canvas, keys []keySpan) {
 }
 
 // showCursor puts the terminal's cursor where the user types.
-func (f *frame) showCursor(x, y int) {
+func (f *frameCache) showCursor(x, y int) {
 	f.cursor = tea.NewCursor(x, y)
 	f.cursor.Blink = false // each blink would need a frame
 }
 
 // forget drops what the frame remembers about a timeline and its panes, or they would stay in memory.
-func (f *frame) forget() {
+func (f *frameCache) forget() {
 	f.stuck = worstStuck{}
-	f.headline.from = headlineFrom{}
-	f.treeHeadline.from = headlineFrom{}
+	f.headline.from = headlineKey{}
+	f.treeHeadline.from = headlineKey{}
 	f.tree.forget()
 	for r := range f.regions {
 		f.regions[r].forget()
 	}
 }
 
-// drawn is the last drawing of a pane.
-type drawn struct {
+// paneDrawing is the last drawing of a pane.
+type paneDrawing struct {
 	grid grid.Grid
-	from drawnFrom
+	from paneDrawingKey
 }
 
-// drawnFrom is everything that a drawing depends on. If it is unchanged, the pane is not
+// paneDrawingKey is everything that a drawing depends on. If it is unchanged, the pane is not
 // drawn again.
-type drawnFrom struct {
+type paneDrawingKey struct {
 	scene   pane.SceneKey
 	pane    pane.Pane
 	version uint64 // of the pane
-	view    view
+	view    viewNumber
 	page    viewPage
 	w, h    int
 	focused bool
 }
 
-func (d *display) drawnFrom(p pane.Pane, at grid.Rect, focused bool) drawnFrom {
-	return drawnFrom{d.scene.Key(), p, p.Version(), d.view, d.page(), at.W, at.H, focused}
+func (d *display) drawnFrom(p pane.Pane, at grid.Rect, focused bool) paneDrawingKey {
+	return paneDrawingKey{d.scene.Key(), p, p.Version(), d.view, d.page(), at.W, at.H, focused}
 }
 
-// shape returns everything that the layout depends on.
-func (d *display) shape(st *status, sheet walk.Sheet) shape {
-	s := shape{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.run().Records().Roles}
+// layoutInputs returns everything that the layout depends on.
+func (d *display) layoutInputs(st *runStatus, sheet walk.PageLayout) layoutInputs {
+	s := layoutInputs{w: d.size.W, h: d.size.H, view: d.view, nodes: d.frame.nodes, explain: d.focus == regionExplain, zoom: d.zoom, noRoles: !d.timeline().Records().Roles}
 	s.shows = d.page()
 	s.files = d.onFiles()
 	s.presents = d.presents && !d.onFiles() && !d.derived()
 	s.zoom = s.zoom || s.shows.has(timeless)
 	if s.derived = d.derived(); s.derived && !s.files {
-		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.Band{Story: d.logged.story}.Rows(d.scene)
+		s.nodes, s.band = d.logged.servers.Rows(d.scene, s.h), story.DetailPane{Story: d.logged.story}.Rows(d.scene)
 	}
 	if d.tooSmall() {
 		return s
@@ -170,11 +170,11 @@ func (d *display) shape(st *status, sheet walk.Sheet) shape {
 func (d *display) hasTreeFrame() bool { return d.page().has(framesTree) && !d.onFiles() }
 
 // layOut divides the screen, and lays out the texts whose rows depend on that.
-func (d *display) layOut(st *status, sheet walk.Sheet) {
-	d.layout = arrange(d.shape(st, sheet))
+func (d *display) layOut(st *runStatus, sheet walk.PageLayout) {
+	d.layout = arrange(d.layoutInputs(st, sheet))
 	if d.focus != regionSubject && d.layout.region(d.focus).Empty() {
-		d.enter(regionSubject) // the selection follows the cursor
-		d.layout = arrange(d.shape(st, sheet))
+		d.enterRegion(regionSubject) // the selection follows the cursor
+		d.layout = arrange(d.layoutInputs(st, sheet))
 	}
 	d.scene.EarlierRows = d.layout.earlier
 
@@ -187,7 +187,7 @@ func (d *display) layOut(st *status, sheet walk.Sheet) {
 }
 
 // draw draws the whole screen.
-func (d *display) draw(st *status) {
+func (d *display) draw(st *runStatus) {
 	c := d.frame.begin(d.size, st.waits)
 	switch {
 	case d.size.Empty():
@@ -201,14 +201,14 @@ func (d *display) draw(st *status) {
 		header.Clear()
 		d.drawHeader(header, st)
 	default:
-		sheet := d.sheet(st)
+		sheet := d.lessonPageLayout(st)
 		d.layOut(st, sheet)
 		d.drawAll(c, st, sheet)
 	}
 	d.frame.finish(d.scene.Theme)
 }
 
-func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
+func (d *display) drawAll(c grid.Canvas, st *runStatus, sheet walk.PageLayout) {
 	l := &d.layout
 	d.drawHeader(c.Sub(l.header), st)
 	for _, y := range l.rules {
@@ -224,7 +224,7 @@ func (d *display) drawAll(c grid.Canvas, st *status, sheet walk.Sheet) {
 }
 
 // drawRun draws everything between the timeline and the page or the keys.
-func (d *display) drawRun(c grid.Canvas, st *status) {
+func (d *display) drawRun(c grid.Canvas, st *runStatus) {
 	l := &d.layout
 	if d.hasTreeFrame() {
 		d.frame.treeHeadline.draw(c.Sub(l.headline))
@@ -253,7 +253,7 @@ func (d *display) drawRun(c grid.Canvas, st *status) {
 }
 
 // drawDialogs draws the dialogs over the rest of the screen.
-func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
+func (d *display) drawDialogs(c grid.Canvas, st *runStatus, sheet walk.PageLayout) {
 	l := &d.layout
 	if !d.dialogs.searching() { // dim the subject
 		for y := l.headline.Y; y < l.subject.Y+max(l.subject.H, l.explain.H)+l.notices.H; y++ {
@@ -273,7 +273,7 @@ func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 	if st.stage.Walk.IsLesson() {
 		top = min(top, d.liftPage(c, sheet))
 	}
-	if _, text := d.dialogs.top().(*dialog.Text); text && (st.bug.before || st.bug.after) && top >= l.page.Y { // it would end in mid-sentence
+	if _, text := d.dialogs.top().(*dialog.TextViewer); text && (st.bug.before || st.bug.after) && top >= l.page.Y { // it would end in mid-sentence
 		c.Rows(l.page.Y-1, top-l.page.Y+1).Clear()
 	}
 	if at := l.cluster; top > at.Y && top < at.Y+at.H { // a part of it would look like a smaller cluster
@@ -287,10 +287,10 @@ func (d *display) drawDialogs(c grid.Canvas, st *status, sheet walk.Sheet) {
 }
 
 // forget makes the next frame draw the pane again.
-func (last *drawn) forget() { last.from = drawnFrom{} }
+func (last *paneDrawing) forget() { last.from = paneDrawingKey{} }
 
 // drawPane draws a pane. It reuses the last drawing if nothing has changed.
-func (last *drawn) drawPane(d *display, p pane.Pane, at grid.Rect, focused bool) {
+func (last *paneDrawing) drawPane(d *display, p pane.Pane, at grid.Rect, focused bool) {
 	if at.Empty() {
 		return
 	}
@@ -302,13 +302,13 @@ func (last *drawn) drawPane(d *display, p pane.Pane, at grid.Rect, focused bool)
 	d.frame.screen.Copy(&last.grid, at.X, at.Y)
 }
 
-// sheet returns the page on the screen.
-func (d *display) sheet(st *status) walk.Sheet {
+// lessonPageLayout returns the page on the screen.
+func (d *display) lessonPageLayout(st *runStatus) walk.PageLayout {
 	if st.stage.Walk == nil {
-		return walk.Sheet{}
+		return walk.PageLayout{}
 	}
 	const others = 14 // rows for the frame and a small tree
-	r := walk.Room{
+	r := walk.PageSpace{
 		Width: min(pane.ProseWidth, d.size.W-2), Rows: d.size.H - d.frame.nodes - others, Tall: d.size.H >= heightTall, Low: d.size.H < heightSmall,
 		Unsaved: st.unsaved,
 	}
@@ -325,7 +325,7 @@ func (d *display) sheet(st *status) walk.Sheet {
 // liftPage draws the page of a lesson again, above the prompt or menu that hides it. Learners need
 // to read a task while they solve it. Without room, it leaves out the first rows. It returns the first row
 // that it covers, or the height of the screen.
-func (d *display) liftPage(c grid.Canvas, sheet walk.Sheet) int {
+func (d *display) liftPage(c grid.Canvas, sheet walk.PageLayout) int {
 	top := d.layout.timeline.Y + 2
 	switch d.dialogs.top().(type) {
 	case *dialog.Prompt:

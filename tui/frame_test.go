@@ -123,7 +123,7 @@ func TestAllTreesShareAFrame(t *testing.T) {
 	replayed.command("goto end")
 
 	for _, size := range frameSizes {
-		var want layout
+		var want screenLayout
 		for i, c := range []*cockpit{live, replayed} {
 			c.tell(tea.WindowSizeMsg{Width: size.W, Height: size.H})
 			for k, root := range []string{"exec@1", "n1:2/3", "election@last", "truncate@n1", "append-rpc@last"} {

@@ -27,7 +27,7 @@ type headerPart struct {
 const problemMin = 12
 
 // presentPart says where the present is, while the screen shows the past. Otherwise it is empty.
-func (st *status) presentPart() headerPart {
+func (st *runStatus) presentPart() headerPart {
 	if st.scene.Mode != pane.History || st.pace.on {
 		return headerPart{}
 	}
@@ -47,7 +47,7 @@ const autosaveFails = "autosave fails"
 const commandMax = 24
 
 // drawHeader draws the first row: the time, what the run is doing, and the views.
-func (d *display) drawHeader(c grid.Canvas, st *status) {
+func (d *display) drawHeader(c grid.Canvas, st *runStatus) {
 	first, parts := d.screen().header(d, st)
 	x := c.Text(1, 0, theme.Strong, first)
 	needed := grid.Width(parts[0].text)
@@ -95,7 +95,7 @@ func (d *display) drawHeader(c grid.Canvas, st *status) {
 }
 
 // time returns the time of the moment on the screen.
-func (st *status) time() string {
+func (st *runStatus) time() string {
 	fast := st.pace.on && (st.pace.speed.Factor >= 1 || st.pace.speed == fullSpeed)
 	neverPauses := st.Wall || st.loading.Following // real time drives the run
 	watchesLoad := st.scene.Traffic != nil && st.scene.Mode != pane.History
@@ -106,20 +106,20 @@ func (st *status) time() string {
 }
 
 // now returns the time from which the next key continues.
-func (st *status) now() sm.Time {
+func (st *runStatus) now() sm.Time {
 	if st.rowTime != nil {
 		return *st.rowTime
 	}
 	return st.scene.View.Now()
 }
 
-func (st *status) loadText() string { return "load " + st.load.String() }
+func (st *runStatus) loadText() string { return "load " + st.load.String() }
 
 // seconds returns a virtual time as text: 3.322899 s.
 func seconds(at sm.Time) string { return human.Micros(max(0, at)) + " s" }
 
 // headerParts returns the state of the run first, then problems, then the rest.
-func (st *status) headerParts() []headerPart {
+func (st *runStatus) headerParts() []headerPart {
 	parts := []headerPart{st.state()}
 	if st.Part.Derived() {
 		if parts[0].text == atRest {
@@ -171,10 +171,10 @@ func (st *status) headerParts() []headerPart {
 }
 
 // showsSeed reports whether the last part of the header is the seed.
-func (st *status) showsSeed() bool { return st.Cluster && !st.Wall }
+func (st *runStatus) showsSeed() bool { return st.Cluster && !st.Wall }
 
 // state says what the run is doing.
-func (st *status) state() headerPart {
+func (st *runStatus) state() headerPart {
 	recording := atRest + ", "
 	if st.Part.Joined() { // the time of day needs the room
 		recording = ""
@@ -216,7 +216,7 @@ func (st *status) state() headerPart {
 }
 
 // problems returns what is wrong with the recording.
-func (st *status) problems() (out []string) {
+func (st *runStatus) problems() (out []string) {
 	l := load.Progress{Complete: true}
 	if !st.Cluster {
 		l = st.loading
@@ -269,7 +269,7 @@ func (d *display) drawViews(c grid.Canvas, from, spare int, hasKeys bool) (begin
 		texts, width := make([]string, len(all)), 1
 		for i, v := range all {
 			texts[i] = fmt.Sprint(i + 1)
-			if both := d.derived() && d.files.view != nil; try.names || view(i+1) == d.view || both && view(i+1) <= viewLogs {
+			if both := d.derived() && d.files.view != nil; try.names || viewNumber(i+1) == d.view || both && viewNumber(i+1) <= viewLogs {
 				texts[i] += " " + v.Text
 			}
 			width += len(texts[i]) + try.gap
@@ -287,12 +287,12 @@ func (d *display) drawViews(c grid.Canvas, from, spare int, hasKeys bool) (begin
 		if x := w - width; x > from || try.gap == 1 {
 			for i := range all {
 				style := theme.Soft
-				if view(i+1) == d.view {
+				if viewNumber(i+1) == d.view {
 					style = theme.Strong | grid.Underline
 				} else if d.files.alone {
 					style = theme.Line
 				}
-				d.frame.offerView(view(i+1), x+try.gap)
+				d.frame.offerView(viewNumber(i+1), x+try.gap)
 				text := texts[i]
 				if !hasKeys { // the names keep their places
 					_, text, _ = strings.Cut(text, " ")

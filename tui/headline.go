@@ -8,9 +8,9 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// headline is the headline of a view without a tree, laid out for the screen.
-type headline struct {
-	from  headlineFrom
+// viewHeadline is the headline of a view without a tree, laid out for the screen.
+type viewHeadline struct {
+	from  headlineKey
 	lines []string // of its text, at least one
 	more  string   // empty if there is no room for it
 	below []string // instead of more, if that must not be left out
@@ -23,9 +23,9 @@ type headline struct {
 	valueRow   int // its first row
 }
 
-// headlineFrom is everything that a headline depends on.
-type headlineFrom struct {
-	drawnFrom
+// headlineKey is everything that a headline depends on.
+type headlineKey struct {
+	paneDrawingKey
 	bug string
 }
 
@@ -36,8 +36,8 @@ const headlineRows = 3
 const heightLongHeadline = 20
 
 // layOut makes h the headline of the current view, and returns it.
-func (h *headline) layOut(d *display, bug bugView) *headline {
-	from := headlineFrom{d.drawnFrom(d.viewPane(), d.size, false), bug.headline(d.view)}
+func (h *viewHeadline) layOut(d *display, bug bugView) *viewHeadline {
+	from := headlineKey{d.drawnFrom(d.viewPane(), d.size, false), bug.headline(d.view)}
 	if h.from == from {
 		return h
 	}
@@ -49,7 +49,7 @@ func (h *headline) layOut(d *display, bug bugView) *headline {
 	if d.onFiles() { // they have no aliases
 		shown = grid.Clean
 	}
-	*h = headline{from: from, side: shown(is.Side)}
+	*h = viewHeadline{from: from, side: shown(is.Side)}
 	h.truncation = d.truncationRows()
 	room := d.size.W - 2
 	if value := shown(is.Value); value != "" { // an error may be long
@@ -108,7 +108,7 @@ func wrapValue(value string, w, rows int) []string {
 
 // endWithValue lays out a text in all w columns with the value after it, so that the value never interrupts a sentence. It reports
 // false if that takes more than the rows, unless the screen is tall.
-func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool {
+func (h *viewHeadline) endWithValue(text, value string, w, rows int, tall bool) bool {
 	h.lines = grid.Wrap(text, w, rows)
 	last, room := len(h.lines)-1, max(1, w-grid.Width(h.side)-2)
 	switch {
@@ -127,14 +127,14 @@ func (h *headline) endWithValue(text, value string, w, rows int, tall bool) bool
 }
 
 // height returns the number of rows that the headline needs.
-func (h *headline) height() int { return h.truncationRow() + len(h.truncation) }
+func (h *viewHeadline) height() int { return h.truncationRow() + len(h.truncation) }
 
-func (h *headline) truncationRow() int {
+func (h *viewHeadline) truncationRow() int {
 	return max(h.belowRow()+len(h.below), h.valueRow+len(h.value))
 }
 
 // belowRow returns the first row of below. It follows a value that has rows of its own.
-func (h *headline) belowRow() int {
+func (h *viewHeadline) belowRow() int {
 	if h.valueRow >= len(h.lines) {
 		return h.valueRow + len(h.value)
 	}
@@ -142,9 +142,9 @@ func (h *headline) belowRow() int {
 }
 
 // sideWidth returns the number of columns of the value with its label.
-func (h *headline) sideWidth() int { return grid.Width(h.side) + 2 + h.valueWidth }
+func (h *viewHeadline) sideWidth() int { return grid.Width(h.side) + 2 + h.valueWidth }
 
-func (h *headline) draw(c grid.Canvas) {
+func (h *viewHeadline) draw(c grid.Canvas) {
 	w, _ := c.Size()
 	x := 0
 	for y, line := range h.lines {

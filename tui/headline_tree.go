@@ -21,7 +21,7 @@ import (
 //
 // Other subjects have their headline in place of the verdict. It moves below the hairline if that has the path to the subject.
 type treeHeadline struct {
-	from  headlineFrom
+	from  headlineKey
 	spare int // the rows that it could take from the tree
 
 	crumbs      breadcrumbs
@@ -32,14 +32,14 @@ type treeHeadline struct {
 	body        []string
 }
 
-// statement is a treeHeadline before it is laid out. Its texts are clean.
-type statement struct {
+// treeHeadlineText is a treeHeadline before it is laid out. Its texts are clean.
+type treeHeadlineText struct {
 	narrate.Headline // More is left out if it has no room
 
 	sign     styledText
 	verdicts []string // the forms of the title, the longest first. Without any, Text is the title
 	detail   string   // it must follow the title
-	reason   narrate.Reason
+	reason   narrate.ReasonText
 	isHarmed bool        // the subject has a reason, even if detail says all of it
 	subject  breadcrumbs // stands on a hairline that has no room for the title
 }
@@ -69,11 +69,11 @@ var verdictSigns = [...]styledText{
 var cutTree = "Only the first " + human.Thousands(window.PinnedMax) + " operations of this tree are loaded."
 
 // statement returns what to say about the subject. bug is the headline of a bug, or empty.
-func (d *display) statement(bug string) statement {
+func (d *display) statement(bug string) treeHeadlineText {
 	s := d.scene
 	failure, isFailure := outcome.FailureHeadline(s.View)
 
-	st, hasVerdict := statement{}, false
+	st, hasVerdict := treeHeadlineText{}, false
 	if bug == "" && !isFailure { // a write that has succeeded would look like an all-clear
 		st, hasVerdict = d.verdict()
 	}
@@ -113,7 +113,7 @@ func (d *display) statement(bug string) statement {
 }
 
 // verdict returns the statement about a request. ok is false if the subject has no verdict.
-func (d *display) verdict() (st statement, ok bool) {
+func (d *display) verdict() (st treeHeadlineText, ok bool) {
 	s := d.scene
 	is := s.Verdict()
 	if d.page() != pageTree || is.Is == facts.NoVerdict {
@@ -123,11 +123,11 @@ func (d *display) verdict() (st statement, ok bool) {
 	request := s.View.Machine(s.Subject)
 	st.Headline, ok = narrate.CourseOf(s.View, request, s.Path(request).Stretches)
 	if !ok {
-		return statement{}, false
+		return treeHeadlineText{}, false
 	}
 
 	st.sign = verdictSigns[is.Is]
-	for _, form := range narrate.VerdictForms(is.Call, is.Is, &is.Progress) {
+	for _, form := range narrate.VerdictForms(is.ClientCall, is.Is, &is.Progress) {
 		st.verdicts = append(st.verdicts, s.Shown(form))
 	}
 	if facts.InLesson(s.View) { // the shortest form does not name the request
@@ -155,7 +155,7 @@ func (d *display) layOutTreeHeadline(bug bugView) breadcrumbs {
 // update lays out the headline again if anything that it depends on has changed.
 func (h *treeHeadline) update(d *display, bug bugView) {
 	at := d.layout.headline
-	from := headlineFrom{d.drawnFrom(d.viewPane(), at, d.layout.gap > 0), bug.headline(d.view)}
+	from := headlineKey{d.drawnFrom(d.viewPane(), at, d.layout.gap > 0), bug.headline(d.view)}
 	spare := d.spareRows()
 	if h.from != from || h.spare != spare {
 		*h = d.statement(from.bug).layOut(d.breadcrumbs(), at.W, at.H, d.layout.gap, spare)
@@ -178,7 +178,7 @@ func (d *display) spareRows() int {
 const dashesMin = 4
 
 // layOut fits a statement into some rows. Only what must be said takes the last ones, which are the gap, and then the spare ones.
-func (st statement) layOut(crumbs breadcrumbs, w, rows, gap, spare int) treeHeadline {
+func (st treeHeadlineText) layOut(crumbs breadcrumbs, w, rows, gap, spare int) treeHeadline {
 	h := treeHeadline{sign: st.sign, side: st.Side, value: st.Value}
 	titles := st.verdicts
 	if titles == nil {
@@ -227,7 +227,7 @@ func (st statement) layOut(crumbs breadcrumbs, w, rows, gap, spare int) treeHead
 }
 
 // body returns the longest text that fits the usual rows. The shortest has little but the faults, so it may take all rows.
-func (st statement) body(w, usual, all int) []string {
+func (st treeHeadlineText) body(w, usual, all int) []string {
 	shortest := narrate.JoinSentences(st.detail, st.reason.Brief)
 	lines := grid.Wrap(shortest, w, 0)
 	if shortest == "" {
@@ -252,7 +252,7 @@ func (st statement) body(w, usual, all int) []string {
 }
 
 // abridged returns whole sentences for rows that are too few for the shortest text. The inspector has the others.
-func (st statement) abridged(w, rows int) []string {
+func (st treeHeadlineText) abridged(w, rows int) []string {
 	texts := []string{narrate.JoinSentences(st.detail, st.reason.Brief)}
 	for _, mark := range [...]string{": ", "; "} { // the clause before it can stand alone
 		if gist, _, found := strings.Cut(st.detail, mark); found {

@@ -19,7 +19,7 @@ func TestHeadlineKeepsWholeSentences(t *testing.T) {
 		{"It is waiting for n2, which is writing.", faults, []string{"n2 crashed."}},
 		{"It is waiting for n2, which is writing.", "", []string{"It is waiting for n2, which i…"}},
 	} {
-		st := statement{detail: c.detail, reason: narrate.Reason{Brief: c.brief}}
+		st := treeHeadlineText{detail: c.detail, reason: narrate.ReasonText{Brief: c.brief}}
 		if got := st.body(30, 1, 1); !slices.Equal(got, c.want) {
 			t.Errorf("%s %s: got %q, want %q", c.detail, c.brief, got, c.want)
 		}

@@ -16,21 +16,21 @@ import (
 	"raftscope/tui/internal/search"
 )
 
-// hits is one move through the list of a search. Each n makes a new one, for the same list. That fills in the background, for as
+// searchCursor is one move through the list of a search. Each n makes a new one, for the same list. That fills in the background, for as
 // long as the move waits for its hit, or the screen shows the count.
-type hits struct {
+type searchCursor struct {
 	list    *search.List // nil: no search
 	problem string       // why the text cannot be searched for
 	line    *searchLine  // nil unless the move comes from the search line
 
 	from  search.Spot
 	dir   int
-	stops bool      // at the end of the run, instead of continuing at the other one
-	then  sequel    // called at the hit; may be nil
-	since time.Time // when the move began
+	stops bool       // at the end of the run, instead of continuing at the other one
+	then  restOfLine // called at the hit; may be nil
+	since time.Time  // when the move began
 
 	move    *background.Task // see seeking
-	answer  search.Answer
+	answer  search.NextResult
 	hit     search.Spot
 	moment  debugger.Moment // at which the move began, and then that of its hit
 	what    string          // happened there; empty until the hit is on the screen
@@ -48,9 +48,9 @@ type searchLine struct {
 
 // openSearch opens the line for what to search for.
 func (m *Model) openSearch() {
-	m.setHits(&hits{list: m.hits.list, dir: 1, line: &searchLine{m.spot(), m.hits.list}})
-	m.pace.stop()
-	m.display.dialogs.open(dialog.NewSearch("a key, an event like truncation, words on the screen, or node:n2", m.aboutHits))
+	m.setHits(&searchCursor{list: m.searchCursor.list, dir: 1, line: &searchLine{m.spot(), m.searchCursor.list}})
+	m.playback.stop()
+	m.display.dialogs.open(dialog.NewSearchLine("a key, an event like truncation, words on the screen, or node:n2", m.aboutHits))
 }
 
 // spot returns where a new search begins. The recap is about the whole run, so the moment behind it does not count.
@@ -63,9 +63,9 @@ func (m *Model) spot() search.Spot {
 
 // searchFor goes to the first hit of the search line, from where that was opened. Without a text, it only goes back there.
 func (m *Model) searchFor(text string) {
-	h := m.hits.retyped(m.spot())
-	if h.lookFor(text, m.current().Run(), m.scene.End) {
-		m.seek(h)
+	h := m.searchCursor.retyped(m.spot())
+	if h.lookFor(text, m.currentBranch().Run(), m.scene.End) {
+		m.seekHit(h)
 		return
 	}
 	m.setHits(h)
@@ -74,15 +74,15 @@ func (m *Model) searchFor(text string) {
 }
 
 // retyped returns the move for another text in the search line. It begins where that was opened.
-func (h *hits) retyped(here search.Spot) *hits {
+func (h *searchCursor) retyped(here search.Spot) *searchCursor {
 	if h.line == nil { // the branch has changed meanwhile
-		return &hits{from: here, dir: 1}
+		return &searchCursor{from: here, dir: 1}
 	}
-	return &hits{list: h.line.list, line: h.line, from: h.line.spot, dir: 1}
+	return &searchCursor{list: h.line.list, line: h.line, from: h.line.spot, dir: 1}
 }
 
 // lookFor starts a list for a text, up to the end of a run. It returns false if the text is empty or has a problem.
-func (h *hits) lookFor(text string, run *replay.Timeline, end replay.View) bool {
+func (h *searchCursor) lookFor(text string, run *replay.Timeline, end replay.View) bool {
 	q, err := search.Parse(run, text)
 	if !q.Filter.Empty() {
 		h.list = search.NewList(q, end)
@@ -95,41 +95,41 @@ func (h *hits) lookFor(text string, run *replay.Timeline, end replay.View) bool 
 }
 
 // leaveHits undoes what the search line has shown.
-func (m *Model) leaveHits(h *hits) {
+func (m *Model) leaveHits(h *searchCursor) {
 	if began, ok := m.history().Left(); ok && h.line != nil {
 		m.returnTo(began)
 	}
 }
 
 // search goes to the next hit of a query. It calls then there, which may be nil.
-func (m *Model) search(q search.Query, then sequel) {
-	m.seek(&hits{list: search.NewList(q, m.scene.End), from: m.spotIn(q), dir: 1, then: then})
+func (m *Model) search(q search.Query, then restOfLine) {
+	m.seekHit(&searchCursor{list: search.NewList(q, m.scene.End), from: m.spotIn(q), dir: 1, then: then})
 }
 
-// next goes to the next hit of the search, or to the previous one.
-func (m *Model) next(dir int) {
-	if m.hits.list == nil {
+// nextHit goes to the next hit of the search, or to the previous one.
+func (m *Model) nextHit(dir int) {
+	if m.searchCursor.list == nil {
 		m.message.say("press / to search first")
 		return
 	}
-	q := m.hits.list.Query()
-	m.seek(&hits{list: m.listFor(q), from: m.spotIn(q), dir: dir})
+	q := m.searchCursor.list.Query()
+	m.seekHit(&searchCursor{list: m.listFor(q), from: m.spotIn(q), dir: dir})
 }
 
-// find goes to a match of view 5 that is not loaded.
-func (m *Model) find(what pane.Find) {
+// findUnloaded goes to a match of view 5 that is not loaded.
+func (m *Model) findUnloaded(what pane.FindEvent) {
 	q := search.Query{Filter: what.Filter, Literal: true}
-	if m.hits.lists(what.Filter) {
-		q = m.hits.list.Query()
+	if m.searchCursor.lists(what.Filter) {
+		q = m.searchCursor.list.Query()
 	}
-	m.seek(&hits{list: m.listFor(q), from: search.Spot{Event: what.From}, dir: what.Dir, stops: what.Stops})
+	m.seekHit(&searchCursor{list: m.listFor(q), from: search.Spot{Event: what.From}, dir: what.Dir, stops: what.Stops})
 }
 
 // listFor returns the list of a query up to the end of the run. One without a hit starts over if the run has grown, because the
 // new events may give the query another meaning.
 func (m *Model) listFor(q search.Query) *search.List {
-	l, end := m.hits.list, m.scene.End
-	if !m.hits.isFor(q) || l.Count(search.Events) == 0 && l.Events() < end.Events() {
+	l, end := m.searchCursor.list, m.scene.End
+	if !m.searchCursor.isFor(q) || l.Count(search.Events) == 0 && l.Events() < end.Events() {
 		return search.NewList(q, end)
 	}
 	l.Grow(end)
@@ -138,8 +138,8 @@ func (m *Model) listFor(q search.Query) *search.List {
 
 // spotIn is spot, but it returns the hit of a query if that is still on the screen. Its instant can have more of them.
 func (m *Model) spotIn(q search.Query) search.Spot {
-	h, here := m.hits, m.spot()
-	switch isAtHit := h.isFor(q) && h.what != "" && h.moment == m.current().Moment() && m.display.page() != pageRecap; {
+	h, here := m.searchCursor, m.spot()
+	switch isAtHit := h.isFor(q) && h.what != "" && h.moment == m.currentBranch().Moment() && m.display.page() != pageRecap; {
 	case isAtHit && h.hit.Row > 0:
 		here.Row = h.hit.Row
 	case isAtHit:
@@ -148,32 +148,32 @@ func (m *Model) spotIn(q search.Query) search.Spot {
 	return here
 }
 
-func (h *hits) isFor(q search.Query) bool {
+func (h *searchCursor) isFor(q search.Query) bool {
 	return h.list != nil && h.list.Query().Literal == q.Literal && h.list.Query().Filter.String() == q.Filter.String()
 }
 
 // lists reports whether the hits are the events of a filter.
-func (h *hits) lists(f replay.Filter) bool {
+func (h *searchCursor) lists(f replay.Filter) bool {
 	return h.list != nil && h.list.Meaning().Filter.String() == f.String()
 }
 
-func (h *hits) hasHit() bool {
+func (h *searchCursor) hasHit() bool {
 	return h.answer == search.Ahead || h.answer == search.Wrapped && !h.stops
 }
 
 // onBranch returns the same search for the branch with some end.
-func (h *hits) onBranch(end replay.View) *hits {
+func (h *searchCursor) onBranch(end replay.View) *searchCursor {
 	if h.list == nil {
-		return &hits{}
+		return &searchCursor{}
 	}
-	return &hits{list: search.NewList(h.list.Query(), end), dir: 1}
+	return &searchCursor{list: search.NewList(h.list.Query(), end), dir: 1}
 }
 
 // seeking reports whether the move still waits for its hit.
-func (h *hits) seeking() bool { return h.move.Runs() }
+func (h *searchCursor) seeking() bool { return h.move.Runs() }
 
 // begin starts the move at a moment. It takes over the part of the run that the last move has read.
-func (h *hits) begin(move *background.Task, now time.Time, at debugger.Moment, last *hits) {
+func (h *searchCursor) begin(move *background.Task, now time.Time, at debugger.Moment, last *searchCursor) {
 	h.move = move
 	h.since = now
 	h.moment = at
@@ -181,48 +181,48 @@ func (h *hits) begin(move *background.Task, now time.Time, at debugger.Moment, l
 }
 
 // add gives the list what a step has read.
-func (h *hits) add(r *search.Reading) {
+func (h *searchCursor) add(r *search.ReadJob) {
 	h.list.Add(r)
 	h.part = r.Part
 }
 
 // dropPart lets go of what the list has read last.
-func (h *hits) dropPart() { h.part = nil }
+func (h *searchCursor) dropPart() { h.part = nil }
 
 // decide ends the wait with the list's answer.
-func (h *hits) decide(hit search.Spot, answer search.Answer) {
+func (h *searchCursor) decide(hit search.Spot, answer search.NextResult) {
 	h.move.End()
 	h.hit = hit
 	h.answer = answer
 }
 
 // reach notes that the hit is on the screen, and what has happened there.
-func (h *hits) reach(at debugger.Moment, v replay.View, what string) {
+func (h *searchCursor) reach(at debugger.Moment, v replay.View, what string) {
 	h.moment = at
 	h.what = what
 	h.hasText = h.list.HasTextAt(v)
 }
 
 // fail ends the search, because the run cannot be read. Model.scan shows the error.
-func (h *hits) fail(err error) {
+func (h *searchCursor) fail(err error) {
 	h.move.End()
-	*h = hits{line: h.line, problem: err.Error(), said: err.Error()}
+	*h = searchCursor{line: h.line, problem: err.Error(), said: err.Error()}
 }
 
 // setHits replaces the move.
-func (m *Model) setHits(h *hits) {
-	m.hits.move.End()
-	m.hits = h
+func (m *Model) setHits(h *searchCursor) {
+	m.searchCursor.move.End()
+	m.searchCursor = h
 }
 
-// seek begins a move.
-func (m *Model) seek(h *hits) {
-	last := m.hits
+// seekHit begins a move.
+func (m *Model) seekHit(h *searchCursor) {
+	last := m.searchCursor
 	m.setHits(h)
 	move := m.work.Start(m.ctx, background.Rules{Hold: m.holdForHit, Stopped: m.stopSearch, Left: m.withdrawProgress})
-	h.begin(move, m.clock.Now(), m.current().Moment(), last)
+	h.begin(move, m.clock.Now(), m.currentBranch().Moment(), last)
 
-	m.pace.stop()
+	m.playback.stop()
 	m.followSearch()
 }
 
@@ -234,7 +234,7 @@ func (m *Model) stopSearch() {
 
 // withdrawProgress removes the message of a move that has ended without an answer.
 func (m *Model) withdrawProgress() {
-	if m.message.text == m.hits.said {
+	if m.message.text == m.searchCursor.said {
 		m.message.clear()
 	}
 }
@@ -243,9 +243,9 @@ func (m *Model) withdrawProgress() {
 const searchHold = time.Second
 
 // holdForHit says whether keys wait for a hit.
-func (m *Model) holdForHit() background.Hold {
-	switch took := m.clock.Now().Sub(m.hits.since); {
-	case !m.hits.seeking() || m.display.dialogs.searching() || took >= searchHold:
+func (m *Model) holdForHit() background.InputHold {
+	switch took := m.clock.Now().Sub(m.searchCursor.since); {
+	case !m.searchCursor.seeking() || m.display.dialogs.searching() || took >= searchHold:
 		return background.Free
 	case took <= busyShown:
 		return background.Brief
@@ -254,7 +254,7 @@ func (m *Model) holdForHit() background.Hold {
 }
 
 // hitUnit returns what counts as a hit. Only view 5 can show single events.
-func (m *Model) hitUnit() search.Unit {
+func (m *Model) hitUnit() search.HitUnit {
 	if m.display.view == viewEvents {
 		return search.Events
 	}
@@ -263,12 +263,12 @@ func (m *Model) hitUnit() search.Unit {
 
 // countsMatches reports whether the headline of view 5 needs the list. In a short run, that view has all matches itself.
 func (m *Model) countsMatches() bool {
-	return m.display.view == viewEvents && m.current().Whole().Long() && !m.scene.Listed().Empty()
+	return m.display.view == viewEvents && m.currentBranch().Whole().Long() && !m.scene.Listed().Empty()
 }
 
 // wantsHits reports whether the list should fill in.
 func (m *Model) wantsHits() bool {
-	h := m.hits
+	h := m.searchCursor
 	showsCount := h.hasHit() && (m.display.dialogs.searching() || h.said == m.message.text)
 	return h.list != nil && (h.seeking() || showsCount || m.countsMatches())
 }
@@ -276,7 +276,7 @@ func (m *Model) wantsHits() bool {
 // followSearch acts on what the list has found by now.
 func (m *Model) followSearch() {
 	defer m.tellHits()
-	h := m.hits
+	h := m.searchCursor
 	if !m.wantsHits() {
 		h.dropPart()
 		return
@@ -288,14 +288,14 @@ func (m *Model) followSearch() {
 		m.tryMove(h)
 	}
 	if m.holdForHit() != background.Free {
-		m.frames() // the keys must not wait for the end of a long step
+		m.requestFrames() // the keys must not wait for the end of a long step
 	}
 }
 
 // updateList gives a list what it needs besides its readings.
 func (m *Model) updateList(l *search.List) {
 	s := &m.scene
-	keepsUp := m.isFinal() || m.countsMatches() && l.IsDecided() && !m.hits.seeking()
+	keepsUp := m.isFinal() || m.countsMatches() && l.IsDecided() && !m.searchCursor.seeking()
 	if keepsUp && l.IsComplete() && l.Events() < s.End.Events() {
 		l.Grow(s.End)
 	}
@@ -317,7 +317,7 @@ func (m *Model) updateList(l *search.List) {
 }
 
 // tryMove ends a move if the list has the answer.
-func (m *Model) tryMove(h *hits) {
+func (m *Model) tryMove(h *searchCursor) {
 	hit, answer := h.list.Next(h.from, h.dir, m.hitUnit())
 	lacksEnd := m.awaitsEnd() || m.isFinal() && h.list.Events() < m.scene.End.Events()
 	if answer == search.Unknown || answer != search.Ahead && lacksEnd {
@@ -326,7 +326,7 @@ func (m *Model) tryMove(h *hits) {
 
 	h.decide(hit, answer)
 	if !h.hasHit() {
-		if hasStayed := h.moment == m.current().Moment(); hasStayed {
+		if hasStayed := h.moment == m.currentBranch().Moment(); hasStayed {
 			m.leaveHits(h)
 		}
 		return
@@ -340,10 +340,10 @@ func (m *Model) tryMove(h *hits) {
 }
 
 // isFinal reports whether the run is a recording that only grows until it is read.
-func (m *Model) isFinal() bool { return m.current().IsRecording() && !m.src.Follow }
+func (m *Model) isFinal() bool { return m.currentBranch().IsRecording() && !m.src.Follow }
 
 // showRow goes to the place of a row of the outcome.
-func (m *Model) showRow(h *hits, row search.Row) {
+func (m *Model) showRow(h *searchCursor, row search.OutcomeRow) {
 	reach := func() { m.reachHit(h, m.scene.Shown(row.Words())) }
 	if note := row.Place.Note; !note.Place.IsZero() {
 		m.goToNote(note, reach)
@@ -355,13 +355,13 @@ func (m *Model) showRow(h *hits, row search.Row) {
 }
 
 // loadEvent goes to an event. The list has often just loaded it.
-func (m *Model) loadEvent(h *hits) {
+func (m *Model) loadEvent(h *searchCursor) {
 	c, after := m.cursor(), h.hit.Event+1
 	if !c.Has(after) && h.part != nil {
 		c.Part = h.part
 	}
 	if !c.Has(after) {
-		m.take(c.Visit(debugger.LoadAt(m.current().Whole().At, after), func() { m.showEvent(h) }))
+		m.runSeek(c.Visit(debugger.LoadAt(m.currentBranch().Whole().At, after), func() { m.showEvent(h) }))
 		return
 	}
 
@@ -370,25 +370,25 @@ func (m *Model) loadEvent(h *hits) {
 }
 
 // showEvent goes to an event that is loaded.
-func (m *Model) showEvent(h *hits) {
+func (m *Model) showEvent(h *searchCursor) {
 	t, i := m.dbg.Window().Part(), h.hit.Event
 	m.display.openStop(0) // the page of a hit only depends on its moment
 	m.goToEvent(i)
 	if m.display.view != viewEvents { // the others show what an event has caused at once
 		m.jump(narrate.EndOfStep(t, i))
-		m.look()
+		m.updateScene()
 	}
 	m.display.openHit(i)
 	m.reachHit(h, search.Words(t, h.list.Meaning().Filter, i, m.hitUnit()))
 }
 
 // reachHit ends a move at its hit.
-func (m *Model) reachHit(h *hits, what string) {
-	m.look()
+func (m *Model) reachHit(h *searchCursor, what string) {
+	m.updateScene()
 	if m.scene.Subject != 0 {
 		m.keepPage()
 	}
-	h.reach(m.current().Moment(), m.scene.View, what)
+	h.reach(m.currentBranch().Moment(), m.scene.View, what)
 	m.tellHits()
 	if h.then != nil {
 		h.then()
@@ -399,11 +399,11 @@ func (m *Model) reachHit(h *hits, what string) {
 const largeMargin = 1 << 12
 
 // searchStep returns the step that the list needs next.
-func (m *Model) searchStep() pane.Step {
-	h := m.hits
+func (m *Model) searchStep() pane.ScanStep {
+	h := m.searchCursor
 	switch {
 	case !m.wantsHits():
-		return pane.Step{}
+		return pane.ScanStep{}
 	case h.list.NeedsRows():
 		return m.display.panes.times.ScanWhole(m.scene.End)
 	}
@@ -413,13 +413,13 @@ func (m *Model) searchStep() pane.Step {
 		h.dropPart()
 	}
 	if r == nil {
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
 
-	dropsPart := r.Loads && m.current().Whole().Margin() >= largeMargin
-	return pane.Step{Of: h, Loads: r.Loads, Collects: true, Run: func(ctx context.Context) func() error {
+	dropsPart := r.Loads && m.currentBranch().Whole().Margin() >= largeMargin
+	return pane.ScanStep{Of: h, Loads: r.Loads, Collects: true, Run: func(ctx context.Context) func() error {
 		if dropsPart {
-			collect()
+			collectGarbage()
 		}
 		err := r.Run(ctx)
 		return func() error {
@@ -441,13 +441,13 @@ func (m *Model) setFilter(f replay.Filter) {
 		list = search.NewList(search.Query{Filter: f, Literal: true}, m.scene.End)
 		m.message.say("lists show only " + f.String() + " (n next, N previous, esc ends)")
 	}
-	m.setHits(&hits{list: list, dir: 1})
+	m.setHits(&searchCursor{list: list, dir: 1})
 	m.showMatches()
 }
 
 // showMatches tells the panes what is searched for, and how much of it a long run has.
 func (m *Model) showMatches() {
-	s, l := &m.scene, m.hits.list
+	s, l := &m.scene, m.searchCursor.list
 	switch {
 	case l == nil:
 		s.Found = replay.Filter{}
@@ -455,9 +455,9 @@ func (m *Model) showMatches() {
 		s.Found = l.Meaning().Filter
 	}
 
-	s.Matches = pane.Matches{}
-	if m.hits.lists(s.Listed()) {
-		s.Matches = pane.Matches{
+	s.Matches = pane.MatchCount{}
+	if m.searchCursor.lists(s.Listed()) {
+		s.Matches = pane.MatchCount{
 			Found: l.Count(search.Events), Events: l.Events(), Undecided: l.Undecided(),
 			Done: l.IsComplete(), Skims: l.Meaning().Kind == search.Skimmed,
 		}

@@ -10,7 +10,7 @@ import (
 
 // openHit opens what a search has found in the event at position i. The screen is at its moment.
 func (d *display) openHit(i int) {
-	v, e := d.scene.View, d.run().Event(i)
+	v, e := d.scene.View, d.timeline().Event(i)
 	found := v.Machine(e.Machine)
 	stake, _ := facts.StakeOf(v, found)
 	if found.Known() { // on the way here, the live view may have taken the selection
@@ -24,7 +24,7 @@ func (d *display) openHit(i int) {
 		d.pick(0)
 	case election.Known():
 		d.pick(election.ID())
-	case facts.Is(found, catalog.Apply) && stake.Call.Known(): // steps only stay on the request
+	case facts.IsKind(found, catalog.Apply) && stake.Call.Known(): // steps only stay on the request
 		d.pick(stake.Call.ID())
 		d.scene.Choose(pane.Select{Machine: found.ID()})
 	default:
@@ -36,7 +36,7 @@ func (d *display) openOperation(i int, found replay.MachineView) {
 	showsCause := d.showNewTerm(i)
 	switch {
 	case showsCause:
-	case facts.Is(found, catalog.Node):
+	case facts.IsKind(found, catalog.Node):
 		d.pick(found.ID())
 	default:
 		d.showSelected()
@@ -46,7 +46,7 @@ func (d *display) openOperation(i int, found replay.MachineView) {
 // campaignAt returns the election for which a node becomes candidate or leader with an event, or the zero view.
 func campaignAt(v replay.View, e sm.Event) replay.MachineView {
 	life := v.Machine(e.Machine)
-	if !facts.Is(life, catalog.Node) || e.Type != sm.Moved {
+	if !facts.IsKind(life, catalog.Node) || e.Type != sm.Moved {
 		return replay.MachineView{}
 	}
 

@@ -12,7 +12,7 @@ import (
 
 // tellHits updates the message about a move. It never replaces another message, or one that a key has removed.
 func (m *Model) tellHits() {
-	h, g := m.hits, &m.message
+	h, g := m.searchCursor, &m.message
 	hasNews := h.seeking() || h.answer != search.Unknown || h.problem != ""
 	isReplaced := h.said != "" && h.said != g.text
 	if !hasNews || isReplaced || m.display.dialogs.searching() {
@@ -25,14 +25,14 @@ func (m *Model) tellHits() {
 }
 
 // tell shows a text as the message about the move.
-func (h *hits) tell(g *message, text string) {
+func (h *searchCursor) tell(g *userMessage, text string) {
 	g.say(text)
 	h.said = g.text
 }
 
 // aboutWrap says that the search has continued at the other end of the run, because the time then moves
 // against the key's direction.
-func (h *hits) aboutWrap() string {
+func (h *searchCursor) aboutWrap() string {
 	switch {
 	case h.answer != search.Wrapped || h.what == "":
 		return ""
@@ -47,7 +47,7 @@ const whatMax = 200
 
 // aboutHits says what the search has found. It also says what happened there, because not every event changes the picture.
 func (m *Model) aboutHits() string {
-	switch h := m.hits; {
+	switch h := m.searchCursor; {
 	case h.seeking():
 		return m.searchProgress()
 	case h.answer == search.Unknown:
@@ -66,7 +66,7 @@ func (m *Model) aboutHits() string {
 }
 
 // number is "3 of 12", or "3 of 12+" until all hits are counted, and if some events are not decided.
-func (h *hits) number(u search.Unit) string {
+func (h *searchCursor) number(u search.HitUnit) string {
 	all := human.Thousands(max(1, h.list.Count(u)))
 	if !h.list.IsComplete() || h.list.Undecided() > 0 {
 		all += "+"
@@ -79,12 +79,12 @@ func (h *hits) number(u search.Unit) string {
 }
 
 // searchedIn names what each meaning looks at.
-var searchedIn = map[search.Kind]string{search.Key: " the keys", search.Name: " the events", search.Outcome: " the outcome"}
+var searchedIn = map[search.QueryKind]string{search.Key: " the keys", search.Name: " the events", search.Outcome: " the outcome"}
 
 // searchProgress says how far a search has got, once that takes a while.
 func (m *Model) searchProgress() string {
-	l := m.hits.list
-	if m.clock.Now().Sub(m.hits.since) <= busyShown {
+	l := m.searchCursor.list
+	if m.clock.Now().Sub(m.searchCursor.since) <= busyShown {
 		return "searching…"
 	}
 
@@ -96,10 +96,10 @@ func (m *Model) searchProgress() string {
 }
 
 // scopes names all that a meaning covers.
-var scopes = map[search.Kind]string{search.Key: "this key", search.Name: "this event", search.Outcome: "the outcome"}
+var scopes = map[search.QueryKind]string{search.Key: "this key", search.Name: "this event", search.Outcome: "the outcome"}
 
 // withScope adds to a text what the search leaves out. It only offers more in quotes if that search is sure to have a hit.
-func (h *hits) withScope(text string) string {
+func (h *searchCursor) withScope(text string) string {
 	if n := h.list.Undecided(); n > 0 {
 		return strings.TrimSuffix(text, ".") + ". " + narrate.UndecidedEvents(n)
 	}
@@ -120,7 +120,7 @@ func (h *hits) withScope(text string) string {
 }
 
 // nothingFound says where a search has no hit. The screen can still have the words.
-func (h *hits) nothingFound(hasOutcome bool) string {
+func (h *searchCursor) nothingFound(hasOutcome bool) string {
 	q := h.list.Query()
 	if key, ok := search.KeyOf(q.Filter); ok {
 		return fmt.Sprintf("No write has the key %q.", key)

@@ -75,7 +75,7 @@ func TestPrintDataInThePast(t *testing.T) {
 func TestTruncationDoesNotCauseItsEntries(t *testing.T) {
 	c := newCockpit(t, readSource(t, recordedTruncation(t)), 120, 36)
 	c.keys("end")
-	c.act(pane.Subject{Machine: c.at().Nth(catalog.Truncate, 1).Effects()[0].Machine.ID()})
+	c.act(pane.OpenSubject{Machine: c.at().Nth(catalog.Truncate, 1).Effects()[0].Machine.ID()})
 	text := c.keys("i", "y").clip
 	if causes, rest, _ := strings.Cut(text, "removed by"); strings.Contains(causes, "truncate#") || !strings.Contains(rest, "truncate#") {
 		t.Errorf("the entry's explanation is\n%s", text)

@@ -23,7 +23,7 @@ import (
 // keptPage is a page of a kept place, in the cockpit's terms.
 type keptPage struct {
 	name grammar.Page
-	view view
+	view viewNumber
 	page viewPage // of view 1
 }
 
@@ -82,7 +82,7 @@ func (d *display) keptPlace() (p grammar.Place) {
 	if d.view != viewTree && s.Subject == 0 && s.View.Calls() > 0 { // else the newest request would become the subject
 		p.List = listBehindView
 	}
-	if keeper, ok := d.viewPane().(pane.Keeper); ok {
+	if keeper, ok := d.viewPane().(pane.PlaceKeeper); ok {
 		keeper.Keep(s, &p)
 	}
 	return p
@@ -98,7 +98,7 @@ func refOf(v replay.View, id sm.ID) cond.Ref {
 
 // showKept shows a kept place at the moment on the screen, which must be loaded. It says so if the run lacks one of its operations, and
 // shows the rest.
-func (m *Model) showKept(p grammar.Place, then sequel) {
+func (m *Model) showKept(p grammar.Place, then restOfLine) {
 	if p.IsZero() || m.display.derived() {
 		then()
 		return
@@ -115,11 +115,11 @@ func (m *Model) showKept(p grammar.Place, then sequel) {
 		v, _, err = window.With(ctx, v, p.Operations()...)
 		return err
 	}
-	m.await(load, func() { m.showKeptIn(v, p, then) })
+	m.awaitRead(load, func() { m.showKeptIn(v, p, then) })
 }
 
 // showKeptIn is showKept with a view in which to look up the names.
-func (m *Model) showKeptIn(v replay.View, p grammar.Place, then sequel) {
+func (m *Model) showKeptIn(v replay.View, p grammar.Place, then restOfLine) {
 	d, s := &m.display, &m.scene
 	page := keptPages[slices.IndexFunc(keptPages, func(k keptPage) bool { return k.name == p.Page })]
 	subject, via := m.operationNamed(v, p.Subject), m.operationNamed(v, p.Via)
@@ -133,15 +133,15 @@ func (m *Model) showKeptIn(v replay.View, p grammar.Place, then sequel) {
 
 	m.placed = nowhere
 	if p.IsWhole {
-		m.placed = m.current().Moment()
+		m.placed = m.currentBranch().Moment()
 	}
-	m.watch.pane.Follow()
-	d.renewPanes(m.current().Whole())
+	m.liveView.pane.Follow()
+	d.renewPanes(m.currentBranch().Whole())
 	d.showUsualLayout()
-	d.blame(false)
+	d.showCulprit(false)
 
 	to := place.Place{
-		View: int(page.view), Wish: page.wishFor(subject, p.List, s.View), Via: via, Range: pane.Range{From: p.From, To: p.To},
+		View: int(page.view), Wish: page.viewRequestFor(subject, p.List, s.View), Via: via, Range: pane.TimeRange{From: p.From, To: p.To},
 		Cursor: place.Cursor{Is: place.Given, Selected: selection},
 	}
 	m.goTo(to)
@@ -171,9 +171,9 @@ func (m *Model) operationNamed(v replay.View, name cond.Ref) sm.ID {
 	return 0
 }
 
-// wishFor returns the wish that gives the page with a subject, which may be 0.
-func (k keptPage) wishFor(subject sm.ID, list string, v replay.View) place.Wish {
-	w := place.Wish{Chosen: subject, IsCovered: k.page == pageRecap}
+// viewRequestFor returns the request that gives the page with a subject, which may be 0.
+func (k keptPage) viewRequestFor(subject sm.ID, list string, v replay.View) place.ViewRequest {
+	w := place.ViewRequest{Chosen: subject, IsCovered: k.page == pageRecap}
 	switch {
 	case k.page == pageLists, k.page == pageTree && subject != 0:
 		w.Page = place.Page(k.page)
@@ -191,7 +191,7 @@ func (d *display) renewPanes(run *window.Run) {
 	if d.files.view != nil {
 		d.panes.showFiles(d.files.view)
 	}
-	d.fit(d.run())
+	d.adaptPanes(d.timeline())
 	d.placePage()
 }
 
@@ -200,13 +200,13 @@ func (d *display) resumeKept(p grammar.Place, selection pane.Select) {
 	s := d.scene
 	hasOwnRow := p.Row.Form != 0 || p.Node != ""
 	s.Choose(pane.Select{Machine: cmp.Or(selection.Machine, s.Subject), Node: selection.Node})
-	if keeper, ok := d.viewPane().(pane.Keeper); ok {
+	if keeper, ok := d.viewPane().(pane.PlaceKeeper); ok {
 		keeper.Resume(s, p)
 	}
 	if !hasOwnRow && d.view != viewTree {
-		d.enter(regionSubject)
+		d.enterRegion(regionSubject)
 	}
 	if p.Pane != "" && !d.page().has(timeless) {
-		d.focus = region(slices.Index(keptPanes[:], p.Pane))
+		d.focus = screenRegion(slices.Index(keptPanes[:], p.Pane))
 	}
 }

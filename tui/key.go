@@ -10,38 +10,38 @@ import (
 	"raftscope/tui/internal/keys"
 )
 
-// key is a row of a table of keys: all that the cockpit, the help and the last row know about it.
-type key struct {
+// keyBinding is a row of a table of keys: all that the cockpit, the help and the last row know about it.
+type keyBinding struct {
 	keys      string // names of Bubble Tea, with blanks between them
 	short     string // for the last row; empty if it is never there
 	help      string
-	is        traits
+	is        inputTraits
 	notOnWall error // why it never works on the wall clock, or nil
 
 	// A key has one of these. If it can refuse for a reason of its own, and the last row offers it, it has ask.
-	do  handler
-	ask asker
+	do  keyHandler
+	ask intentFunc
 }
 
-// handler carries out a key.
-type handler func(*Model)
+// keyHandler carries out a key.
+type keyHandler func(*Model)
 
-// traits say when a key or a command works, and what must happen first.
-type traits uint32
+// inputTraits say when a key or a command works, and what must happen first.
+type inputTraits uint32
 
 const (
-	looks       traits = 1 << iota // it only changes the view, so the message stays
-	moves                          // it is about time, so it ends a search, and the rest of a line is for the new moment
-	steps                          // backspace does not undo it
-	ends                           // it even works while a scenario runs toward a bug
-	needsNoRun                     // it also works on the files of servers
-	stopsClock                     // on the wall clock, it only works in the past
-	setsPace                       // the same, for another reason
-	seesWrites                     // server logs do not show them
-	usesCluster                    // server logs have none
-	acts                           // it offers commands, so the user must be able to act at this moment
-	onSelected                     // the selected machine must be loaded
-	onRequest                      // it waits for a running or queued write or read, which is then selected
+	looks       inputTraits = 1 << iota // it only changes the view, so the message stays
+	moves                               // it is about time, so it ends a search, and the rest of a line is for the new moment
+	steps                               // backspace does not undo it
+	ends                                // it even works while a scenario runs toward a bug
+	needsNoRun                          // it also works on the files of servers
+	stopsClock                          // on the wall clock, it only works in the past
+	setsPace                            // the same, for another reason
+	seesWrites                          // server logs do not show them
+	usesCluster                         // server logs have none
+	acts                                // it offers commands, so the user must be able to act at this moment
+	onSelected                          // the selected machine must be loaded
+	onRequest                           // it waits for a running or queued write or read, which is then selected
 
 	// Only commands have these.
 	inBackground // the user can move meanwhile, which cancels the rest of the line
@@ -49,16 +49,16 @@ const (
 	unlisted     // it is never offered
 )
 
-func (k *key) has(some traits) bool { return k.is&some != 0 }
+func (k *keyBinding) has(some inputTraits) bool { return k.is&some != 0 }
 
 // keyTable is a section of the help.
 type keyTable struct {
 	name string
-	rows []key
+	rows []keyBinding
 }
 
 // lookUp returns the first row for a key, or nil.
-func lookUp(name string, tables ...keyTable) *key {
+func lookUp(name string, tables ...keyTable) *keyBinding {
 	for _, t := range tables {
 		for i := range t.rows {
 			if hasWord(t.rows[i].keys, name) {
@@ -80,12 +80,12 @@ func hasWord(words, word string) bool {
 }
 
 // runKey returns the row for a key that every run has, or nil.
-func runKey(name string) *key { return runKeysByName()[name] }
+func runKey(name string) *keyBinding { return runKeysByName()[name] }
 
 // runKeysByName is an index, because each frame looks up dozens of keys.
-var runKeysByName = sync.OnceValue(func() map[string]*key {
+var runKeysByName = sync.OnceValue(func() map[string]*keyBinding {
 	tables := []keyTable{timeKeys, actKeys, lookKeys, rareKeys}
-	all := map[string]*key{}
+	all := map[string]*keyBinding{}
 	for _, t := range tables {
 		for _, k := range t.rows {
 			for name := range strings.SplitSeq(k.keys, " ") {
@@ -97,8 +97,8 @@ var runKeysByName = sync.OnceValue(func() map[string]*key {
 })
 
 // only returns the table with the rows for which works is true.
-func (t keyTable) only(works func(*key) bool) keyTable {
-	return keyTable{t.name, slices.DeleteFunc(slices.Clone(t.rows), func(k key) bool { return !works(&k) })}
+func (t keyTable) only(works func(*keyBinding) bool) keyTable {
+	return keyTable{t.name, slices.DeleteFunc(slices.Clone(t.rows), func(k keyBinding) bool { return !works(&k) })}
 }
 
 // doc returns the table for the help.
@@ -111,33 +111,33 @@ func (t keyTable) doc() keys.Map {
 }
 
 // press carries out a key, or says why it does not work now.
-func (m *Model) press(k *key) {
+func (m *Model) press(k *keyBinding) {
 	if !k.has(looks) {
 		m.message.clear()
 	}
 	if k.has(moves) {
-		m.hits.move.End() // also if it stays, as at the end of the run
+		m.searchCursor.move.End() // also if it stays, as at the end of the run
 	}
 	m.intentNow(k).do()
 }
 
 // intentNow returns what a press of a key would do. Its traits come first, and then its own function.
-func (m *Model) intentNow(k *key) intent {
+func (m *Model) intentNow(k *keyBinding) keyIntent {
 	s := &m.scene
 	refusal := k.refusal(m.dbg)
 	switch {
 	case k.has(onRequest) && m.queue.delaysCall():
-		return intent{do: func() { m.do(job{idle: func() { m.press(k) }}) }}
+		return keyIntent{do: func() { m.runJob(queuedJob{idle: func() { m.press(k) }}) }}
 	case k.has(onRequest) && m.queue.busy && isCall(m.queue.job.Command):
-		return intent{do: func() { m.queue.delayKey(k) }}
+		return keyIntent{do: func() { m.queue.delayKey(k) }}
 	case m.bugView().seeking && !k.has(looks|ends):
-		return intent{refuses: true, do: nothing}
+		return keyIntent{refuses: true, do: nothing}
 	case refusal != nil:
-		return m.fails(refusal)
+		return m.errorIntent(refusal)
 	case m.display.page() == pageRecap:
 		return m.intentOnRecap(k)
 	case k.has(onSelected) && debugger.IsOlder(s.Selected, s.View.Timeline()) && !s.Machine().Known():
-		return intent{do: func() {
+		return keyIntent{do: func() {
 			m.travel(m.cursor().WithSelected(m.subjects().chosen), func() { m.intentOf(k).do() })
 		}}
 	}
@@ -145,7 +145,7 @@ func (m *Model) intentNow(k *key) intent {
 }
 
 // refusal says why the key does not work at the moment, or returns nil.
-func (k *key) refusal(d *debugger.Debugger) error {
+func (k *keyBinding) refusal(d *debugger.Debugger) error {
 	b := d.Current()
 	switch keepsRunning := b.OnWallClock() && b.AtPresent(); {
 	case b.Run().Derived() && k.has(usesCluster):

@@ -133,7 +133,7 @@ func (s *stroll) noteOpen() {
 // step checks that a step keeps the page and the cursor, wherever they exist.
 func (s *stroll) step(key string) {
 	was, truncates := s.open, s.truncation().InProgress()
-	isOnMark := key == "timeline" && s.m.current().Whole().Long() // such a mark is a jump
+	isOnMark := key == "timeline" && s.m.currentBranch().Whole().Long() // such a mark is a jump
 	now := s.input(key)
 	goesHome := key == "space" && now.page == pageLive && s.scene().Mode == pane.Live
 	if was.view == 0 || isOnMark || goesHome || key == "f" && truncates {
@@ -160,7 +160,7 @@ func (s *stroll) moveAround(key string) {
 	last, _ := s.m.history().Last()
 	takesBackJump := hasWord("backspace esc", key) && last.Way == place.Jump
 	opensSummary := was.view == viewTime || was.page == pageLists && s.scene().ListsAll
-	isMoment := was.page == pageRecap || key == "enter" && opensSummary && s.m.current().IsRecording()
+	isMoment := was.page == pageRecap || key == "enter" && opensSummary && s.m.currentBranch().IsRecording()
 	runsRemedy := key == "enter" && was.page == pageVoters && s.m.display.panes.voters.OnRemedy(s.scene())
 
 	now := s.input(key)

@@ -13,7 +13,7 @@ import (
 var filesKeys keyTable
 
 func init() {
-	filesKeys = keyTable{"files", []key{
+	filesKeys = keyTable{"files", []keyBinding{
 		{keys: "enter", ask: openInFiles,
 			help: "open a server, the entries of a range, or an entry. In a recovery: keep a server, or leave it out"},
 		{keys: "backspace", do: onView(func(v *files.View) { v.Back() }),
@@ -32,7 +32,7 @@ func init() {
 			help: "copy the selection as text. In a recovery: copy peers.json"},
 		{keys: "esc", ask: closeInFiles,
 			help: "end a search, or go back to the previous page"},
-		{keys: ":", do: prompts(""),
+		{keys: ":", do: promptHandler(""),
 			help: "type a command, like recover SERVER..."},
 		{keys: "z", do: func(m *Model) { m.display.toggleZoom() },
 			help: "hide the words at the bottom, or show them again"},
@@ -58,32 +58,32 @@ func (m *Model) onFilesKey(name string) {
 }
 
 // filesIntent returns what a key would do on the files. Its do is nil if the key is ignored.
-func (m *Model) filesIntent(name string) intent {
+func (m *Model) filesIntent(name string) keyIntent {
 	own, motion, ofRun := lookUp(name, filesKeys), pane.Motion.Verb(name), runKey(name)
 	isAboutToEnd := m.display.files.starting && name != "ctrl+c"
 	switch {
 	case isAboutToEnd:
-		return intent{refuses: true}
+		return keyIntent{refuses: true}
 	case own != nil:
 		return m.intentOf(own)
 	case motion != "":
-		return intent{do: func() { filesMotion(motion)(m) }}
+		return keyIntent{do: func() { filesMotion(motion)(m) }}
 	case ofRun == nil:
-		return intent{}
+		return keyIntent{}
 	case ofRun.has(needsNoRun):
 		return m.intentOf(ofRun)
 	}
-	return m.declines(m.display.files.noRun())
+	return m.declineIntent(m.display.files.noRun())
 }
 
-func openInFiles(m *Model) intent {
-	return intent{refuses: m.display.files.view.Opens() == "", do: func() { filesMotion(pane.Open)(m) }}
+func openInFiles(m *Model) keyIntent {
+	return keyIntent{refuses: m.display.files.view.Opens() == "", do: func() { filesMotion(pane.Open)(m) }}
 }
 
-func closeInFiles(m *Model) intent {
+func closeInFiles(m *Model) keyIntent {
 	d := &m.display
 	closes := d.files.view.Closes()
-	return intent{words: closes, refuses: closes == "" && !d.zoom, do: func() {
+	return keyIntent{words: closes, refuses: closes == "" && !d.zoom, do: func() {
 		if hasClosed := d.files.view.Close(); !hasClosed {
 			d.endZoom()
 		}
@@ -96,10 +96,10 @@ func copyInFiles(m *Model) {
 	}
 }
 
-func onView(do func(*files.View)) handler { return func(m *Model) { do(m.display.files.view) } }
+func onView(do func(*files.View)) keyHandler { return func(m *Model) { do(m.display.files.view) } }
 
-func filesMotion(v keys.Verb) handler {
-	return func(m *Model) { m.act(m.display.files.view.Do(v, &m.scene)) }
+func filesMotion(v keys.Verb) keyHandler {
+	return func(m *Model) { m.runAction(m.display.files.view.Do(v, &m.scene)) }
 }
 
 // interruptFiles quits like q, because the logs next to the files can have unsaved notes.
@@ -113,27 +113,27 @@ func interruptFiles(m *Model) {
 func searchFiles(m *Model) {
 	view := m.display.files.view
 	view.BeginSearch()
-	m.display.dialogs.open(dialog.NewSearch("a text in the contents of entries", view.Hits))
+	m.display.dialogs.open(dialog.NewSearchLine("a text in the contents of entries", view.Hits))
 }
 
 // startServers ends the cockpit for a cluster that runs from the files.
-func startServers(m *Model) intent {
+func startServers(m *Model) keyIntent {
 	start := m.src.Files.Start
 	keep, recovers := m.display.files.view.Kept()
 	switch {
 	case start == nil:
-		return m.fails(errors.New("these servers cannot be started here"))
+		return m.errorIntent(errors.New("these servers cannot be started here"))
 	case recovers && len(keep) == 0:
-		return m.fails(errors.New("no server is kept. Select one, and press enter"))
+		return m.errorIntent(errors.New("no server is kept. Select one, and press enter"))
 	}
 
-	var shown *Plan
+	var shown *RecoveryPlan
 	if recovers {
-		shown = &Plan{Keep: m.display.files.view.Named()}
+		shown = &RecoveryPlan{Keep: m.display.files.view.Named()}
 	}
-	return intent{do: func() {
+	return keyIntent{do: func() {
 		m.display.files.beginStart()
-		m.upkeep(offload(func() func() {
+		m.spawnUpkeep(offload(func() func() {
 			err := start(keep, shown)
 			return func() {
 				m.display.files.endStart()

@@ -185,7 +185,7 @@ func TestListsCoverAWholeRecording(t *testing.T) {
 	if c.at().Newest(catalog.Truncate, "").Known() {
 		t.Fatalf("the truncation is not later than the first row:\n%s", c.screen())
 	}
-	if c.presses("l l l l l l enter"); !facts.Is(c.subject(), catalog.Truncate) {
+	if c.presses("l l l l l l enter"); !facts.IsKind(c.subject(), catalog.Truncate) {
 		t.Errorf("the list of truncations leads to\n%s", c.screen())
 	}
 }

@@ -41,8 +41,8 @@ func TestEveryKindOfRun(t *testing.T) {
 					}
 
 					p := player{cockpit: c, chance: rand.New(rand.NewPCG(uint64(seed), uint64(i))), acts: kind.Simulated()}
-					p.play(":goto end")                 // a long recording of servers opens elsewhere, because its first write is far away
-					c.m.placed = c.m.current().Moment() // or summaries would differ on a return to that moment
+					p.play(":goto end")                       // a long recording of servers opens elsewhere, because its first write is far away
+					c.m.placed = c.m.currentBranch().Moment() // or summaries would differ on a return to that moment
 					for range tier.Rounds(40) {
 						s.Sees(p.play(p.pick()))
 					}

@@ -22,19 +22,19 @@ const (
 // clusterMin is the smallest height of the cluster: its header and a node.
 const clusterMin = 2
 
-// region is a part of the screen that the cursor can enter.
-type region int
+// screenRegion is a part of the screen that the cursor can enter.
+type screenRegion int
 
 const (
-	regionCluster region = iota
+	regionCluster screenRegion = iota
 	regionSubject
 	regionExplain
 	regionWords
 	regionsEnd
 )
 
-// layout is the position of everything on the screen. It only depends on the shape.
-type layout struct {
+// screenLayout is the position of everything on the screen. It only depends on the layoutInputs.
+type screenLayout struct {
 	header, timeline, keys  grid.Rect // one row each
 	cluster, subject, words grid.Rect
 	page                    grid.Rect // the text of a scenario, above the words
@@ -49,10 +49,10 @@ type layout struct {
 	earlier int // rows of the words above the present
 }
 
-// shape is everything that a layout depends on.
-type shape struct {
+// layoutInputs has everything that a layout depends on.
+type layoutInputs struct {
 	w, h     int
-	view     view
+	view     viewNumber
 	shows    viewPage
 	isTree   bool // it has the frame of layout_tree.go, and none of the next five rows
 	nodes    int
@@ -74,13 +74,13 @@ type shape struct {
 	derived  bool // it comes from server logs: the servers take the place of the cluster
 }
 
-// explains reports whether tab leads to an explanation of the view.
-func (s shape) explains() bool {
+// hasExplanation reports whether tab leads to an explanation of the view.
+func (s layoutInputs) hasExplanation() bool {
 	return s.view.hasExplanation() && !s.shows.has(explainsItself)
 }
 
 // hasCluster reports whether the cluster is above the view, if a page leaves room for it.
-func (s shape) hasCluster() bool {
+func (s layoutInputs) hasCluster() bool {
 	if s.view == viewSource && s.h < heightHuge { // it needs the rows, and lists the nodes itself
 		return false
 	}
@@ -88,7 +88,7 @@ func (s shape) hasCluster() bool {
 }
 
 // wordsHeight returns the usual number of rows for the words.
-func (s shape) wordsHeight() int {
+func (s layoutInputs) wordsHeight() int {
 	needsRows := s.view == viewSource || s.view == viewMessages && s.nodes > 3
 	switch {
 	case s.shows == pageLive: // it needs the room
@@ -106,11 +106,11 @@ func (s shape) wordsHeight() int {
 }
 
 // clusterRows returns the height that the cluster needs.
-func (s shape) clusterRows() int { return 1 + s.nodes + s.extra }
+func (s layoutInputs) clusterRows() int { return 1 + s.nodes + s.extra }
 
-// arrange returns the layout of a shape that is not too small. Blank rows give way to the rows of the cluster, and so do
+// arrange returns the layout of a screen that is not too small. Blank rows give way to the rows of the cluster, and so do
 // the words below a page.
-func arrange(s shape) layout {
+func arrange(s layoutInputs) screenLayout {
 	if s.isTree {
 		return arrangeTree(s)
 	}
@@ -130,8 +130,8 @@ func arrange(s shape) layout {
 }
 
 // arrangeWith returns a layout with or without blank rows between its parts, and words below a page.
-func arrangeWith(s shape, blanks, belowPage bool) layout {
-	var l layout
+func arrangeWith(s layoutInputs, blanks, belowPage bool) screenLayout {
+	var l screenLayout
 	rows := func(y, h int) grid.Rect { return grid.Rect{Y: y, W: s.w, H: max(0, h)} }
 	l.header, l.timeline, l.keys = rows(0, 1), rows(1, 1), rows(s.h-1, 1)
 	gap := 0
@@ -206,7 +206,7 @@ func arrangeWith(s shape, blanks, belowPage bool) layout {
 }
 
 // growHeadline gives the headline at least some rows. It takes the first ones of the view.
-func (l *layout) growHeadline(rows int) {
+func (l *screenLayout) growHeadline(rows int) {
 	more := max(0, rows-l.headline.H)
 	l.headline.H += more
 	for _, part := range [...]*grid.Rect{&l.subject, &l.explain, &l.tree} {
@@ -216,10 +216,10 @@ func (l *layout) growHeadline(rows int) {
 }
 
 // placeCrumbs gives the first row of the headline to the path to the subject.
-func (l *layout) placeCrumbs() { l.crumbs = grid.Rect{Y: l.headline.Y, W: l.headline.W, H: 1} }
+func (l *screenLayout) placeCrumbs() { l.crumbs = grid.Rect{Y: l.headline.Y, W: l.headline.W, H: 1} }
 
 // takeNotices gives some of the view's last rows to the notices. The view keeps three rows, or less in the lowest frames.
-func (l *layout) takeNotices(rows int) {
+func (l *screenLayout) takeNotices(rows int) {
 	const viewMin = 3
 	height := max(l.subject.H, l.explain.H)
 	rows = min(rows, max(height-viewMin, min(height-1, 2)))
@@ -234,7 +234,7 @@ func (l *layout) takeNotices(rows int) {
 }
 
 // takeFromWords gives the view some rows of the words, but leaves them a least number.
-func (l *layout) takeFromWords(rows, least int) {
+func (l *screenLayout) takeFromWords(rows, least int) {
 	rows = min(rows, l.words.H-least)
 	if rows <= 0 || !l.page.Empty() {
 		return
@@ -253,9 +253,9 @@ const (
 
 // divideSubject makes room for what stands next to the view. A pane only appears when those to its left have all the room
 // that they need, and until then these do not grow beyond that. So no pane is narrower in a wider window.
-func (l *layout) divideSubject(s shape) {
+func (l *screenLayout) divideSubject(s layoutInputs) {
 	beside := func(x, w int) grid.Rect { return grid.Rect{X: x + widthBetween, Y: l.subject.Y, W: w, H: l.subject.H} }
-	if opensItself := s.explains() && !s.isTree; !s.explain && !opensItself {
+	if opensItself := s.hasExplanation() && !s.isTree; !s.explain && !opensItself {
 		if s.view == viewSource && s.w >= widthHuge && !s.zoom && !s.derived {
 			l.tree = grid.Rect{Y: l.subject.Y, W: s.w / 3, H: l.subject.H}
 			l.subject = beside(l.tree.W, s.w-l.tree.W-widthBetween)
@@ -279,15 +279,15 @@ func (l *layout) divideSubject(s shape) {
 }
 
 // explainsBeside reports whether the explanation stands next to the view.
-func (l *layout) explainsBeside() bool { return !l.explain.Empty() && !l.subject.Empty() }
+func (l *screenLayout) explainsBeside() bool { return !l.explain.Empty() && !l.subject.Empty() }
 
 // region returns where a region is.
-func (l *layout) region(r region) grid.Rect {
+func (l *screenLayout) region(r screenRegion) grid.Rect {
 	return [regionsEnd]grid.Rect{l.cluster, l.subject, l.explain, l.words}[r]
 }
 
 // at returns the region at a cell.
-func (l *layout) at(x, y int) (region, bool) {
+func (l *screenLayout) at(x, y int) (screenRegion, bool) {
 	for r := range regionsEnd {
 		if l.region(r).Contains(x, y) {
 			return r, true

@@ -18,7 +18,7 @@ func TestLayout(t *testing.T) {
 						for _, nodes := range []int{1, 5, 9} {
 							for headline := 1; headline <= headlineRows; headline++ {
 								isTree := view == viewTree && headline == 1 // its frame ignores the headline
-								checkLayout(t, shape{w: w, h: h, view: view, isTree: isTree, nodes: nodes, headline: headline, page: page, zoom: zoom})
+								checkLayout(t, layoutInputs{w: w, h: h, view: view, isTree: isTree, nodes: nodes, headline: headline, page: page, zoom: zoom})
 							}
 						}
 					}
@@ -28,7 +28,7 @@ func TestLayout(t *testing.T) {
 	}
 }
 
-func checkLayout(t *testing.T, s shape) {
+func checkLayout(t *testing.T, s layoutInputs) {
 	l := arrange(s)
 	type part struct {
 		name string
@@ -80,12 +80,12 @@ func TestHeadlineStaysInOneRow(t *testing.T) {
 
 // The explanation only takes columns that the view cannot use, so no pane is narrower in a wider window.
 func TestWiderWindowNarrowsNoPane(t *testing.T) {
-	for _, view := range []view{viewTree, viewEvents} {
+	for _, view := range []viewNumber{viewTree, viewEvents} {
 		for _, full := range []int{0, 100, 117, 150} {
 			for _, quiet := range []bool{false, true} {
-				var narrow layout
+				var narrow screenLayout
 				for w := widthMin; w <= 300; w++ {
-					s := shape{w: w, h: 36, view: view, isTree: view == viewTree, nodes: 3, headline: 1, full: full, quiet: quiet}
+					s := layoutInputs{w: w, h: 36, view: view, isTree: view == viewTree, nodes: 3, headline: 1, full: full, quiet: quiet}
 					checkLayout(t, s)
 					wide := arrange(s)
 					if wide.subject.W < narrow.subject.W || wide.explain.W < narrow.explain.W {
@@ -103,7 +103,7 @@ func TestWiderWindowNarrowsNoPane(t *testing.T) {
 
 func TestWideScreenBelongsToTheTree(t *testing.T) {
 	for _, w := range []int{120, 140, 160, 200} {
-		l := arrange(shape{w: w, h: 50, view: viewTree, isTree: true, nodes: 5})
+		l := arrange(layoutInputs{w: w, h: 50, view: viewTree, isTree: true, nodes: 5})
 		if l.subject.W != w || l.cluster.W != w {
 			t.Errorf("of %d columns, the tree has %d and the board %d", w, l.subject.W, l.cluster.W)
 		}

@@ -38,7 +38,7 @@ const (
 )
 
 // frameOf begins with the smallest parts. Each then grows in turn, if that leaves the tree enough rows.
-func frameOf(s shape) treeFrame {
+func frameOf(s layoutInputs) treeFrame {
 	if f, fits := rehearsedFrame(s); fits {
 		return f
 	}
@@ -89,7 +89,7 @@ func frameOf(s shape) treeFrame {
 
 // rehearsedFrame returns the frame for a slide that has its own place. The board and the tree keep the rows that they have without a
 // slide, so that it shows what its author saw. fits is false for other screens, and if the text needs more rows than the words have.
-func rehearsedFrame(s shape) (f treeFrame, fits bool) {
+func rehearsedFrame(s layoutInputs) (f treeFrame, fits bool) {
 	if !s.isStill || s.page == 0 || s.reading {
 		return f, false
 	}
@@ -119,7 +119,7 @@ func rehearsedFrame(s shape) (f treeFrame, fits bool) {
 func foldedHeight(nodes int) int { return nodes + 3 }
 
 // leastFrame gives the tree all rows that the other parts can do without. The text of a page needs room first.
-func leastFrame(s shape) treeFrame {
+func leastFrame(s layoutInputs) treeFrame {
 	const others = fixedTop + 3 // the title, the status line and the keys
 	f := treeFrame{text: 1}
 	free := s.h - others - f.text
@@ -151,7 +151,7 @@ func leastFrame(s shape) treeFrame {
 }
 
 // arrangeTree is arrange for the pages that have a tree.
-func arrangeTree(s shape) layout {
+func arrangeTree(s layoutInputs) screenLayout {
 	f := frameOf(s)
 	y := 0
 	next := func(h int) grid.Rect {
@@ -159,7 +159,7 @@ func arrangeTree(s shape) layout {
 		return grid.Rect{Y: y - h, W: s.w, H: h}
 	}
 
-	var l layout
+	var l screenLayout
 	l.header = next(1)
 	l.timeline = next(1)
 	next(f.air)

@@ -13,7 +13,7 @@ import (
 )
 
 // legend returns the fault rules behind what the screen shows.
-func (d *display) legend() (legend latency.Legend) {
+func (d *display) legend() (legend latency.RuleLegend) {
 	s := d.scene
 	switch {
 	case d.page() == pageLive:
@@ -40,7 +40,7 @@ func narratedStep(v replay.View) int {
 	for last > t.FirstEvent() && isPassive(last) {
 		last--
 	}
-	from, _ := narrate.Bounds(t, last)
+	from, _ := narrate.StepBounds(t, last)
 	return from
 }
 

@@ -36,7 +36,7 @@ func TestLostWriteHasItsWholeLife(t *testing.T) {
 		c.matches(`n2\s+became leader`) // the line can break there
 		c.matches(`state +0 ms.*… +\d{3}`)
 		removal := c.selected()
-		if c.subject().ID() != write || !facts.Is(removal, catalog.Truncate) {
+		if c.subject().ID() != write || !facts.IsKind(removal, catalog.Truncate) {
 			t.Fatalf("the cursor is not on the write's removal:\n%s", c.screen())
 		}
 

@@ -33,14 +33,14 @@ func (m *Model) load() {
 	}
 	if m.src.Loading != nil && !m.src.Follow {
 		if size := m.src.Loading().Size; 0 < size && size <= smallRecording {
-			m.firstRead = m.work.Start(m.ctx, background.Rules{Hold: holding(background.Brief)})
+			m.firstRead = m.work.Start(m.ctx, background.Rules{Hold: constantHold(background.Brief)})
 		}
 	}
-	m.upkeep(offload(func() func() {
+	m.spawnUpkeep(offload(func() func() {
 		err := m.src.Load(m.ctx)
 		return func() { m.onLoaded(err) }
 	}))
-	m.frames()
+	m.requestFrames()
 }
 
 // onLoaded records how reading ended.
@@ -53,7 +53,7 @@ func (m *Model) onLoaded(err error) {
 	m.noteOutdated()
 	m.checkTail()
 	switch {
-	case err != nil && m.ctx.Err() == nil && m.current().Run().Events() == 0 && m.src.QuitIfEmpty:
+	case err != nil && m.ctx.Err() == nil && m.currentBranch().Run().Events() == 0 && m.src.QuitIfEmpty:
 		m.quits = true
 	case err != nil && m.ctx.Err() == nil:
 		m.loading.Err = err
@@ -63,9 +63,9 @@ func (m *Model) onLoaded(err error) {
 	}
 }
 
-// unread returns the flaws of the file behind the current branch. Until it is read to its end, the screen says that it is loading.
-func (m *Model) unread() (read omission.Input) {
-	b := m.current()
+// inputFlaws returns the flaws of the file behind the current branch. Until it is read to its end, the screen says that it is loading.
+func (m *Model) inputFlaws() (read omission.Input) {
+	b := m.currentBranch()
 	if !b.IsRecording() || m.dbg.Reading() {
 		return read
 	}
@@ -84,21 +84,21 @@ func damaged(reasons []string) error {
 
 // findOpening moves a new recording to where it opens, unless the user has already moved. Server logs open at their findings.
 func (m *Model) findOpening() {
-	b := m.current()
+	b := m.currentBranch()
 	switch d := &m.display; {
 	case b.Run().Events() == 0:
 	case m.src.OpenOn != nil && !d.derived():
 		if !m.dbg.Reading() {
 			m.opening = false
 			m.travel(m.cursor().ToPlace(*m.src.OpenOn), func() {
-				m.placed = m.current().Moment()
+				m.placed = m.currentBranch().Moment()
 				m.message.say(m.src.Notice)
 			})
 		}
 	case m.src.OpenAt != nil && !d.derived():
 		if at := *m.src.OpenAt; !m.dbg.Reading() || b.Run().Now() > at {
 			m.opening = false
-			m.take(m.cursor().ToTime(at))
+			m.runSeek(m.cursor().ToTime(at))
 		}
 	case !d.derived():
 		t, final := m.cursor().Opening()

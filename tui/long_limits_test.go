@@ -51,7 +51,7 @@ func TestMainListOfALongRunSaysWhichTimeItCovers(t *testing.T) {
 func TestCutTreeSaysSo(t *testing.T) {
 	tier.Slow(t)
 	c := longCockpit(t, slowRun(t)).keys("end")
-	c.act(pane.Visit{Machine: slowRun(t).View().Exec(5).ID()})
+	c.act(pane.VisitSubject{Machine: slowRun(t).View().Exec(5).ID()})
 	c.settle()
 	c.keys("end")
 	c.hides("operations of this tree are loaded")

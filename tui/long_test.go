@@ -154,7 +154,7 @@ func TestLongRunAnswersKeysLikeAWholeOne(t *testing.T) {
 			if got, want := long.where(), short.where(); got != want {
 				t.Fatalf("seed %d, %q: %s, expected %s\n%s", seed, press, got, want, differingRows(long.screen(), short.screen()))
 			}
-			parts[window.Own(long.at().Timeline())] = true
+			parts[window.ExactFrom(long.at().Timeline())] = true
 			old := debugger.IsOlder(long.scene().Subject, long.at().Timeline())
 			if got, want := long.sameEverywhere(old), short.sameEverywhere(old); got != "" && got != want {
 				t.Errorf("seed %d, %q, %s:\n%s", seed, press, long.where(), differingRows(got, want))

@@ -50,8 +50,8 @@ func boundTwice(maps ...keys.Map) (twice string) {
 
 // paneAt is the position of a pane. The view matters only for the subject.
 type paneAt struct {
-	region region
-	view   view
+	region screenRegion
+	view   viewNumber
 }
 
 // allPanes returns all panes that the cursor can enter.

@@ -9,8 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// describe returns conditions that hold for a node, or else for a machine.
-func describe(v replay.View, node string, w replay.MachineView) (all []string) {
+// conditionsFor returns conditions that hold for a node, or else for a machine.
+func conditionsFor(v replay.View, node string, w replay.MachineView) (all []string) {
 	add := func(format string, args ...any) {
 		text := fmt.Sprintf(format, args...)
 		if c, err := cond.Parse(1, text, v.Timeline().Scope()); err == nil && v.Holds(c) {

@@ -14,9 +14,9 @@ import (
 )
 
 // lineOrChoice runs a line, once the user has chosen a meaning for each of its commands that has two.
-func (m *Model) lineOrChoice(a pane.Command) {
+func (m *Model) lineOrChoice(a pane.RunCommand) {
 	if m.dbg.CanAct() != nil { // every second meaning acts
-		m.enter(a.Line, a.Picked)
+		m.runEnteredLine(a.Line, a.Picked)
 		return
 	}
 	all, _ := m.parser().Line(1, a.Line)
@@ -35,21 +35,21 @@ func (m *Model) lineOrChoice(a pane.Command) {
 		m.display.dialogs.open(meaningsMenu(a.Line, c.Position().Column, resolve.Line(usual), other))
 		return
 	}
-	m.enter(a.Line, a.Picked)
+	m.runEnteredLine(a.Line, a.Picked)
 }
 
 // meaningsMenu offers both meanings of the command at a column of a line.
 func meaningsMenu(line string, column int, usual string, other resolve.Meaning) *dialog.Menu {
 	runes, spans := []rune(line), prompt.SplitLine(line)
 	span := spans[max(0, slices.IndexFunc(spans, func(s prompt.CommandSpan) bool { return column <= s.To }))]
-	item := func(key, label, line, effect string) dialog.Item {
-		action := pane.Command{Line: line, Chosen: column}
-		return dialog.Item{Key: key, Label: grid.Clean(label), Command: grid.Clean(line), Effect: effect, Action: action}
+	item := func(key, label, line, effect string) dialog.MenuItem {
+		action := pane.RunCommand{Line: line, Chosen: column}
+		return dialog.MenuItem{Key: key, Label: grid.Clean(label), Command: grid.Clean(line), Effect: effect, Action: action}
 	}
 	replaced := string(runes[:span.Words[0].From]) + other.Line + " " + string(runes[span.To:])
-	return dialog.NewMenu(dialog.Page{
+	return dialog.NewMenu(dialog.MenuPage{
 		Title: "Which one do you mean?",
-		Columns: []dialog.Column{{Items: []dialog.Item{
+		Columns: []dialog.MenuColumn{{Items: []dialog.MenuItem{
 			item("1", usual, line, other.Usual),
 			item("2", other.Line, strings.TrimSpace(replaced), "Choose this to "+other.Purpose+"."),
 		}}},

@@ -21,7 +21,7 @@ func (u *memoryUse) check(now time.Time) {
 }
 
 // warning says what is full, or how much memory the run takes if that is more than is left. Else it is empty.
-func (u *memoryUse) warning(last debugger.Report) string {
+func (u *memoryUse) warning(last debugger.ClusterReport) string {
 	switch {
 	case last.DiskFull():
 		return "the past is not on disk"

@@ -91,7 +91,7 @@ func (c *cockpit) rowOfMenu() (sort, node string) {
 		return "message", to
 	case facts.IsDisk(m):
 		return "disk", m.Node()
-	case facts.Is(m, catalog.Exec):
+	case facts.IsKind(m, catalog.Exec):
 		return "write", m.Node()
 	default:
 		return "other", m.Node()
@@ -115,7 +115,7 @@ func (c *cockpit) checkMenu(menu dialog.Menu, sort, want string) {
 
 	for _, letter := range "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ" {
 		pressed := menu
-		command, runs := pressed.Key(string(letter), string(letter)).Action.(pane.Command)
+		command, runs := pressed.Key(string(letter), string(letter)).Action.(pane.RunCommand)
 		if addsNode := letter == 'I'; !runs || addsNode {
 			continue
 		}

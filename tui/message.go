@@ -11,10 +11,10 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// message is a text for the user. It stays while the user only looks around, and ends with
+// userMessage is a text for the user. It stays while the user only looks around, and ends with
 // the next key that does something.
-type message struct {
-	clock clock // required
+type userMessage struct {
+	clock realClock // required
 
 	text  string
 	err   error // what the text tells of, or nil
@@ -34,7 +34,7 @@ type message struct {
 const messageShown = time.Second
 
 // say shows a text, unless it is empty.
-func (g *message) say(text string) {
+func (g *userMessage) say(text string) {
 	if text != "" {
 		g.text, g.bad, g.busy, g.since = oneLine(human.Advice(text)), false, false, g.clock.Now()
 		g.unhealed = false
@@ -43,13 +43,13 @@ func (g *message) say(text string) {
 }
 
 // sayWhileBusy shows a text that ends with the running command.
-func (g *message) sayWhileBusy(text string) {
+func (g *userMessage) sayWhileBusy(text string) {
 	g.say(text)
 	g.busy = true
 }
 
 // fail shows an error. It returns false if that is nil.
-func (g *message) fail(err error) bool {
+func (g *userMessage) fail(err error) bool {
 	if err != nil {
 		g.say(errorText(err))
 		g.err = err
@@ -59,33 +59,33 @@ func (g *message) fail(err error) bool {
 }
 
 // failWhileBusy shows an error that ends with the running command.
-func (g *message) failWhileBusy(err error) {
+func (g *userMessage) failWhileBusy(err error) {
 	g.fail(err)
 	g.busy = true
 }
 
 // sayUnhealed shows which faults heal has left, unless that text is empty.
-func (g *message) sayUnhealed(text string) {
+func (g *userMessage) sayUnhealed(text string) {
 	g.say(text)
 	g.unhealed = text != ""
 }
 
 // fillIn shows a text as it is, where there would be no message.
-func (g *message) fillIn(text string) { g.text = text }
+func (g *userMessage) fillIn(text string) { g.text = text }
 
 // hold shows an error before any other text, until the user presses a key or clicks. It ignores nil. What the cockpit says as it
 // opens would replace an ordinary message before anybody has read it.
-func (g *message) hold(err error) {
+func (g *userMessage) hold(err error) {
 	if err != nil {
 		g.held = oneLine(err.Error())
 	}
 }
 
 // release ends what hold shows.
-func (g *message) release() { g.held = "" }
+func (g *userMessage) release() { g.held = "" }
 
 // withHeld returns the message as it is shown.
-func (g *message) withHeld() message {
+func (g *userMessage) withHeld() userMessage {
 	shown := *g
 	if g.held != "" {
 		shown.text = strings.TrimSuffix(g.held+"; "+g.text, "; ")
@@ -94,34 +94,34 @@ func (g *message) withHeld() message {
 	return shown
 }
 
-func (g *message) clear() {
+func (g *userMessage) clear() {
 	g.text, g.bad, g.busy = "", false, false
 	g.unhealed = false
 	g.err = nil
 }
 
 // keepFor lets the message stay for a time, instead of messageShown.
-func (g *message) keepFor(d time.Duration) { g.since = g.clock.Now().Add(d - messageShown) }
+func (g *userMessage) keepFor(d time.Duration) { g.since = g.clock.Now().Add(d - messageShown) }
 
 // expire removes a message that has been there long enough.
-func (g *message) expire() {
+func (g *userMessage) expire() {
 	if g.clock.Now().Sub(g.since) > messageShown {
 		g.clear()
 	}
 }
 
 // jobEnded removes the message that a command is still running.
-func (g *message) jobEnded() {
+func (g *userMessage) jobEnded() {
 	if g.busy {
 		g.clear()
 	}
 }
 
-// key notes that a key is pressed. A warning is only for the next key.
-func (g *message) key() { g.warned, g.warning = g.warning, "" }
+// onKey notes that a key is pressed. A warning is only for the next key.
+func (g *userMessage) onKey() { g.warned, g.warning = g.warning, "" }
 
-// insists reports whether the last key has shown a warning. If not, it shows the warning.
-func (g *message) insists(text string) bool {
+// confirmWarning reports whether the last key has shown a warning. If not, it shows the warning.
+func (g *userMessage) confirmWarning(text string) bool {
 	if g.warned != text && g.warning != text {
 		g.warning = text
 		g.say(text)
@@ -131,7 +131,7 @@ func (g *message) insists(text string) bool {
 }
 
 // lines returns the message as it is drawn on a screen.
-func (g *message) lines(screen grid.Rect) []string {
+func (g *userMessage) lines(screen grid.Rect) []string {
 	if g.text == "" {
 		return nil
 	}
@@ -150,7 +150,7 @@ func firstWord(text string) string {
 // seekText returns what a seek says, and which key helps. The debugger knows no keys.
 func seekText(t debugger.Seek) string { return t.Say + obstacleHints[t.Obstacle] }
 
-var obstacleHints = map[debugger.Obstacle]string{
+var obstacleHints = map[debugger.SeekObstacle]string{
 	debugger.AtPresent:         ": s steps",
 	debugger.NodeNeverFinishes: ". Press S to run until it changes",
 	debugger.AlreadyFinished:   ". Press s to see what follows",

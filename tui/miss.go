@@ -10,7 +10,7 @@ import (
 )
 
 // missText says that what a key has waited for does not come, and what to do.
-func (m *Model) missText(wait debugger.Wait, miss debugger.Miss) string {
+func (m *Model) missText(wait debugger.KeyWait, miss debugger.MissedWait) string {
 	end := m.scene.End
 	text := wait.Late + " within " + human.Lasting(miss.Within)
 	if miss.Stays {

@@ -23,11 +23,11 @@ type Model struct {
 	src Source
 	opt Options
 
-	clock clock
+	clock realClock
 
 	dbg      *debugger.Debugger
-	branches branches
-	shown    *branch // the one that the scene is about. After a switch, it is the old one until the next look
+	branches branchStates
+	shown    *branchState // the one that the scene is about. After a switch, it is the old one until the next updateScene
 
 	talk *walk.Walk // through the notes, while one of them is the slide on the screen; else nil
 
@@ -35,33 +35,33 @@ type Model struct {
 	display display
 	changed lastChange
 
-	bug      bugPlace
-	work     background.Owner[askedFor]
-	queue    queue
-	pace     pace
-	watch    watch
-	tail     tail
-	peeking  peeking
-	timers   timerReader
-	paging   paging
-	scans    scans
-	hits     *hits
-	entered  *prompt.History // lines of the prompt
-	settings settings
-	message  message
-	clicked  clicked
-	stats    stats
-	memory   memoryUse
-	loading  load.Progress
-	spawned  tea.Cmd // see spawn
-	ticking  bool    // a frame tick is pending
-	failure  error   // a panic that ends the cockpit
-	quits    bool
-	opening  bool            // move to the first leader of a recording once it is loaded
-	placed   debugger.Moment // the moment of a recording that the cockpit chose, and not the user
+	bug          bugPlace
+	work         background.Owner[requestOrigin]
+	queue        jobQueue
+	playback     playback
+	liveView     liveView
+	followState  followState
+	sourceQuery  sourceQuery
+	timers       timerReader
+	windowLoader windowLoader
+	scans        backgroundScans
+	searchCursor *searchCursor
+	entered      *prompt.History // lines of the prompt
+	settings     userSettings
+	message      userMessage
+	lastClick    lastClick
+	stats        frameStats
+	memory       memoryUse
+	loading      load.Progress
+	spawned      tea.Cmd // see spawn
+	ticking      bool    // a frame tick is pending
+	failure      error   // a panic that ends the cockpit
+	quits        bool
+	opening      bool            // move to the first leader of a recording once it is loaded
+	placed       debugger.Moment // the moment of a recording that the cockpit chose, and not the user
 
-	typed     []tea.Msg      // see typeAhead
-	checked   debugger.Saved // the result of the last check
+	typed     []tea.Msg           // see typeAhead
+	checked   debugger.SaveStatus // the result of the last check
 	unloading *background.Task
 	firstRead *background.Task // runs while keys wait for a small recording
 }
@@ -74,36 +74,36 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		src.Timeline = replay.NewTimeline()
 	}
 	m := &Model{
-		ctx: ctx, src: src, opt: opt, hits: &hits{},
+		ctx: ctx, src: src, opt: opt, searchCursor: &searchCursor{},
 
-		clock:   opt.clock,
-		scene:   pane.Scene{RealTime: opt.clock.Now},
-		queue:   queue{clock: opt.clock},
-		timers:  timerReader{clock: opt.clock},
-		pace:    pace{speeds: firstSpeeds()},
-		message: message{clock: opt.clock},
-		stats:   stats{clock: opt.clock},
+		clock:    opt.clock,
+		scene:    pane.Scene{RealTime: opt.clock.Now},
+		queue:    jobQueue{clock: opt.clock},
+		timers:   timerReader{clock: opt.clock},
+		playback: playback{speedSettings: firstSpeeds()},
+		message:  userMessage{clock: opt.clock},
+		stats:    frameStats{clock: opt.clock},
 	}
-	m.scene.Pages = &pane.Pages{UsesBolt: app.UsesBolt}
+	m.scene.Pages = &pane.TransactionFinder{UsesBolt: app.UsesBolt}
 	context.AfterFunc(ctx, m.scene.Pages.Close)
 	if src.Lesson != nil {
 		src.Scenario = src.Lesson.File
 	}
-	m.dbg, m.branches = debugger.New(src.Config), branches{}
+	m.dbg, m.branches = debugger.New(src.Config), branchStates{}
 	m.src.Timeline, m.src.Resumed, m.src.Saved = nil, nil, debugger.Restoration{} // a long run replaces its timelines
 	m.shown = m.branch()
-	m.paging = newPaging(opt.clock, m.dbg.Window())
+	m.windowLoader = newPaging(opt.clock, m.dbg.Window())
 	m.loading.Complete = src.Load == nil
 	if src.Load != nil {
 		m.dbg.StartReading()
 	}
-	m.display = newDisplay(&m.scene, m.subjects(), m.watch.view(), opt)
+	m.display = newDisplay(&m.scene, m.subjects(), m.liveView.view(), opt)
 	entered, err := prompt.Open(opt.History)
 	m.entered = entered
 	if src.Files != nil {
 		m.display.showFiles(src.Files, alone)
 	}
-	m.message.hold(errors.Join(m.settings.read(opt.Settings, &m.display, &m.pace), err))
+	m.message.hold(errors.Join(m.settings.read(opt.Settings, &m.display, &m.playback), err))
 	if src.Lesson != nil {
 		m.branch().beginWalk(walk.New(src.Lesson, src.Name, &m.src.Course, src.Timeline.Events()))
 	} else {
@@ -112,7 +112,7 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	if src.Cover != nil {
 		m.display.dialogs.open(src.Cover)
 	}
-	b := m.current()
+	b := m.currentBranch()
 	if b.IsRecording() {
 		m.opening = !src.Follow || src.OpenAt != nil
 		if src.opensOnRecap() {
@@ -121,10 +121,10 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 	} else {
 		m.subjects().openCluster(b.Run().Events())
 	}
-	m.look()
-	m.display.enter(regionSubject)
+	m.updateScene()
+	m.display.enterRegion(regionSubject)
 	if src.OpenTo > 0 && src.OpenAt != nil && !m.display.derived() {
-		m.openInRange(pane.Range{From: *src.OpenAt, To: src.OpenTo})
+		m.openInRange(pane.TimeRange{From: *src.OpenAt, To: src.OpenTo})
 	}
 	m.message.say(src.Notice)
 	if src.Servers != nil {
@@ -134,8 +134,8 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 		m.clusterEnded()
 	}
 	m.restore()
-	m.look()
-	m.keep()
+	m.updateScene()
+	m.autosave()
 	return m
 }
 
@@ -143,26 +143,26 @@ func New(ctx context.Context, src Source, opt Options) *Model {
 func (m *Model) Init() tea.Cmd {
 	m.load()
 	m.resumeCluster()
-	m.play(m.walk(), m.walk().Start()...)
+	m.runWalkActions(m.walk(), m.walk().Start()...)
 	m.seekBug()
-	m.page()
+	m.loadWindows()
 	m.spawn(tea.RequestBackgroundColor)
-	if m.current().OnWallClock() {
-		m.frames()
+	if m.currentBranch().OnWallClock() {
+		m.requestFrames()
 	}
 	return m.takeSpawned()
 }
 
-// look updates the scene from the debugger, also after a switch of branches. Until the moment is loaded, the scene keeps
+// updateScene updates the scene from the debugger, also after a switch of branches. Until the moment is loaded, the scene keeps
 // the last one.
-func (m *Model) look() {
+func (m *Model) updateScene() {
 	m.followBranch()
 
 	s, window := &m.scene, m.dbg.Window()
 	before := s.View.Events()
-	b := m.current()
+	b := m.currentBranch()
 	loaded := window.Look()
-	m.display.fit(b.Run())
+	m.display.adaptPanes(b.Run())
 	if loaded && m.opening {
 		m.findOpening()
 		loaded = window.Look()
@@ -172,7 +172,7 @@ func (m *Model) look() {
 	s.View, s.Last, s.End, s.Outline = views.At, views.Last, views.End, views.Outline
 	m.markLesson()
 	s.Refused, s.Notes, s.Fork = b.Refusals(), b.Notes(), b.ForkPoint()
-	s.Unread = m.unread().Omissions()
+	s.Unread = m.inputFlaws().Omissions()
 	s.Reading, s.Follows = m.dbg.Reading(), m.src.Follow
 	s.Scanned = m.scans.delivered
 	switch {
@@ -199,15 +199,15 @@ func (m *Model) look() {
 		m.display.followStory()
 	}
 	m.coverLists()
-	m.follow()
+	m.followSubject()
 	m.followTruncation()
 	m.foldLessonPages()
 	m.noteQuestion()
-	m.display.placeFigure(m.stage())
+	m.display.placeFigure(m.walkState())
 	m.display.offerCulprit(m.bugView(), m.src.Diff)
-	m.timers.permit(m.display.presents, m.current().OnlyRead())
+	m.timers.permit(m.display.presents, m.currentBranch().OnlyRead())
 	m.timers.follow(s, m.showsHeartbeats())
 	if m.display.view == viewMessages && m.display.focus == regionSubject && s.View.Events() != before {
-		m.display.enter(regionSubject) // its cursor stays on the moment shown
+		m.display.enterRegion(regionSubject) // its cursor stays on the moment shown
 	}
 }

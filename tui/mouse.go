@@ -22,20 +22,20 @@ func (m *Model) onClick(at tea.Mouse) {
 		return
 	}
 
-	again := at == m.clicked.at && m.clock.Now().Sub(m.clicked.when) < doubleClick
+	again := at == m.lastClick.at && m.clock.Now().Sub(m.lastClick.when) < doubleClick
 	switch {
 	case m.display.layout.keys.Contains(at.X, at.Y):
 		m.clickKey(at, again)
 	case again:
-		m.clicked.clickAgain()
+		m.lastClick.clickAgain()
 	default:
-		m.clicked.begin(at, m.clock.Now(), "")
+		m.lastClick.begin(at, m.clock.Now(), "")
 		m.clickFirst(at)
 	}
 }
 
 // clickAgain handles the second click of a double click. A third one does nothing.
-func (c *clicked) clickAgain() {
+func (c *lastClick) clickAgain() {
 	second := c.second
 	c.second = nil
 	if second != nil {
@@ -56,8 +56,8 @@ func (m *Model) clickFirst(at tea.Mouse) {
 	case m.display.onFiles() && (l.timeline.Contains(at.X, at.Y) || l.words.Contains(at.X, at.Y)):
 		return
 	case l.timeline.Contains(at.X, at.Y):
-		m.clicked.beginDrag()
-		m.clicked.onSecond(m.clicked.beginDrag)
+		m.lastClick.beginDrag()
+		m.lastClick.onSecond(m.lastClick.beginDrag)
 		m.dragTo(at.X)
 		return
 	case l.header.Contains(at.X, at.Y):
@@ -73,12 +73,12 @@ func (m *Model) clickFirst(at tea.Mouse) {
 		return
 	case l.tree.Contains(at.X, at.Y):
 		action, _ := m.display.subjectPane().Click(at.X, at.Y-l.tree.Y, &m.scene) // the cursor stays in the source
-		m.act(action)
+		m.runAction(action)
 		return
 	case l.page.Contains(at.X, at.Y):
 		st := m.status()
-		if choice, ok := m.display.sheet(st).ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
-			m.play(m.walk(), st.stage.Pick(choice))
+		if choice, ok := m.display.lessonPageLayout(st).ChoiceAt(at.X, at.Y-l.page.Y, l.page.H); ok {
+			m.runWalkActions(m.walk(), st.stage.Pick(choice))
 		}
 		return
 	}
@@ -95,16 +95,16 @@ func (m *Model) clickFirst(at tea.Mouse) {
 }
 
 // clickPane moves the cursor into a region, and passes a click to its pane.
-func (m *Model) clickPane(at tea.Mouse, r region) {
+func (m *Model) clickPane(at tea.Mouse, r screenRegion) {
 	wasOnRecap := m.display.page() == pageRecap
 	wasElsewhere := m.display.focus != r
 	m.display.focusOn(r)
 
 	hit, in := m.display.focused(), m.display.layout.region(r)
 	action, canOpen := hit.Click(at.X-in.X, at.Y-in.Y, &m.scene)
-	m.act(action)
+	m.runAction(action)
 	if action == nil && wasElsewhere { // it has hit no row, but keys must act on the one that is marked now
-		m.display.enter(r)
+		m.display.enterRegion(r)
 	}
 
 	_, hasMovedClock := action.(pane.GoToTime)
@@ -112,7 +112,7 @@ func (m *Model) clickPane(at tea.Mouse, r region) {
 	case at.Button == tea.MouseRight && !m.display.onFiles() && !wasOnRecap && !hasMovedClock:
 		m.press(runKey("x"))
 	case at.Button == tea.MouseLeft && canOpen:
-		m.clicked.onSecond(func() { m.openClicked(hit, action) })
+		m.lastClick.onSecond(func() { m.openClicked(hit, action) })
 	}
 }
 
@@ -131,20 +131,20 @@ func (m *Model) openClicked(hit pane.Pane, first pane.Action) {
 // clickDialog passes a click to the uppermost dialog.
 func (m *Model) clickDialog(top dialog.Dialog, at tea.Mouse) {
 	r := top.Click(at.X, at.Y)
-	m.result(r)
+	m.onDialogResult(r)
 	if !r.Marked {
 		return
 	}
 
-	m.clicked.onSecond(func() {
+	m.lastClick.onSecond(func() {
 		if m.display.dialogs.top() == top {
-			m.result(top.(dialog.Opener).Open())
+			m.onDialogResult(top.(dialog.Opener).Open())
 		}
 	})
 }
 
-// clicked is the last click.
-type clicked struct {
+// lastClick is the last click.
+type lastClick struct {
 	at     tea.Mouse
 	when   time.Time
 	second func() // what a second click does; nil: nothing
@@ -154,19 +154,19 @@ type clicked struct {
 }
 
 // begin notes a new click. key is the one that it presses in the last row, or empty.
-func (c *clicked) begin(at tea.Mouse, now time.Time, key string) {
-	*c = clicked{at: at, when: now, key: key}
+func (c *lastClick) begin(at tea.Mouse, now time.Time, key string) {
+	*c = lastClick{at: at, when: now, key: key}
 }
 
 // onSecond says what happens if the click becomes a double click.
-func (c *clicked) onSecond(do func()) { c.second = do }
+func (c *lastClick) onSecond(do func()) { c.second = do }
 
-func (c *clicked) beginDrag()        { c.drags = true }
-func (c *clicked) dragTo(column int) { c.column = column }
-func (c *clicked) endDrag()          { c.drags = false }
+func (c *lastClick) beginDrag()        { c.drags = true }
+func (c *lastClick) dragTo(column int) { c.column = column }
+func (c *lastClick) endDrag()          { c.drags = false }
 
 // interrupt makes the next click a first one, because other input has come in between.
-func (c *clicked) interrupt() { c.at = tea.Mouse{} }
+func (c *lastClick) interrupt() { c.at = tea.Mouse{} }
 
 // onDrag moves through the run while you drag from the timeline. The mouse may leave its row.
 func (m *Model) onDrag(at tea.Mouse) {
@@ -179,20 +179,20 @@ func (m *Model) onDrag(at tea.Mouse) {
 
 // onRelease ends a drag where the mouse is, because calm may have dropped its last motions.
 func (m *Model) onRelease(at tea.Mouse) {
-	if m.drags() && at.X != m.clicked.column {
+	if m.drags() && at.X != m.lastClick.column {
 		m.dragTo(at.X)
 	}
-	m.clicked.endDrag()
+	m.lastClick.endDrag()
 }
 
 func (m *Model) drags() bool {
-	return m.clicked.drags && m.display.dialogs.top() == nil && !m.display.onFiles()
+	return m.lastClick.drags && m.display.dialogs.top() == nil && !m.display.onFiles()
 }
 
 func (m *Model) dragTo(column int) {
-	m.clicked.dragTo(column)
+	m.lastClick.dragTo(column)
 	m.history().Step()
-	m.act(m.display.panes.timeline.Click(column))
+	m.runAction(m.display.panes.timeline.Click(column))
 }
 
 // wheelLines is the number of lines per turn of the wheel.
@@ -210,11 +210,11 @@ func (m *Model) onWheel(at tea.Mouse) {
 	case d.dialogs.top() != nil:
 		d.dialogs.top().Wheel(lines)
 	case d.onFiles():
-		m.act(d.files.view.Wheel(lines, &m.scene))
+		m.runAction(d.files.view.Wheel(lines, &m.scene))
 	case d.layout.timeline.Contains(at.X, at.Y):
 		m.press(runKey(hop))
 	case inRegion && !d.tooSmall():
-		m.act(d.paneIn(r).Wheel(lines, &m.scene))
+		m.runAction(d.paneIn(r).Wheel(lines, &m.scene))
 	}
 }
 
@@ -222,8 +222,8 @@ func (m *Model) onWheel(at tea.Mouse) {
 // frame, and keys would have to wait.
 const mouseEvery = 16 * time.Millisecond
 
-// calm drops mouse events that come too soon after the last one.
-func calm(c clock) func(tea.Model, tea.Msg) tea.Msg {
+// throttleMouse drops mouse events that come too soon after the last one.
+func throttleMouse(c realClock) func(tea.Model, tea.Msg) tea.Msg {
 	var moved, turned time.Time
 	return func(_ tea.Model, msg tea.Msg) tea.Msg {
 		var last *time.Time

@@ -21,7 +21,7 @@ func TestValueEndsTheHeadline(t *testing.T) {
 		{"set x 1 waited for the disk of n2.", "ok", 2},
 		{"set x 1 waited for the main goroutine of n2, which was busy.", "error: leadership lost while committing log", 4},
 	} {
-		h := headline{side: "client", below: []string{"Stuck: n3."}}
+		h := viewHeadline{side: "client", below: []string{"Stuck: n3."}}
 		if !h.endWithValue(test.text, test.value, 38, headlineRows, true) {
 			t.Fatalf("no room for %q", test.value)
 		}

@@ -19,9 +19,9 @@ import (
 const noNotes = "there are no notes. Press M to put one on this moment"
 
 // notesCommand lists the notes, or goes to one, or changes it.
-func notesCommand(m *Model, c prompt.Notes, then sequel) {
+func notesCommand(m *Model, c prompt.NotesArgs, then restOfLine) {
 	all := m.dbg.Notes()
-	list, listed := m.display.dialogs.top().(*dialog.Notes)
+	list, listed := m.display.dialogs.top().(*dialog.NoteList)
 	switch {
 	case len(all) == 0:
 		m.message.say(noNotes)
@@ -29,7 +29,7 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) {
 		m.message.fail(fmt.Errorf("there is no note %d, the last one is %d", c.Number, len(all)))
 		return
 	case c.Number == 0:
-		m.display.dialogs.open(dialog.NewNotes(noteRowsOf(m.dbg), max(0, len(all.Until(notes.MomentOf(m.scene.View)))-1)))
+		m.display.dialogs.open(dialog.NewNoteList(noteRowsOf(m.dbg), max(0, len(all.Until(notes.MomentOf(m.scene.View)))-1)))
 	case !c.Delete && c.Text == "":
 		m.goToNote(all[c.Number-1], then)
 		return
@@ -48,13 +48,13 @@ func notesCommand(m *Model, c prompt.Notes, then sequel) {
 // editNote gives a note another text, or deletes it if that is empty. A talk follows.
 func (m *Model) editNote(note notes.Note, text string) error {
 	b := m.branch()
-	number := slices.Index(m.current().Notes(), b.lastNote)
+	number := slices.Index(m.currentBranch().Notes(), b.lastNote)
 	if err := m.dbg.EditNote(note, text); err != nil {
 		return err
 	}
 	b.followEdit(note, text)
 
-	noted, presents := m.current().Notes(), m.talk != nil
+	noted, presents := m.currentBranch().Notes(), m.talk != nil
 	m.talk = nil
 	switch {
 	case !presents || len(noted) == 0:
@@ -68,7 +68,7 @@ func (m *Model) editNote(note notes.Note, text string) error {
 
 // addNote puts a note on a moment, with the page that is on the screen.
 func (m *Model) addNote(text string, at replay.View) (notes.Note, error) {
-	m.look()
+	m.updateScene()
 	m.followCursor() // an earlier command of the line may have left the selection behind
 	note, err := m.dbg.AddNote(m.display.keptPlace(), text, at)
 	if err != nil {
@@ -82,9 +82,9 @@ func (m *Model) addNote(text string, at replay.View) (notes.Note, error) {
 	return note, nil
 }
 
-func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
+func noteRowsOf(d *debugger.Debugger) (rows []dialog.NoteRow) {
 	for _, note := range d.Notes() {
-		row := dialog.Note{Where: note.Clock(d.Current().Run()), Text: note.Text}
+		row := dialog.NoteRow{Where: note.Clock(d.Current().Run()), Text: note.Text}
 		switch b, missing := d.BranchOf(note), d.MissingBranchOf(note); {
 		case missing > 0:
 			row.Where += fmt.Sprintf(" on missing branch %d", missing)
@@ -96,14 +96,14 @@ func noteRowsOf(d *debugger.Debugger) (rows []dialog.Note) {
 	return rows
 }
 
-func (m *Model) goToNote(note notes.Note, then sequel) {
+func (m *Model) goToNote(note notes.Note, then restOfLine) {
 	if missing := m.dbg.MissingBranchOf(note); missing > 0 {
-		title := fmt.Sprintf("the note at %s on branch %d, which is missing", note.Clock(m.current().Run()), missing)
+		title := fmt.Sprintf("the note at %s on branch %d, which is missing", note.Clock(m.currentBranch().Run()), missing)
 		m.display.dialogs.showText(title, human.Indent("", note.Text, max(m.display.size.W-4, 40)))
 		then()
 		return
 	}
-	if m.dbg.BranchOf(note) != m.current() {
+	if m.dbg.BranchOf(note) != m.currentBranch() {
 		m.whenIdle(func() {
 			b := m.dbg.BranchOf(note)
 			m.whenRead(func() {
@@ -120,7 +120,7 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 		m.presentNote(note)
 	}
 	if note.Place.IsZero() || m.display.derived() {
-		if m.take(m.cursor().ToNote(note)); m.display.derived() {
+		if m.runSeek(m.cursor().ToNote(note)); m.display.derived() {
 			m.display.logged.story.ShowLines()
 		}
 		then()
@@ -129,7 +129,7 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 
 	m.display.openStop(0) // a long run need not load the old subject
 	m.travel(m.cursor().ToNote(note), func() {
-		if m.look(); !isAt(note, m.scene.View) { // the run ends before it
+		if m.updateScene(); !isAt(note, m.scene.View) { // the run ends before it
 			then()
 			return
 		}
@@ -140,7 +140,7 @@ func (m *Model) goToNote(note notes.Note, then sequel) {
 // noteOnScreen returns the note that the user is on. Several notes can share a moment, each with its own page.
 func (m *Model) noteOnScreen() (_ notes.Note, ok bool) {
 	note := m.branch().lastNote
-	return note, !note.Place.IsZero() && isAt(note, m.scene.View) && slices.Contains(m.current().Notes(), note)
+	return note, !note.Place.IsZero() && isAt(note, m.scene.View) && slices.Contains(m.currentBranch().Notes(), note)
 }
 
 // nextNote goes to the next note of the current branch, or to the previous one if dir is -1.
@@ -150,7 +150,7 @@ func (m *Model) nextNote(dir int) {
 		return
 	}
 
-	noted := m.current().Notes()
+	noted := m.currentBranch().Notes()
 	on := m.positionAmong(noted)
 	here, inOrder := notes.MomentOf(m.scene.View), slices.All(noted)
 	if dir < 0 {
@@ -168,9 +168,9 @@ func (m *Model) nextNote(dir int) {
 	case 0:
 		m.message.say(noNotes)
 	case len(noted):
-		m.take(debugger.None(dir, "note"))
+		m.runSeek(debugger.None(dir, "note"))
 	default:
-		m.take(debugger.None(dir, "note on this branch. :notes lists those of all branches"))
+		m.runSeek(debugger.None(dir, "note on this branch. :notes lists those of all branches"))
 	}
 }
 
@@ -192,7 +192,7 @@ func isAt(note notes.Note, v replay.View) bool {
 
 // notesMessage returns the notes of the moment as a message, or "". A slide has its own text.
 func (m *Model) notesMessage() string {
-	all := m.current().Notes()
+	all := m.currentBranch().Notes()
 	switch note, isOnNote := m.noteOnScreen(); {
 	case m.talk != nil:
 		return ""

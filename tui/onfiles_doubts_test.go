@@ -8,7 +8,7 @@ import (
 
 func TestRecoveryNamesWhatWasNotUsed(t *testing.T) {
 	files := incidentFiles()
-	files.Unused = append(files.Unused, evidence.Unused{Path: "consul-4.tgz", What: "a tar archive", Skipped: true})
+	files.Unused = append(files.Unused, evidence.UnusedFile{Path: "consul-4.tgz", What: "a tar archive", Skipped: true})
 	newCockpit(t, filesSource(files), 80, 24).seeing(":", "recover consul-3", "enter").
 		shows("raftscope cannot rule out a loss of acknowledged", "consul-4.tgz is a tar archive. It is left out.")
 
@@ -20,7 +20,7 @@ func TestRecoveryNamesWhatWasNotUsed(t *testing.T) {
 
 func TestFilesBeginWithWhatWasNotRead(t *testing.T) {
 	files := incidentFiles()
-	files.Unused = append(files.Unused, evidence.Unused{Path: "consul-4.tgz", What: "a tar archive", Skipped: true})
+	files.Unused = append(files.Unused, evidence.UnusedFile{Path: "consul-4.tgz", What: "a tar archive", Skipped: true})
 	newCockpit(t, filesSource(files), 80, 24).shows("consul-4.tgz was not read, so the findings may be incomplete.")
 }
 

@@ -8,15 +8,15 @@ import (
 func TestUnsafePeersAreOnlyCopiedIfNamed(t *testing.T) {
 	all := []string{"consul-1", "consul-2", "consul-3"}
 	for name, c := range map[string]struct {
-		plan    *Plan
+		plan    *RecoveryPlan
 		keys    []string
 		servers int // in the clipboard
 	}{
 		"R":           {nil, []string{"R"}, 0},
 		"the verb":    {nil, []string{":", "recover", "enter"}, 0},
-		"the command": {&Plan{}, nil, 0},
-		"with --keep": {&Plan{Keep: all}, nil, 3},
-		"by hand":     {&Plan{}, []string{"enter", "enter"}, 3},
+		"the command": {&RecoveryPlan{}, nil, 0},
+		"with --keep": {&RecoveryPlan{Keep: all}, nil, 3},
+		"by hand":     {&RecoveryPlan{}, []string{"enter", "enter"}, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			src := filesSource(incidentFiles())
@@ -54,9 +54,9 @@ func TestPeersOfOneSurvivorComeWithTheLoss(t *testing.T) {
 // A rehearsal must not turn raftscope's own choice into the user's.
 func TestRehearsalReturnsToTheSamePlan(t *testing.T) {
 	for line, want := range map[string]string{"recover": "", "recover consul-3": "consul-3"} {
-		var got *Plan
+		var got *RecoveryPlan
 		src := filesSource(incidentFiles())
-		src.Files.Start = func(_ []string, shown *Plan) error { got = shown; return nil }
+		src.Files.Start = func(_ []string, shown *RecoveryPlan) error { got = shown; return nil }
 		newCockpit(t, src, 120, 36).seeing(":", line, "enter").keys("space")
 		if got == nil || strings.Join(got.Keep, " ") != want {
 			t.Errorf("%s: returns to %+v, expected %q", line, got, want)

@@ -136,14 +136,14 @@ func TestFilesStart(t *testing.T) {
 		{[]string{":", "recover consul-2", "enter", "tab", "tab", "enter"}, []string{"consul-3"}}, // the best choice
 	} {
 		src, got := filesSource(incidentFiles()), []string{"not started"}
-		src.Files.Start = func(keep []string, _ *Plan) error { got = keep; return nil }
+		src.Files.Start = func(keep []string, _ *RecoveryPlan) error { got = keep; return nil }
 		cockpit := newCockpit(t, src, 120, 36).seeing(c.keys...).keys("space")
 		if !cockpit.quit || !slices.Equal(got, c.keep) || (got == nil) != (c.keep == nil) {
 			t.Errorf("%v: ended %v, started %q, expected %q", c.keys, cockpit.quit, got, c.keep)
 		}
 	}
 	src := filesSource(incidentFiles())
-	src.Files.Plan, src.Files.Start = &Plan{Keep: []string{"consul-1"}}, func([]string, *Plan) error { return errors.New("the disk is full") }
+	src.Files.Plan, src.Files.Start = &RecoveryPlan{Keep: []string{"consul-1"}}, func([]string, *RecoveryPlan) error { return errors.New("the disk is full") }
 	c := newCockpit(t, src, 120, 36)
 	c.keys("space").shows("If you keep consul-1,", "✗ the disk is full")
 	c.keys("enter", "space").shows("Choose the servers to keep.", "✗ no server is kept")

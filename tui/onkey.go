@@ -22,15 +22,15 @@ func (m *Model) onKey(name, text string) {
 	d.noteKey(name)
 	if top := d.dialogs.top(); top != nil && name != "ctrl+z" {
 		m.message.clear()
-		m.result(top.Key(name, text))
+		m.onDialogResult(top.Key(name, text))
 		return
 	}
 	if d.onFiles() {
 		m.onFilesKey(name)
 		return
 	}
-	if actions, ok := m.stage().Key(name); ok {
-		m.play(m.walk(), actions...)
+	if actions, ok := m.walkState().Key(name); ok {
+		m.runWalkActions(m.walk(), actions...)
 		return
 	}
 	if v := d.verbOf(name); v != "" {
@@ -45,33 +45,33 @@ func (m *Model) onKey(name, text string) {
 // doVerb passes a verb to the focused pane.
 func (m *Model) doVerb(v keys.Verb) {
 	if v == pane.Bottom && m.showsFrozenListsElsewhere() { // they say "G follows again"
-		m.watch.pane.Follow()
+		m.liveView.pane.Follow()
 		return
 	}
 
 	action := m.display.focused().Do(v, &m.scene)
-	if _, opens := action.(pane.Subject); !opens && v != pane.Open { // even if the moment or the list follows the cursor
+	if _, opens := action.(pane.OpenSubject); !opens && v != pane.Open { // even if the moment or the list follows the cursor
 		m.history().Stay()
 	}
-	m.act(action)
+	m.runAction(action)
 }
 
-// ask returns what onKey would do with a key while no dialog is open. It is for the last row, so its do may be nil.
-func (m *Model) ask(name string) intent {
+// intentOfKey returns what onKey would do with a key while no dialog is open. It is for the last row, so its do may be nil.
+func (m *Model) intentOfKey(name string) keyIntent {
 	d := &m.display
 	if d.onFiles() {
 		return m.filesIntent(name)
 	}
 
 	if v := d.verbOf(name); v != "" {
-		s := m.stage()
+		s := m.walkState()
 		isForPage := s.Answering() || s.OffersNext()
-		return intent{refuses: v == pane.Open && !isForPage && d.opensNothing()}
+		return keyIntent{refuses: v == pane.Open && !isForPage && d.opensNothing()}
 	}
 	if k := m.keyNamed(name); k != nil {
 		return m.intentNow(k)
 	}
-	return intent{}
+	return keyIntent{}
 }
 
 // verbOf returns what a key means to the focused pane, or "".
@@ -94,9 +94,9 @@ func (d *display) opensNothing() bool {
 }
 
 // keyNamed returns the row for a key in the tables of this run, or nil.
-func (m *Model) keyNamed(name string) *key {
+func (m *Model) keyNamed(name string) *keyBinding {
 	k := runKey(name)
-	if m.current().Run().Joined() {
+	if m.currentBranch().Run().Joined() {
 		k = cmp.Or(k, lookUp(name, joinedKeys))
 	}
 	if m.src.Bug != nil {
@@ -105,41 +105,41 @@ func (m *Model) keyNamed(name string) *key {
 	return k
 }
 
-// result handles the result of a dialog.
-func (m *Model) result(r dialog.Result) {
+// onDialogResult handles the result of a dialog.
+func (m *Model) onDialogResult(r dialog.Result) {
 	if r.Close {
 		m.display.dialogs.closeTop()
 	}
-	m.act(r.Action)
+	m.runAction(r.Action)
 }
 
 // onPaste passes pasted text to a dialog. Elsewhere it is ignored, because its characters
 // are not meant as keys.
 func (m *Model) onPaste(text string) {
 	if top := m.display.dialogs.top(); top != nil {
-		m.result(top.Paste(text))
+		m.onDialogResult(top.Paste(text))
 		return
 	}
 	m.message.say("you can only paste into the prompt. Press : to open it")
 }
 
-// act carries out an action of a pane or a dialog.
-func (m *Model) act(a pane.Action) {
+// runAction carries out an action of a pane or a dialog.
+func (m *Model) runAction(a pane.Action) {
 	switch a := a.(type) {
 	case pane.Select:
 		m.scene.Choose(a)
 		m.subjects().unpark()
-		m.display.blame(false)
-	case pane.Blame:
-		m.display.blame(true)
-	case pane.Subject:
+		m.display.showCulprit(false)
+	case pane.ShowCulprit:
+		m.display.showCulprit(true)
+	case pane.OpenSubject:
 		m.message.clear()
 		m.openRow(a.Machine)
-	case pane.Visit:
+	case pane.VisitSubject:
 		m.message.clear()
 		m.visit(a)
 	case pane.ListFailed:
-		to := m.display.here().Overview(place.Page(pageLists), tree.FailedList())
+		to := m.display.currentPlace().Overview(place.Page(pageLists), tree.FailedList())
 		to.Cursor.Is = place.Given
 		to.Cursor.Selected = pane.Select{Machine: a.Machine}
 		m.goTo(to)
@@ -148,29 +148,29 @@ func (m *Model) act(a pane.Action) {
 	case pane.GoToRow:
 		m.goToRow(nothing)
 	case pane.GoToTime:
-		m.take(m.cursor().ToTime(a.At))
+		m.runSeek(m.cursor().ToTime(a.At))
 	case pane.GoToPlace:
-		m.take(m.cursor().ToPlace(a.Place))
+		m.runSeek(m.cursor().ToPlace(a.SummaryPlace))
 	case pane.GoToIncident:
-		m.take(m.cursor().ToIncident(a.Incident))
-	case pane.Find:
-		m.find(a)
-	case pane.Command:
+		m.runSeek(m.cursor().ToIncident(a.Incident))
+	case pane.FindEvent:
+		m.findUnloaded(a)
+	case pane.RunCommand:
 		m.lineOrChoice(a)
-	case pane.Prompt:
+	case pane.OpenPrompt:
 		m.prompt(a.Text)
 	case pane.SaveAndQuit:
 		m.openPrompt(a.Text, dialog.PromptOptions{QuitsAfterSave: true})
-	case pane.Say:
+	case pane.ShowMessage:
 		m.message.clear()
 		m.message.say(a.Text)
-	case pane.Search:
+	case pane.SearchText:
 		if m.display.onFiles() {
 			m.display.files.view.Search(a.Text)
 			return
 		}
 		m.searchFor(a.Text)
-	case pane.Copy:
+	case pane.CopyText:
 		text := clip(a.Text)
 		said := "copied " + human.Count(strings.Count(strings.TrimSpace(text), "\n")+1, "line")
 		if len(text) < len(a.Text) {
@@ -180,9 +180,9 @@ func (m *Model) act(a pane.Action) {
 		m.spawn(tea.SetClipboard(text))
 	case pane.Quit:
 		m.answerQuit(a)
-	case pane.Load:
+	case pane.SetLoad:
 		m.setLoad(a.Client)
-	case pane.Truncate:
+	case pane.InjectTruncation:
 		m.chooseTruncation(a)
 	}
 }

@@ -25,7 +25,7 @@ type Source struct {
 
 	Target source.Target // nil: there are no stacks, goroutines or variables
 
-	Files *Files // of the servers, or nil
+	Files *ServerFiles // of the servers, or nil
 
 	// FromFiles says that the cluster runs on copies of the servers' files, and that quitting returns to these.
 	FromFiles bool
@@ -38,11 +38,11 @@ type Source struct {
 
 	Warning string // a few words that stay in the header; may be empty
 
-	Lesson *lesson.Lesson     // a scenario to run page by page, or nil
-	Bug    *knownbugs.Exhibit // the cockpit runs the scenario up to its damage, and opens one step before; or nil
-	Diff   *source.Diff       // how the run's raft differs from its release, or nil
-	Course Course             // zero unless the lesson belongs to one
-	Cover  dialog.Dialog      // is open from the start, and may fill the screen; or nil
+	Lesson *lesson.Lesson          // a scenario to run page by page, or nil
+	Bug    *knownbugs.GalleryEntry // the cockpit runs the scenario up to its damage, and opens one step before; or nil
+	Diff   *source.Diff            // how the run's raft differs from its release, or nil
+	Course Course                  // zero unless the lesson belongs to one
+	Cover  dialog.Dialog           // is open from the start, and may fill the screen; or nil
 
 	// Load reads a recording into Timeline, until its end or until ctx ends.
 	// Loading returns the progress, and may be called from any goroutine. Both are
@@ -52,11 +52,11 @@ type Source struct {
 	OpenAt  *sm.Time // where a recording opens; nil: where there is something to see
 	OpenTo  sm.Time  // if it is set, the screen is limited to the time from OpenAt up to it
 	// OpenOn is used instead of OpenAt, once the recording is read. It may be nil.
-	OpenOn *debugger.Place
+	OpenOn *debugger.SummaryPlace
 	// QuitIfEmpty ends the cockpit if Load fails before the first event. The caller then shows the error.
 	QuitIfEmpty bool
 
-	Servers Servers // nil unless it follows real servers
+	Servers RunningServers // nil unless it follows real servers
 }
 
 // hidesValues reports whether the screen has keys and values that the user wants to keep out of files.
@@ -93,7 +93,7 @@ type Options struct {
 	// Settings is the file for the settings, or empty.
 	Settings string
 
-	clock clock // nil: that of the computer
+	clock realClock // nil: that of the computer
 }
 
 func (o *Options) withDefaults() {

@@ -17,9 +17,9 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-// pace is the state of a run.
-type pace struct {
-	speeds
+// playback is the state of the running clock: its speed, and where it stops.
+type playback struct {
+	speedSettings
 
 	on        bool
 	live      bool       // the cluster is running, else the cursor moves through the past
@@ -27,26 +27,26 @@ type pace struct {
 	plays     sm.ID      // the run stops at the end of this machine; may be 0
 	gen       int        // number of the run; ticks of older runs are ignored
 	slices    timeSlices // unless the speed is in steps
-	page      hurry
+	page      pageSpeed
 	recaps    bool // it shows what the cluster has just run, so the scenario's breakpoints have had their hits
-	countdown countdown
+	countdown electionCountdown
 	lastKey   time.Time // zero until a key is pressed during the run
 
 	least int     // steps per second, until the user changes the pace
 	until sm.Time // when the run stops by itself; 0: never
 }
 
-// hurry is how fast a page of a scenario is played, so that it does not take too long.
-type hurry struct {
+// pageSpeed is how fast a page of a scenario is played, so that it does not take too long.
+type pageSpeed struct {
 	rate   int // steps per second, if this is faster than the pace
 	events int // events per step; up to 1: from stop to stop
 }
 
-// paceMsg says that the next instant is due.
-type paceMsg struct{ gen int }
+// playbackMsg says that the next instant is due.
+type playbackMsg struct{ gen int }
 
 // String returns the pace as the header shows it.
-func (p *pace) String() string {
+func (p *playback) String() string {
 	factor, reached := p.speed.Factor, p.slices.reached
 	switch {
 	case p.speed == fullSpeed && reached > 0:
@@ -73,7 +73,7 @@ func roughFactor(f float64) string {
 }
 
 // rate returns the number of steps per second, or 0 if the speed is not in steps.
-func (p *pace) rate() int {
+func (p *playback) rate() int {
 	if p.speed.PerSecond == 0 {
 		return 0
 	}
@@ -81,12 +81,12 @@ func (p *pace) rate() int {
 }
 
 // set sets the speed of the current run and of all later ones.
-func (p *pace) set(to prompt.Pace) {
+func (p *playback) set(to prompt.Pace) {
 	p.useForAll(to)
 	p.least, p.slices = 0, timeSlices{}
 }
 
-func (p *pace) about() string {
+func (p *playback) describeSpeed() string {
 	switch {
 	case p.speed == fullSpeed:
 		return "full speed"
@@ -99,26 +99,26 @@ func (p *pace) about() string {
 }
 
 // slowMotion reports whether the speed is below real time, so that a person can follow heartbeats.
-func (p *pace) slowMotion() bool { return p.speed.Factor > 0 && p.speed.Factor < 1 }
+func (p *playback) slowMotion() bool { return p.speed.Factor > 0 && p.speed.Factor < 1 }
 
 // playing reports whether the screen plays what happened on a page.
-func (p *pace) playing() bool { return p.on && p.page != (hurry{}) }
+func (p *playback) playing() bool { return p.on && p.page != (pageSpeed{}) }
 
 // start starts a run, and returns its first tick.
-func (p *pace) start(live bool, page hurry) paceMsg {
-	*p = pace{on: true, live: live, speeds: p.speeds, gen: p.gen + 1, page: page}
-	return paceMsg{p.gen}
+func (p *playback) start(live bool, page pageSpeed) playbackMsg {
+	*p = playback{on: true, live: live, speedSettings: p.speedSettings, gen: p.gen + 1, page: page}
+	return playbackMsg{p.gen}
 }
 
 // startOperation starts a run that stops at the end of a machine, unless plays is 0.
-func (p *pace) startOperation(live bool, plays sm.ID) paceMsg {
-	first := p.start(live, hurry{})
+func (p *playback) startOperation(live bool, plays sm.ID) playbackMsg {
+	first := p.start(live, pageSpeed{})
 	p.plays = plays
 	return first
 }
 
 // startPage starts to play a page of some length from the past. See pace.recaps.
-func (p *pace) startPage(page hurry, length sm.Time, recaps bool) paceMsg {
+func (p *playback) startPage(page pageSpeed, length sm.Time, recaps bool) playbackMsg {
 	first := p.start(false, page)
 	p.recaps = recaps
 	p.countdown.least = length / sm.Time(pageSeconds*time.Second/sliceEvery)
@@ -126,32 +126,32 @@ func (p *pace) startPage(page hurry, length sm.Time, recaps bool) paceMsg {
 }
 
 // startLoad runs the cluster under a new load, in real time.
-func (p *pace) startLoad() paceMsg {
-	p.suit(forLoad)
-	p.setting = settingOf(realTime)
-	return p.start(true, hurry{})
+func (p *playback) startLoad() playbackMsg {
+	p.switchPurpose(forLoad)
+	p.speedSetting = settingOf(realTime)
+	return p.start(true, pageSpeed{})
 }
 
 // stop ends the run.
-func (p *pace) stop() { p.on = false }
+func (p *playback) stop() { p.on = false }
 
 // stopInPast ends a run through the past. A cluster keeps running.
-func (p *pace) stopInPast() { p.on = p.on && p.live }
+func (p *playback) stopInPast() { p.on = p.on && p.live }
 
 // beginStep makes the next step wait until real time has caught up with this one.
-func (p *pace) beginStep(now stepStart) { p.step = now }
+func (p *playback) beginStep(now stepStart) { p.step = now }
 
 // skipWait lets the next step begin at once.
-func (p *pace) skipWait() { p.step = stepStart{} }
+func (p *playback) skipWait() { p.step = stepStart{} }
 
 // measureAgain forgets how fast the run has been.
-func (p *pace) measureAgain() {
+func (p *playback) measureAgain() {
 	p.slices = timeSlices{}
 	p.skipWait()
 }
 
 // noteKey notes that the user has pressed a key, which brings a frame of its own.
-func (p *pace) noteKey(now time.Time) { p.lastKey = now }
+func (p *playback) noteKey(now time.Time) { p.lastKey = now }
 
 // During a task, the learner waits for a result. So the cluster runs at taskRate steps per second for
 // each pair of nodes, and stops after taskPatience, which is longer than raft's longest backoff.
@@ -161,7 +161,7 @@ const (
 )
 
 // forTask adapts a run to a learner who waits for the result of a task.
-func (p *pace) forTask(now sm.Time, nodes int) {
+func (p *playback) forTask(now sm.Time, nodes int) {
 	if p.until = now + taskPatience; p.speed == firstSpeed {
 		p.least = taskRate * nodes * (nodes - 1) / 2
 	}
@@ -170,9 +170,9 @@ func (p *pace) forTask(now sm.Time, nodes int) {
 // goOn starts or stops a run. In a scenario, it continues to the next page: it runs the
 // commands, plays what happened, and skips to the end if it is pressed again.
 func (m *Model) goOn() {
-	s, w, paused := m.stage(), m.walk(), !m.pace.on
+	s, w, paused := m.walkState(), m.walk(), !m.playback.on
 	readOn := func() bool { return m.display.readOn(m.status()) }
-	b := m.current()
+	b := m.currentBranch()
 	switch {
 	case m.spaceTurns():
 		if !readOn() {
@@ -189,16 +189,16 @@ func (m *Model) goOn() {
 		m.playFrom(s.View.Events(), false)
 	case w.IsLesson() && paused && readOn():
 	case w.IsLesson() && paused && s.Behind():
-		m.turn(1)
+		m.turnRequest(1)
 	case s.AtGoal() && !w.Over():
-		m.play(w, walk.ToEnd{}, walk.Next{})
+		m.runWalkActions(w, walk.ToEnd{}, walk.BeginPage{})
 	case s.Question() != nil:
 		w.LookAround(false)
 		m.display.endZoom()
 	case w == nil || w.Over() || s.Task() != nil || !paused || !b.AtPresent():
 		m.runOrStop()
 	case !readOn():
-		m.play(w, walk.Next{})
+		m.runWalkActions(w, walk.BeginPage{})
 	}
 }
 
@@ -210,19 +210,19 @@ const (
 
 // playFrom goes back to a moment and plays until the present.
 func (m *Model) playFrom(events int, recaps bool) {
-	if events >= m.current().Run().Events() {
+	if events >= m.currentBranch().Run().Events() {
 		return
 	}
 	m.dbg.Travel(debugger.SeekTo(debugger.Moment{Events: events}))
-	m.look()
+	m.updateScene()
 	m.whenLoaded(func() {
-		page := hurryFrom(m.dbg.Window().Part(), events, m.current().Run().Events())
-		m.onPace(m.pace.startPage(page, m.scene.End.Now()-m.scene.View.Now(), recaps))
+		page := hurryFrom(m.dbg.Window().Part(), events, m.currentBranch().Run().Events())
+		m.onPace(m.playback.startPage(page, m.scene.End.Now()-m.scene.View.Now(), recaps))
 	})
 }
 
 // hurryFrom returns how fast to play from a moment to the end.
-func hurryFrom(t *replay.Timeline, events, end int) hurry {
+func hurryFrom(t *replay.Timeline, events, end int) pageSpeed {
 	const steps = pageSeconds * pageRate
 	n := 0
 	var finder stops.Finder
@@ -230,9 +230,9 @@ func hurryFrom(t *replay.Timeline, events, end int) hurry {
 		at, ok = finder.Next(at.In(t))
 	}
 	if n > steps || t.Events() < end {
-		return hurry{rate: pageRate, events: (end-events)/steps + 1}
+		return pageSpeed{rate: pageRate, events: (end-events)/steps + 1}
 	}
-	return hurry{rate: max(1, (n+pageSeconds-1)/pageSeconds)}
+	return pageSpeed{rate: max(1, (n+pageSeconds-1)/pageSeconds)}
 }
 
 // runOrStop starts or stops a run.
@@ -240,11 +240,11 @@ func (m *Model) runOrStop() { m.runOrStopFor(0) }
 
 // runOrStopFor is runOrStop for a run that stops at the end of a machine. plays may be 0.
 func (m *Model) runOrStopFor(plays sm.ID) {
-	if m.pace.on {
-		m.pace.stop()
+	if m.playback.on {
+		m.playback.stop()
 		return
 	}
-	b := m.current()
+	b := m.currentBranch()
 	if m.cursor().Follows && b.Moment().End {
 		m.leaveTail()
 		return
@@ -253,37 +253,37 @@ func (m *Model) runOrStopFor(plays sm.ID) {
 		m.sayBusy()
 		return
 	}
-	m.subjects().uncover()
-	m.pace.suit(m.situation(plays != 0).purpose())
-	first := m.pace.startOperation(b.AtPresent(), plays)
-	if m.stage().Task() != nil && b.AtPresent() {
-		m.pace.forTask(m.scene.End.Now(), m.display.frame.nodes)
+	m.subjects().hideRecap()
+	m.playback.switchPurpose(m.playbackSituation(plays != 0).purpose())
+	first := m.playback.startOperation(b.AtPresent(), plays)
+	if m.walkState().Task() != nil && b.AtPresent() {
+		m.playback.forTask(m.scene.End.Now(), m.display.frame.nodes)
 	}
 	m.onPace(first)
 }
 
 // changePace changes the speed of the current run, and of later ones with the same purpose.
 func (m *Model) changePace(by int) {
-	if !m.pace.on { // start from the speed that space would use
-		m.pace.suit(m.situation(false).purpose())
+	if !m.playback.on { // start from the speed that space would use
+		m.playback.switchPurpose(m.playbackSituation(false).purpose())
 	}
 
-	m.pace.change(by)
-	if !m.pace.on { // else the header shows it
-		m.message.say("pace: " + m.pace.about())
+	m.playback.change(by)
+	if !m.playback.on { // else the header shows it
+		m.message.say("pace: " + m.playback.describeSpeed())
 	}
 }
 
 // onPace advances by one step, or by a slice of time.
-func (m *Model) onPace(msg paceMsg) {
-	if !m.pace.on || msg.gen != m.pace.gen {
+func (m *Model) onPace(msg playbackMsg) {
+	if !m.playback.on || msg.gen != m.playback.gen {
 		return
 	}
-	if m.current().AtPresent() != m.pace.live { // the user has moved to the past or back
-		m.pace.stop()
+	if m.currentBranch().AtPresent() != m.playback.live { // the user has moved to the past or back
+		m.playback.stop()
 		return
 	}
-	if m.paging.waiting() || !m.pace.live && m.cursor().AtBorder() && !m.dbg.Window().Failed() {
+	if m.windowLoader.waiting() || !m.playback.live && m.cursor().AtBorder() && !m.dbg.Window().Failed() {
 		m.sendAfter(frameEvery, msg)
 		return
 	}
@@ -292,18 +292,18 @@ func (m *Model) onPace(msg paceMsg) {
 		return
 	}
 	m.message.expire()
-	if m.pace.until > 0 && m.scene.End.Now() > m.pace.until {
-		m.pace.stop()
+	if m.playback.until > 0 && m.scene.End.Now() > m.playback.until {
+		m.playback.stop()
 		m.message.say("the clock has stopped, because waiting does not reach the goal. Try something else, or press r to start over")
 		return
 	}
-	if v := m.scene.View; m.pace.plays != 0 && isOver(v, v.Machine(m.pace.plays)) {
-		m.pace.stop()
+	if v := m.scene.View; m.playback.plays != 0 && isOver(v, v.Machine(m.playback.plays)) {
+		m.playback.stop()
 		return
 	}
 
 	m.returnToLoad()
-	if m.pace.rate() == 0 {
+	if m.playback.rate() == 0 {
 		m.runSlice(msg)
 	} else {
 		m.runStep(msg)
@@ -317,7 +317,7 @@ const silenceMax = sm.Time(3 * time.Second)
 func (m *Model) afterSilence() (_ debugger.Moment, ok bool) {
 	c := m.cursor()
 	visible, hasMore := c.Part.NextVisible(c.At.Events(), 1)
-	if !m.pace.fromSteps || hasMore && c.Part.At(visible).Now()-c.At.Now() <= silenceMax {
+	if !m.playback.fromSteps || hasMore && c.Part.At(visible).Now()-c.At.Now() <= silenceMax {
 		return debugger.Moment{}, false
 	}
 
@@ -326,49 +326,49 @@ func (m *Model) afterSilence() (_ debugger.Moment, ok bool) {
 }
 
 // runStep advances by one step, unless the last one is still ahead of real time. It sends msg when the next one is due.
-func (m *Model) runStep(msg paceMsg) {
-	rate := m.pace.rate()
+func (m *Model) runStep(msg playbackMsg) {
+	rate := m.playback.rate()
 	now := stepStart{m.clock.Now(), m.scene.View.Now()}
-	if lead := m.pace.step.lead(now.real, now.virtual); lead > 0 && !m.pace.hurries() {
+	if lead := m.playback.step.lead(now.real, now.virtual); lead > 0 && !m.playback.mayOutrunRealTime() {
 		m.sendAfter(min(lead, lagMax), msg) // a command or another speed can end the wait
 		return
 	}
 
-	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.pace.page.events <= 1 && m.pace.until == 0
-	if m.current().AtPresent() {
+	wait, watches := time.Second/time.Duration(rate), m.display.showsTimers() && m.playback.page.events <= 1 && m.playback.until == 0
+	if m.currentBranch().AtPresent() {
 		if m.queue.busy || m.timers.busy { // the reading decides what comes next
 			m.sendAfter(min(wait, sliceEvery), msg)
 			return
 		}
 		step := jobOf(m.cursor().Step())
 		step.pace = true
-		step.Wait = debugger.Wait{} // a running clock also passes the time in which nothing happens
-		if slice := m.pace.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
-			step.Request = debugger.Request{Command: grammar.Advance{Duration: slice}}
+		step.KeyWait = debugger.KeyWait{} // a running clock also passes the time in which nothing happens
+		if slice := m.playback.countdown.atPresent(&m.scene, rate); watches && slice > 0 {
+			step.CommandRequest = debugger.CommandRequest{Command: grammar.Advance{Duration: slice}}
 			wait = sliceEvery
 		}
-		m.pace.beginStep(now)
-		m.do(step)
+		m.playback.beginStep(now)
+		m.runJob(step)
 		m.sendAfter(wait, msg)
 		return
 	}
-	to := m.cursor().AfterEvents(m.pace.page.events)
-	if m.pace.page.events <= 1 {
+	to := m.cursor().AfterEvents(m.playback.page.events)
+	if m.playback.page.events <= 1 {
 		to = m.cursor().NextStop()
 	}
 	if isBorder := to.Events == m.scene.Last.Events() && to.Events < m.scene.End.Events(); isBorder { // the stop is not loaded yet
 		wait = frameEvery
 	}
 
-	m.pace.beginStep(now)
+	m.playback.beginStep(now)
 	_, isSilent := m.afterSilence()
 	isFar := time.Duration(to.In(m.scene.View.Timeline()).Now()-now.virtual) > max(wait, sliceEvery)
-	switch slice := m.pace.countdown.inPast(&m.scene, rate, to); {
+	switch slice := m.playback.countdown.inPast(&m.scene, rate, to); {
 	case watches && slice > 0:
 		to, wait = m.cursor().AfterTime(slice), sliceEvery
 	case isSilent:
-		m.pace.skipWait()
-	case isFar && !m.pace.hurries() && !m.scene.Truncating: // the clock shows the wait
+		m.playback.skipWait()
+	case isFar && !m.playback.mayOutrunRealTime() && !m.scene.Truncating: // the clock shows the wait
 		to, wait = m.cursor().AfterTime(sliceEvery), sliceEvery
 	}
 	if m.onward(to) {
@@ -381,17 +381,17 @@ const fastEvents = 2000
 
 // runSlice lets a slice of virtual time pass, and sends next when the following one is due. The recording has
 // the length of each slice, so the run can be repeated exactly.
-func (m *Model) runSlice(next paceMsg) {
-	if m.current().AtPresent() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
+func (m *Model) runSlice(next playbackMsg) {
+	if m.currentBranch().AtPresent() && (m.queue.busy || len(m.queue.waiting) > 0) { // let other commands run first
 		m.sendAfter(frameEvery, next)
 		return
 	}
-	m.pace.skipWait()
-	factor, began := m.pace.speed.Factor, m.clock.Now()
-	slice := m.pace.slices.next(factor)
-	if m.current().AtPresent() {
-		m.command(grammar.Advance{Duration: slice}, job{pace: true, after: func(debugger.Result) {
-			wait := m.pace.slices.passed(slice, factor, began, m.clock.Now())
+	m.playback.skipWait()
+	factor, began := m.playback.speed.Factor, m.clock.Now()
+	slice := m.playback.slices.next(factor)
+	if m.currentBranch().AtPresent() {
+		m.runCommand(grammar.Advance{Duration: slice}, queuedJob{pace: true, after: func(debugger.CommandResult) {
+			wait := m.playback.slices.passed(slice, factor, began, m.clock.Now())
 			if factor == 0 {
 				m.onPace(next)
 				return
@@ -415,7 +415,7 @@ func (m *Model) runSlice(next paceMsg) {
 		return
 	}
 
-	wait := m.pace.slices.passed(passed, factor, began, m.clock.Now())
+	wait := m.playback.slices.passed(passed, factor, began, m.clock.Now())
 	if factor == 0 { // no factor may be faster
 		wait = min(frameEvery, passed/prompt.PaceMax)
 	}
@@ -424,7 +424,7 @@ func (m *Model) runSlice(next paceMsg) {
 
 // runsInSlices reports whether the cluster runs one slice of time after the other, so that the end of one is always near.
 func (m *Model) runsInSlices() bool {
-	return m.pace.on && m.pace.live && m.pace.rate() == 0 && !m.queue.blocked() && !m.queue.hasStage()
+	return m.playback.on && m.playback.live && m.playback.rate() == 0 && !m.queue.blocked() && !m.queue.hasStage()
 }
 
 // drawnWithSlice reports whether a message needs no frame, because the end of a later slice brings one.
@@ -434,9 +434,9 @@ func (m *Model) drawnWithSlice(msg tea.Msg, endsSlice bool) bool {
 	}
 
 	// A key that is held down already shows the run as often as the slices would. More frames would only make it wait for the terminal.
-	followsKey := m.clock.Now().Sub(m.pace.lastKey) < sliceEvery
+	followsKey := m.clock.Now().Sub(m.playback.lastKey) < sliceEvery
 	switch msg.(type) {
-	case paceMsg, frameMsg:
+	case playbackMsg, frameMsg:
 		return true
 	case resumeMsg:
 		return followsKey
@@ -454,28 +454,28 @@ func (m *Model) isPlayedOut() bool {
 func (m *Model) onward(to debugger.Moment) bool {
 	t, here := m.dbg.Window().Part(), m.scene.View.Events()
 	if m.cursor().AtBorder() { // loading has failed, and the message says why
-		m.pace.stop()
+		m.playback.stop()
 		return false
 	}
-	b := m.current()
+	b := m.currentBranch()
 	if here >= t.Events() && m.cursor().Follows { // it has caught up
-		m.take(m.cursor().Resume())
+		m.runSeek(m.cursor().Resume())
 		return false
 	}
 	if m.isPlayedOut() {
-		m.pace.stop()
+		m.playback.stop()
 		m.message.say(seekText(m.cursor().Edge(true)))
 		return false
 	}
 	to, endsRange := m.withinRange(to)
 	play := m.dbg.Play
-	if m.pace.recaps {
+	if m.playback.recaps {
 		play = m.dbg.PlayScripted
 	}
 	seek := play(to)
 	if seek.Stop != nil {
-		m.branch().stopAtHit(m.pace.recaps)
-		m.take(seek)
+		m.branch().stopAtHit(m.playback.recaps)
+		m.runSeek(seek)
 		return false
 	}
 	if m.dbg.Travel(seek); m.dbg.HasEnabledBreakpoint() { // it may have ignored a hit
@@ -485,7 +485,7 @@ func (m *Model) onward(to debugger.Moment) bool {
 		m.message.say("the range ends here")
 	}
 	if endsRange || b.Moment().End && !b.IsRecording() {
-		m.pace.stop()
+		m.playback.stop()
 		return false
 	}
 	return true

@@ -13,24 +13,24 @@ import (
 //	enter R   a write plays at 4 steps per second
 //	space     it has ended, so the load runs at 2x
 
-// purpose is what the user watches during a run.
-type purpose uint8
+// playbackPurpose is what the user watches during a run.
+type playbackPurpose uint8
 
 const (
-	forSteps purpose = iota // single operations
+	forSteps playbackPurpose = iota // single operations
 	forLoad
 	purposesEnd
 )
 
-// paceSituation has all that decides the purpose of a run.
-type paceSituation struct {
+// playbackSituation has all that decides the purpose of a run.
+type playbackSituation struct {
 	hasLoad  bool // now, or later in a recording
 	replays  bool // R plays one operation
 	isOpened bool // the user has asked for the subject. What a breakpoint shows does not count
 	goesOn   bool // the subject will end, and has not yet
 }
 
-func (s paceSituation) purpose() purpose {
+func (s playbackSituation) purpose() playbackPurpose {
 	watchesSubject := s.replays || s.isOpened && s.goesOn
 	if s.hasLoad && !watchesSubject {
 		return forLoad
@@ -38,64 +38,64 @@ func (s paceSituation) purpose() purpose {
 	return forSteps
 }
 
-// situation returns that of the moment on the screen.
-func (m *Model) situation(replays bool) paceSituation {
+// playbackSituation returns what decides the purpose of a run from the moment on the screen.
+func (m *Model) playbackSituation(replays bool) playbackSituation {
 	s, u := &m.scene, m.subjects()
-	watched := playable(s)
-	return paceSituation{
-		hasLoad:  s.Loaded || m.current().IsRecording() && health.Steady(s.Last),
+	watched := playTarget(s)
+	return playbackSituation{
+		hasLoad:  s.Loaded || m.currentBranch().IsRecording() && health.Steady(s.Last),
 		replays:  replays,
 		isOpened: s.Subject != 0 && u.wanted() != 0 && !u.isCovered && !u.isHit,
 		goesOn:   watched.Known() && !isOver(s.View, watched),
 	}
 }
 
-// setting is a speed, with its branch of the ladder in speeds.go.
-type setting struct {
+// speedSetting is a speed, with its branch of the ladder in speeds.go.
+type speedSetting struct {
 	speed     prompt.Pace
 	fromSteps bool // the speed is in steps, or + has led from there to it
 }
 
-func settingOf(speed prompt.Pace) setting { return setting{speed, speed.PerSecond > 0} }
+func settingOf(speed prompt.Pace) speedSetting { return speedSetting{speed, speed.PerSecond > 0} }
 
-// speeds has a setting for each purpose.
-type speeds struct {
-	setting // the one in use
-	purpose purpose
-	kept    [purposesEnd]setting // from the last run for each
+// speedSettings has a setting for each purpose.
+type speedSettings struct {
+	speedSetting // the one in use
+	purpose      playbackPurpose
+	kept         [purposesEnd]speedSetting // from the last run for each
 }
 
-func firstSpeeds() speeds {
-	kept := [purposesEnd]setting{forSteps: settingOf(firstSpeed), forLoad: settingOf(realTime)}
-	return speeds{setting: kept[forSteps], kept: kept}
+func firstSpeeds() speedSettings {
+	kept := [purposesEnd]speedSetting{forSteps: settingOf(firstSpeed), forLoad: settingOf(realTime)}
+	return speedSettings{speedSetting: kept[forSteps], kept: kept}
 }
 
-// suit switches to the setting for a purpose.
-func (s *speeds) suit(to purpose) {
-	s.kept[s.purpose] = s.setting
+// switchPurpose switches to the setting for a purpose.
+func (s *speedSettings) switchPurpose(to playbackPurpose) {
+	s.kept[s.purpose] = s.speedSetting
 	s.purpose = to
-	s.setting = s.kept[to]
+	s.speedSetting = s.kept[to]
 }
 
 // useForAll sets the speed for every purpose.
-func (s *speeds) useForAll(speed prompt.Pace) {
-	s.setting = settingOf(speed)
+func (s *speedSettings) useForAll(speed prompt.Pace) {
+	s.speedSetting = settingOf(speed)
 	for p := range s.kept {
-		s.kept[p] = s.setting
+		s.kept[p] = s.speedSetting
 	}
 }
 
 // followLoad gives the current run the speed of the load.
-func (p *pace) followLoad() {
-	p.suit(forLoad)
+func (p *playback) followLoad() {
+	p.switchPurpose(forLoad)
 	p.slices = timeSlices{}
 }
 
 // returnToLoad gives a run the speed of the load, once the subject has ended or the user has left it. No run slows down for a subject
 // by itself, or each write that the user adds would stall the load.
 func (m *Model) returnToLoad() {
-	p := &m.pace
-	if p.purpose == forSteps && !p.hurries() && m.situation(p.plays != 0).purpose() == forLoad {
+	p := &m.playback
+	if p.purpose == forSteps && !p.mayOutrunRealTime() && m.playbackSituation(p.plays != 0).purpose() == forLoad {
 		p.followLoad()
 		m.leaveEndedPage()
 	}

@@ -10,19 +10,19 @@ import (
 func TestPurposeOfARun(t *testing.T) {
 	for _, one := range []struct {
 		name string
-		is   paceSituation
-		want purpose
+		is   playbackSituation
+		want playbackPurpose
 	}{
-		{"an idle cluster", paceSituation{}, forSteps},
-		{"an open write", paceSituation{isOpened: true, goesOn: true}, forSteps},
-		{"a finished write", paceSituation{isOpened: true}, forSteps},
-		{"a breakpoint's hit", paceSituation{goesOn: true}, forSteps},
-		{"R", paceSituation{replays: true, goesOn: true}, forSteps},
-		{"the live view", paceSituation{hasLoad: true}, forLoad},
-		{"an open write under load", paceSituation{hasLoad: true, isOpened: true, goesOn: true}, forSteps},
-		{"a finished write under load", paceSituation{hasLoad: true, isOpened: true}, forLoad},
-		{"a breakpoint's hit under load", paceSituation{hasLoad: true, goesOn: true}, forLoad},
-		{"R on a row of the live view", paceSituation{hasLoad: true, replays: true, goesOn: true}, forSteps},
+		{"an idle cluster", playbackSituation{}, forSteps},
+		{"an open write", playbackSituation{isOpened: true, goesOn: true}, forSteps},
+		{"a finished write", playbackSituation{isOpened: true}, forSteps},
+		{"a breakpoint's hit", playbackSituation{goesOn: true}, forSteps},
+		{"R", playbackSituation{replays: true, goesOn: true}, forSteps},
+		{"the live view", playbackSituation{hasLoad: true}, forLoad},
+		{"an open write under load", playbackSituation{hasLoad: true, isOpened: true, goesOn: true}, forSteps},
+		{"a finished write under load", playbackSituation{hasLoad: true, isOpened: true}, forLoad},
+		{"a breakpoint's hit under load", playbackSituation{hasLoad: true, goesOn: true}, forLoad},
+		{"R on a row of the live view", playbackSituation{hasLoad: true, replays: true, goesOn: true}, forSteps},
 	} {
 		if got := one.is.purpose(); got != one.want {
 			t.Errorf("%s: got %d, want %d", one.name, got, one.want)
@@ -31,12 +31,12 @@ func TestPurposeOfARun(t *testing.T) {
 }
 
 func TestEachPurposeKeepsItsSpeed(t *testing.T) {
-	p := pace{speeds: firstSpeeds()}
+	p := playback{speedSettings: firstSpeeds()}
 	has := func(steps, load prompt.Pace) {
 		t.Helper()
-		for of, want := range map[purpose]prompt.Pace{forSteps: steps, forLoad: load} {
-			other := p.speeds
-			other.suit(of)
+		for of, want := range map[playbackPurpose]prompt.Pace{forSteps: steps, forLoad: load} {
+			other := p.speedSettings
+			other.switchPurpose(of)
 			if other.speed != want {
 				t.Errorf("purpose %d: got %+v, want %+v", of, other.speed, want)
 			}
@@ -44,11 +44,11 @@ func TestEachPurposeKeepsItsSpeed(t *testing.T) {
 	}
 	has(firstSpeed, realTime)
 
-	p.suit(forLoad)
+	p.switchPurpose(forLoad)
 	p.change(1)
 	has(firstSpeed, prompt.Pace{Factor: 2})
 
-	p.suit(forSteps)
+	p.switchPurpose(forSteps)
 	p.change(-1)
 	has(prompt.Pace{PerSecond: 1}, prompt.Pace{Factor: 2})
 
@@ -72,7 +72,7 @@ func TestSlowRunEndsWithItsWrite(t *testing.T) {
 	write := c.keys("w", "enter").subject().Machine
 	c.keys("space").shows("running 4/s")
 
-	c.until(func() bool { return c.m.pace.purpose == forLoad || c.at().Now()-write.Born() > 1e9 })
+	c.until(func() bool { return c.m.playback.purpose == forLoad || c.at().Now()-write.Born() > 1e9 })
 	c.shows("running 1x")
 	if c.at().Of(write).Open() {
 		t.Error("the run has sped up before the write's end")

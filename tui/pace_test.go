@@ -173,7 +173,7 @@ func TestTrueFactor(t *testing.T) {
 		{prompt.Pace{Factor: 100}, 1.9, 1.8, "1.8x instead of 100x"}, {realTime, 0.52, 0.49, "0.49x instead of 1x"}, {fullSpeed, 1.9, 1.8, "max, 1.8x"},
 	} {
 		const late, span = time.Millisecond, 20 * time.Second
-		p, virtual, start := pace{setting: settingOf(c.speed)}, time.Duration(0), time.Unix(0, 0)
+		p, virtual, start := playback{speedSetting: settingOf(c.speed)}, time.Duration(0), time.Unix(0, 0)
 		for now := start; now.Sub(start) < span; {
 			slice := p.slices.next(c.speed.Factor)
 			took := time.Duration(float64(slice) / c.machine)

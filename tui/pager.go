@@ -16,10 +16,10 @@ import (
 	"raftscope/tui/internal/background"
 )
 
-// paging loads the parts of a long run that the debugger's window needs. If the moment is not loaded, the screen and the keys wait
+// windowLoader loads the parts of a long run that the debugger's window needs. If the moment is not loaded, the screen and the keys wait
 // until it is. Near the border of a part, the next one is loaded ahead.
-type paging struct {
-	clock clock // required
+type windowLoader struct {
+	clock realClock // required
 
 	window *debugger.Window // required
 	part   *replay.Timeline // the window's, as far as the panes know
@@ -32,7 +32,9 @@ type paging struct {
 	next  []func()
 }
 
-func newPaging(c clock, w *debugger.Window) paging { return paging{clock: c, window: w} }
+func newPaging(c realClock, w *debugger.Window) windowLoader {
+	return windowLoader{clock: c, window: w}
+}
 
 // loadJob is a load in the background.
 type loadJob struct {
@@ -42,10 +44,10 @@ type loadJob struct {
 }
 
 // waiting reports whether the user waits for a load.
-func (p *paging) waiting() bool { return p.wait.Runs() }
+func (p *windowLoader) waiting() bool { return p.wait.Runs() }
 
-// doing says so in the header, once that takes a while.
-func (p *paging) doing() string {
+// headerText says so in the header, once that takes a while.
+func (p *windowLoader) headerText() string {
 	switch {
 	case p.clock.Now().Sub(p.since) <= busyShown:
 		return ""
@@ -56,15 +58,15 @@ func (p *paging) doing() string {
 }
 
 // hold says whether the header offers to stop the load.
-func (p *paging) hold() background.Hold {
-	if p.doing() == "" {
+func (p *windowLoader) hold() background.InputHold {
+	if p.headerText() == "" {
 		return background.Brief
 	}
 	return background.Stoppable
 }
 
 // stop cancels the job.
-func (p *paging) stop() {
+func (p *windowLoader) stop() {
 	if p.job != nil {
 		p.job.task.End()
 		p.job = nil
@@ -72,20 +74,20 @@ func (p *paging) stop() {
 }
 
 // reset cancels the load, and forgets what has waited for it.
-func (p *paging) reset() {
+func (p *windowLoader) reset() {
 	p.stop()
 	p.wait.End()
-	*p = paging{clock: p.clock, window: p.window, part: p.part}
+	*p = windowLoader{clock: p.clock, window: p.window, part: p.part}
 }
 
 // seekFar makes the far leg of a seek the next load.
-func (p *paging) seekFar(t debugger.Seek) { p.seek = t }
+func (p *windowLoader) seekFar(t debugger.Seek) { p.seek = t }
 
 // putOff lets a function wait until the moment is on the screen.
-func (p *paging) putOff(next func()) { p.next = append(p.next, next) }
+func (p *windowLoader) putOff(next func()) { p.next = append(p.next, next) }
 
 // resumeNext ends the wait, and calls the first function that was put off.
-func (p *paging) resumeNext() {
+func (p *windowLoader) resumeNext() {
 	next := p.next[0]
 	p.next = p.next[1:]
 	p.wait.End()
@@ -93,27 +95,27 @@ func (p *paging) resumeNext() {
 }
 
 // dropNext forgets what was put off.
-func (p *paging) dropNext() { p.next = nil }
+func (p *windowLoader) dropNext() { p.next = nil }
 
 // beginWait notes that the user waits from now on, for a first leg.
-func (p *paging) beginWait(wait *background.Task) {
+func (p *windowLoader) beginWait(wait *background.Task) {
 	p.wait = wait
 	p.since = p.clock.Now()
 	p.legs = 1
 }
 
 // extendWait notes that the user waits for another leg.
-func (p *paging) extendWait() { p.legs++ }
+func (p *windowLoader) extendWait() { p.legs++ }
 
 // beginLeg replaces the job. The caller gives the new one its task.
-func (p *paging) beginLeg(ahead bool) *loadJob {
+func (p *windowLoader) beginLeg(ahead bool) *loadJob {
 	p.stop()
 	p.job = &loadJob{ahead: ahead, far: p.seek.Far != nil}
 	return p.job
 }
 
 // endLeg ends a job. It returns false if that was canceled or replaced.
-func (p *paging) endLeg(job *loadJob) bool {
+func (p *windowLoader) endLeg(job *loadJob) bool {
 	if p.job != job {
 		return false
 	}
@@ -125,25 +127,25 @@ func (p *paging) endLeg(job *loadJob) bool {
 }
 
 // followWindow takes the window's part. It also returns the one that the panes had until now.
-func (p *paging) followWindow() (old, part *replay.Timeline) {
+func (p *windowLoader) followWindow() (old, part *replay.Timeline) {
 	old, p.part = p.part, p.window.Part()
 	return old, p.part
 }
 
 // waits reports whether the screen must wait for a load. It needs the tree of subject, which may be 0.
-func (p *paging) waits(subject sm.ID) bool {
+func (p *windowLoader) waits(subject sm.ID) bool {
 	return p.seek.Far != nil || !p.window.HasMoment() || p.window.Lacks(subject)
 }
 
-// collect frees the parts that were dropped. Otherwise the heap would grow to twice the size of all of them.
-func collect() tea.Msg {
+// collectGarbage frees the parts that were dropped. Otherwise the heap would grow to twice the size of all of them.
+func collectGarbage() tea.Msg {
 	runtime.GC()
 	return nil
 }
 
 // neededSubject returns the subject whose tree must be loaded, or 0. At the end of a growing run, each new event would need another load.
 func (m *Model) neededSubject() sm.ID {
-	if m.current().Moment().End && (m.queue.busy || m.timePasses()) {
+	if m.currentBranch().Moment().End && (m.queue.busy || m.timePasses()) {
 		return 0
 	}
 	return m.subjects().wanted()
@@ -169,26 +171,26 @@ func (m *Model) defaultRequest() sm.ID {
 
 // timePasses reports whether the moment on the screen keeps changing without a key.
 func (m *Model) timePasses() bool {
-	b := m.current()
+	b := m.currentBranch()
 	growsByItself := b.OnWallClock() && b.Live() || m.dbg.Reading()
-	return m.pace.on || b.Moment().End && growsByItself
+	return m.playback.on || b.Moment().End && growsByItself
 }
 
 // whenLoaded calls next as soon as the moment is on the screen. It does not if that fails.
 func (m *Model) whenLoaded(next func()) {
-	if !m.paging.waits(m.neededSubject()) {
+	if !m.windowLoader.waits(m.neededSubject()) {
 		next()
 		return
 	}
-	m.paging.putOff(next)
+	m.windowLoader.putOff(next)
 }
 
-// page starts the load that is due. If the user has nothing more to wait for, it continues with what has waited.
-func (m *Model) page() {
-	p := &m.paging
+// loadWindows starts the load that is due. If the user has nothing more to wait for, it continues with what has waited.
+func (m *Model) loadWindows() {
+	p := &m.windowLoader
 	for !p.waits(m.neededSubject()) && len(p.next) > 0 {
 		p.resumeNext()
-		m.look()
+		m.updateScene()
 	}
 	switch waits := p.waits(m.neededSubject()); {
 	case waits && (p.job == nil || p.job.ahead):
@@ -198,21 +200,21 @@ func (m *Model) page() {
 			p.beginWait(m.work.Start(m.ctx, background.Rules{Hold: p.hold, Stopped: m.stopLoading}))
 		}
 		m.startLeg(false)
-		m.frames()
+		m.requestFrames()
 	case waits:
 	case p.waiting():
 		p.stop()
 		p.wait.End()
-		m.page()
+		m.loadWindows()
 	case p.job != nil:
-	case p.window.NearsBorder(m.pace.on), p.window.Lacks(m.defaultRequest()):
+	case p.window.NearsBorder(m.playback.on), p.window.Lacks(m.defaultRequest()):
 		m.startLeg(true)
 	}
 }
 
 // onLeg takes the result of a load.
 func (m *Model) onLeg(job *loadJob, t debugger.Seek) {
-	p := &m.paging
+	p := &m.windowLoader
 	if !p.endLeg(job) {
 		return
 	}
@@ -220,11 +222,11 @@ func (m *Model) onLeg(job *loadJob, t debugger.Seek) {
 		m.giveUp()
 		return
 	}
-	if m.take(t); t.Err != nil {
+	if m.runSeek(t); t.Err != nil {
 		p.dropNext()
 	}
 	if t.Then != nil {
-		m.look()
+		m.updateScene()
 		t.Then()
 	}
 }
@@ -237,31 +239,31 @@ func (m *Model) stopLoading() {
 
 // giveUp returns to what is on the screen, and drops all that has waited for a load.
 func (m *Model) giveUp() {
-	m.paging.reset()
+	m.windowLoader.reset()
 	m.dbg.GiveUp()
 	m.typed, m.opening = nil, false
-	m.pace.stop()
+	m.playback.stop()
 }
 
 // followPart makes all parts of the cockpit let go of a timeline that the window has replaced.
 func (m *Model) followPart() {
-	old, t := m.paging.followWindow()
+	old, t := m.windowLoader.followWindow()
 	if t == old {
 		return
 	}
 	hasResumed := old != nil && window.SameRun(old, t) // nothing else replaces the timeline of a short run
-	if !hasResumed && !m.current().Whole().Long() {
+	if !hasResumed && !m.currentBranch().Whole().Long() {
 		return
 	}
-	m.display.move(t)
-	m.watch.move(t)
+	m.display.moveToTimeline(t)
+	m.liveView.move(t)
 	m.timers.move()
 	m.changed.move(old, t)
 }
 
 // startLeg runs the next leg of the seek or, without one, loads what is around the moment.
 func (m *Model) startLeg(ahead bool) {
-	p := &m.paging
+	p := &m.windowLoader
 	subject := m.subjects().wanted()
 	if ahead && subject == 0 {
 		subject = m.defaultRequest()
@@ -269,15 +271,15 @@ func (m *Model) startLeg(ahead bool) {
 
 	leg := p.seek.Far
 	if leg == nil {
-		leg = p.window.Around(subject, m.pace.on)
+		leg = p.window.Around(subject, m.playback.on)
 	}
 
 	job := p.beginLeg(ahead)
-	job.task = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
+	job.task = m.startTask(background.Rules{}, func(ctx context.Context) func(bool) {
 		seek := leg(ctx)
 		return func(bool) {
-			if m.onLeg(job, seek); m.current().Whole().Long() {
-				m.spawn(collect)
+			if m.onLeg(job, seek); m.currentBranch().Whole().Long() {
+				m.spawn(collectGarbage)
 			}
 		}
 	})

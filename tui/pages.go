@@ -14,11 +14,11 @@ import (
 
 // This file carries out what the walk through a scenario or a lesson asks for.
 
-// stage returns the current walk at the moment on the screen.
-func (m *Model) stage() walk.Stage {
-	return walk.Stage{
-		Walk: m.slides(), View: m.scene.View, Last: m.scene.End, End: m.current().Moment().End,
-		Running: m.pace.on, Playing: m.pace.playing(), Zoom: m.display.zoom,
+// walkState returns the current walk at the moment on the screen.
+func (m *Model) walkState() walk.ScreenState {
+	return walk.ScreenState{
+		Walk: m.slides(), View: m.scene.View, Last: m.scene.End, End: m.currentBranch().Moment().End,
+		Running: m.playback.on, Playing: m.playback.playing(), Zoom: m.display.zoom,
 		AtHit: m.branch().pageAtHit,
 	}
 }
@@ -37,16 +37,16 @@ func (m *Model) markLesson() {
 
 // foldLessonPages keeps bbolt's pages out of a tree that a lesson has opened to show something else.
 func (m *Model) foldLessonPages() {
-	m.scene.FoldsPages = m.stage().HasOpened(m.scene.Subject)
+	m.scene.FoldsPages = m.walkState().HasOpened(m.scene.Subject)
 }
 
 // noteQuestion tells the panes whether a question is open.
 func (m *Model) noteQuestion() {
-	m.scene.Asks = m.stage().Question() != nil
+	m.scene.Asks = m.walkState().Question() != nil
 }
 
 // author returns who has given the command that starts now. What the user types during a page waits until that has run.
-func (m *Model) author() debugger.Author {
+func (m *Model) author() debugger.CommandAuthor {
 	switch w := m.walk(); {
 	case w == nil || w.Over():
 		return debugger.ByUser
@@ -58,27 +58,27 @@ func (m *Model) author() debugger.Author {
 
 // skipPlayback goes to the end of the page that plays, or to the user's next breakpoint.
 func (m *Model) skipPlayback() {
-	if !m.pace.recaps {
+	if !m.playback.recaps {
 		m.moveTo(debugger.Moment{End: true})
 		return
 	}
 
 	m.branch().stopAtHit(true) // unless the seek reaches the present
-	m.take(m.dbg.SkipScripted())
+	m.runSeek(m.dbg.SkipScripted())
 }
 
 // resumePlayback plays the rest of a page after a hit.
 func (m *Model) resumePlayback() {
 	here := m.scene.View.Events()
-	if here == m.current().Run().Events() { // only time has passed since
+	if here == m.currentBranch().Run().Events() { // only time has passed since
 		m.moveTo(debugger.Moment{End: true})
 		return
 	}
 	m.playFrom(here, true)
 }
 
-// play carries out actions of a walk, in order.
-func (m *Model) play(w *walk.Walk, all ...walk.Action) {
+// runWalkActions carries out actions of a walk, in order.
+func (m *Model) runWalkActions(w *walk.Walk, all ...walk.Action) {
 	for _, a := range all {
 		m.runPage(w, a)
 	}
@@ -87,63 +87,63 @@ func (m *Model) play(w *walk.Walk, all ...walk.Action) {
 // runPage carries out the actions that keep a page running, and passes on the others.
 func (m *Model) runPage(w *walk.Walk, a walk.Action) {
 	switch a := a.(type) {
-	case walk.Next:
+	case walk.BeginPage:
 		m.talk = nil
 		if !m.queue.busy {
-			m.play(w, w.Begin(m.current().Run().Events())...)
+			m.runWalkActions(w, w.Begin(m.currentBranch().Run().Events())...)
 			return
 		}
 		if !w.Busy() { // else it is an eager second press
 			m.sayBusy()
 		}
-	case walk.Continue:
-		m.play(w, w.Continue(m.scene.End, m.queue.stopped)...)
-	case walk.Run:
-		r := debugger.Request{Command: a.Cmd, Typed: a.Typed, Continues: a.Continues}
+	case walk.ContinuePage:
+		m.runWalkActions(w, w.Continue(m.scene.End, m.queue.stopped)...)
+	case walk.RunCommand:
+		r := debugger.CommandRequest{Command: a.Cmd, Typed: a.Typed, Continues: a.Continues}
 		keep := m.keepFigure()
-		m.carryOut([]debugger.Request{r}, true, func() {
+		m.carryOut([]debugger.CommandRequest{r}, true, func() {
 			keep()
-			m.play(w, w.Ran(a)...)
+			m.runWalkActions(w, w.Ran(a)...)
 		})
 	case walk.GiveUp:
-		m.command(a.Note, job{after: func(debugger.Result) { m.play(w, w.GaveUp(m.current().Run().Events())...) }})
-	case walk.Undo:
-		m.look()
+		m.runCommand(a.Note, queuedJob{after: func(debugger.CommandResult) { m.runWalkActions(w, w.GaveUp(m.currentBranch().Run().Events())...) }})
+	case walk.RunUndo:
+		m.updateScene()
 		m.undo(a.Cmd.N, func() {
-			m.dbg.ResetBreakpoints(m.current())
+			m.dbg.ResetBreakpoints(m.currentBranch())
 			m.message.say(lostBreaks(m.scene.Breaks, m.dbg.Breakpoints()))
 			m.showBreaks()
-			m.play(m.walk(), m.walk().Undone(a, w, m.current().Run().Events())...)
+			m.runWalkActions(m.walk(), m.walk().Undone(a, w, m.currentBranch().Run().Events())...)
 		})
-	case walk.Finish:
-		m.play(w, w.Finish(m.scene.End, cmp.Or(m.subjects().copy, m.subjects().chosen))...)
+	case walk.FinishPage:
+		m.runWalkActions(w, w.Finish(m.scene.End, cmp.Or(m.subjects().copy, m.subjects().chosen))...)
 	case walk.Rest:
-		m.play(w, w.Rest(m.message.bad)...)
-	case walk.Print:
+		m.runWalkActions(w, w.Rest(m.message.bad)...)
+	case walk.RunPrint:
 		m.print(a.Cmd, m.scene.End, true, func(text string) { w.Printed(a, text) })
-	case walk.Skip:
+	case walk.SkipTask:
 		m.solve(walk.Solve)
-	case walk.Answer:
+	case walk.SubmitAnswer:
 		switch {
 		case m.queue.busy:
 			m.sayBusy()
-		case !m.current().Live():
+		case !m.currentBranch().Live():
 			m.message.fail(debugger.ErrDead)
 		default:
-			m.play(w, w.Answered(a)...)
+			m.runWalkActions(w, w.Answered(a)...)
 		}
-	case walk.Errand:
+	case walk.AutoRunReason:
 		lost := lostBreaks(m.branch().takeBreaksBack(), m.scene.Breaks)
 		m.message.say(lost)
 		switch a {
 		case walk.Again:
 			m.message.say(strings.TrimSuffix("the cluster is back to how this slide left it. "+lost, ". "))
 		case walk.Solve, walk.SolveStepwise:
-			m.play(w, w.Solve(a)...)
+			m.runWalkActions(w, w.Solve(a)...)
 		case walk.FindBug:
 			m.seekBug()
 		}
-	case walk.Play:
+	case walk.PlayEvents:
 		m.playFrom(a.Events, true)
 	default:
 		m.showPage(a)
@@ -155,29 +155,29 @@ func (m *Model) showPage(a walk.Action) {
 	switch a := a.(type) {
 	case error:
 		m.message.fail(a)
-	case walk.Say:
+	case walk.ShowMessage:
 		m.message.clear()
 		m.message.say(string(a))
-	case walk.Remark:
+	case walk.OfferMessage:
 		if m.message.text == "" {
 			m.message.say(string(a))
 		}
-	case walk.Show:
+	case walk.ShowView:
 		m.browse(func() { m.showViewOfPage(a) })
-	case walk.Open:
+	case walk.OpenSubject:
 		m.browse(func() {
 			keep := m.keepFigure()
 			m.subjects().stopAwaiting()
 			m.openSubject(a.Machine)
 			keep()
 		})
-	case walk.Await:
-		m.subjects().expect(awaited{catalog.Election, a.Events})
+	case walk.AwaitElection:
+		m.subjects().expect(awaitedSubject{catalog.Election, a.Events})
 	case walk.ToEnd:
 		m.moveTo(debugger.Moment{End: true})
-	case walk.Revisit:
+	case walk.RevisitPage:
 		m.revisit(a)
-	case walk.Still:
+	case walk.ShowStill:
 		m.showStill(a)
 	case walk.ShowNote:
 		m.showNoteOfTalk(a.Note)
@@ -187,19 +187,19 @@ func (m *Model) showPage(a walk.Action) {
 	}
 }
 
-func (m *Model) showViewOfPage(a walk.Show) {
+func (m *Model) showViewOfPage(a walk.ShowView) {
 	if a.AfterStill {
-		m.display.setRange(pane.Range{})
+		m.display.setRange(pane.TimeRange{})
 		m.display.pick(m.scene.Subject)
 	}
 
 	switch {
-	case a.Source != (pane.Topic{}):
+	case a.Source != (pane.SourceTopic{}):
 		m.showSource(a.Source)
 	case a.Logs || m.display.presentsFigure(), a.AfterStill && m.display.presents && m.slides().HasFigure():
 		m.showFigure(a.Logs)
 	case m.display.view != viewTree:
-		m.show(viewTree)
+		m.showView(viewTree)
 	}
 }
 
@@ -209,31 +209,31 @@ func (m *Model) checkGoal() {
 		return // the rest of the learner's line runs first
 	}
 	w := m.walk()
-	met, ok := w.GoalMet(m.current().Run())
+	met, ok := w.GoalMet(m.currentBranch().Run())
 	if !ok {
 		return
 	}
 	if m.halt(); m.queue.busy {
 		return // until the last step of the run has ended
 	}
-	m.play(w, w.Solved(m.current().Run(), met)...)
+	m.runWalkActions(w, w.Solved(m.currentBranch().Run(), met)...)
 }
 
 // solve runs the author's solution of the newest task. If the learner has changed the cluster, it first starts the
 // task's page again.
-func (m *Model) solve(how walk.Errand) {
+func (m *Model) solve(how walk.AutoRunReason) {
 	number, fresh, err := m.walk().Solution(m.scene.View.Events(), how)
 	switch {
 	case m.message.fail(err):
 	case !fresh || m.queue.busy:
 		m.restart(number, how)
 	default:
-		m.play(m.walk(), how)
+		m.runWalkActions(m.walk(), how)
 	}
 }
 
-// again starts the page on the screen again.
-func (m *Model) again() {
+// restartPage starts the page on the screen again.
+func (m *Model) restartPage() {
 	number, ok := m.walk().Again(m.scene.View.Events())
 	if !ok {
 		m.message.say("only a scenario or a lesson has slides to start again")
@@ -243,7 +243,7 @@ func (m *Model) again() {
 }
 
 // restart starts a branch without what the user did, and runs the pages up to and including one.
-func (m *Model) restart(number int, why walk.Errand) {
+func (m *Model) restart(number int, why walk.AutoRunReason) {
 	if m.queue.blocked() {
 		m.sayBusy()
 		return
@@ -251,21 +251,21 @@ func (m *Model) restart(number int, why walk.Errand) {
 	m.halt()
 	r := m.walk().Restart(number)
 	before := m.scene.Breaks
-	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.current().Run()), number+1) }
-	m.perform(goingBack(m.branch()), begin, func() {
+	begin := func() (debugger.Task, error) { return m.dbg.Restart(r.At(m.currentBranch().Run()), number+1) }
+	m.runTaskWhenIdle(goingBack(m.branch()), begin, func() {
 		if !m.display.presentsFigure() {
 			m.display.switchView(viewTree)
 		}
 		m.display.dialogs.closeAll()
 		m.branch().setBreaksAside(before)
 		m.display.pick(0)
-		m.play(m.walk(), m.walk().Restarted(r, m.current().Run().Events(), why)...)
+		m.runWalkActions(m.walk(), m.walk().Restarted(r, m.currentBranch().Run().Events(), why)...)
 	})
 }
 
 // leaveQuestion moves the cursor from a question to the panes. It returns false if it is there already.
 func (m *Model) leaveQuestion() bool {
-	if !m.stage().Answering() {
+	if !m.walkState().Answering() {
 		return false
 	}
 	m.walk().LookAround(true)

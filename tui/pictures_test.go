@@ -23,10 +23,10 @@ const picturesFolder = "../docs/pictures"
 type picture struct {
 	name, title string
 	rows        int
-	part        func(layout) (from, to int) // the rows to show, from 0, without the last one
-	look        string                      // a command of the prompt that shows the right thing
-	run         []string                    // the cluster, then what happens to it
-	lesson      string                      // instead of a run: the lesson whose first question to show
+	part        func(screenLayout) (from, to int) // the rows to show, from 0, without the last one
+	look        string                            // a command of the prompt that shows the right thing
+	run         []string                          // the cluster, then what happens to it
+	lesson      string                            // instead of a run: the lesson whose first question to show
 }
 
 // pictureCols is the width of all pictures, so that their text has the same size.
@@ -68,13 +68,13 @@ var pictures = []picture{
 	},
 }
 
-func allRows(l layout) (from, to int) { return 0, l.keys.Y + l.keys.H }
+func allRows(l screenLayout) (from, to int) { return 0, l.keys.Y + l.keys.H }
 
-func nodesAndSubject(l layout) (from, to int) {
+func nodesAndSubject(l screenLayout) (from, to int) {
 	return l.cluster.Y, l.subject.Y + l.subject.H
 }
 
-func subjectOnly(l layout) (from, to int) {
+func subjectOnly(l screenLayout) (from, to int) {
 	return l.headline.Y, l.subject.Y + l.subject.H
 }
 

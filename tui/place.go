@@ -7,24 +7,24 @@ import (
 
 // The user moves through goTo. Update tells the history where each input begins and ends, so no handler has to.
 
-// here returns the place that is on the screen.
-func (d *display) here() place.Place {
+// currentPlace returns the place that is on the screen.
+func (d *display) currentPlace() place.Place {
 	u, p := d.subjects, &d.panes
 	cursor := place.Cursor{
 		Selected: d.scene.Selection(), Pane: int(d.focus), Depth: d.focus.depth(),
 		Tree: p.tree.Arrangement(), Times: p.times.Bookmark(), Outcome: p.recap.Bookmark(), Event: p.events.Bookmark(),
 	}
 	return place.Place{
-		View: int(d.view), Wish: place.Wish{Chosen: u.chosen, Copy: u.copy, Page: place.Page(u.asked), Since: u.since, IsCovered: u.isCovered},
+		View: int(d.view), Wish: place.ViewRequest{Chosen: u.chosen, Copy: u.copy, Page: place.Page(u.asked), Since: u.since, IsCovered: u.isCovered},
 		Via: d.scene.Request, List: p.tree.Listing(), Range: d.scene.Range, Cursor: cursor,
 	}
 }
 
-func wishOf(p place.Place) wish {
-	return wish{chosen: p.Wish.Chosen, copy: p.Wish.Copy, asked: viewPage(p.Wish.Page), since: p.Wish.Since, isCovered: p.Wish.IsCovered}
+func viewRequestOf(p place.Place) viewRequest {
+	return viewRequest{chosen: p.Wish.Chosen, copy: p.Wish.Copy, asked: viewPage(p.Wish.Page), since: p.Wish.Since, isCovered: p.Wish.IsCovered}
 }
 
-func (r region) depth() place.Depth {
+func (r screenRegion) depth() place.CursorDepth {
 	switch r {
 	case regionSubject:
 		return place.InView
@@ -37,21 +37,21 @@ func (r region) depth() place.Depth {
 // goTo shows a place at the current moment.
 func (m *Model) goTo(to place.Place) {
 	d, u, s := &m.display, m.subjects(), &m.scene
-	if w := wishOf(to); w != u.wish || to.Cursor.Is == place.Given {
-		u.want(w)
+	if w := viewRequestOf(to); w != u.viewRequest || to.Cursor.Is == place.Given {
+		u.setRequest(w)
 	}
 	if u.isCovered { // nothing may change behind the user's back
-		m.pace.stop()
+		m.playback.stop()
 	}
 
-	d.openView(view(to.View))
+	d.openView(viewNumber(to.View))
 	d.setRange(to.Range)
 	d.panes.tree.List(to.List)
 	d.panes.times.Return(to.Cursor.Times, s)
 	d.panes.recap.Return(to.Cursor.Outcome)
 	s.Request = to.Via
 	s.Choose(to.Cursor.Selected)
-	m.look()
+	m.updateScene()
 
 	m.whenLoaded(func() { d.placeCursor(to.Cursor) })
 }
@@ -60,11 +60,11 @@ func (m *Model) goTo(to place.Place) {
 func (d *display) placeCursor(c place.Cursor) {
 	switch c.Is {
 	case place.Free:
-		d.enter(regionSubject)
+		d.enterRegion(regionSubject)
 	case place.Given:
 		d.scene.Choose(c.Selected)
 	case place.Kept:
-		d.focus = region(c.Pane)
+		d.focus = screenRegion(c.Pane)
 		d.scene.Choose(c.Selected)
 		d.panes.tree.Restore(c.Tree)
 		if d.view == viewEvents {
@@ -75,10 +75,10 @@ func (d *display) placeCursor(c place.Cursor) {
 
 // waypoint returns the place that is on the screen, with its moment.
 func (m *Model) waypoint() place.Waypoint {
-	moment := m.current().Moment()
+	moment := m.currentBranch().Moment()
 	return place.Waypoint{
-		Place: m.display.here(), Shown: place.Shown{Page: place.Page(m.display.page()), Subject: m.scene.Subject},
-		Moment: moment, Unmoved: moment == m.placed, Events: m.scene.End.Events(), Searches: m.hits.list != nil,
+		Place: m.display.currentPlace(), Shown: place.ShownPage{Page: place.Page(m.display.page()), Subject: m.scene.Subject},
+		Moment: moment, Unmoved: moment == m.placed, Events: m.scene.End.Events(), Searches: m.searchCursor.list != nil,
 	}
 }
 
@@ -107,11 +107,11 @@ func (m *Model) arrive() {
 	}
 }
 
-// opens calls a function that may open another page, for a command or a hit. Backspace then returns, but leaves the clock.
-func (m *Model) opens(open func()) {
+// openWithHistory calls a function that may open another page, for a command or a hit. Backspace then returns, but leaves the clock.
+func (m *Model) openWithHistory(open func()) {
 	h, was := m.history(), m.waypoint()
 	open()
-	m.look()
+	m.updateScene()
 
 	_, isInMove := h.Left()                                          // that keeps its own waypoint
 	wasAtHome := h.Len() == 0 && viewPage(was.Wish.Page) == pageLive // backspace leads there anyway
@@ -125,7 +125,7 @@ func (m *Model) opens(open func()) {
 
 // isOnItsWay reports whether the last input still leads somewhere.
 func (m *Model) isOnItsWay() bool {
-	return m.isInDialogOfMove() || m.hits.seeking() || m.paging.waiting()
+	return m.isInDialogOfMove() || m.searchCursor.seeking() || m.windowLoader.waiting()
 }
 
 // browse makes a move that the page of a lesson has asked for, as if the user had made it.
@@ -142,59 +142,61 @@ func (m *Model) back() {
 
 	d := &m.display
 	if d.derived() {
-		m.jump(d.showFindings(m.current().Run()))
+		m.jump(d.showFindings(m.currentBranch().Run()))
 		return
 	}
 
 	switch to, ok := m.history().Back(m.waypoint()); {
 	case ok:
-		if hidesRow := view(to.View) == viewEvents && !to.Searches; hidesRow { // there, a search filters the list
-			m.setHits(&hits{dir: 1})
+		if hidesRow := viewNumber(to.View) == viewEvents && !to.Searches; hidesRow { // there, a search filters the list
+			m.setHits(&searchCursor{dir: 1})
 			m.showMatches()
 		}
 		m.returnTo(to)
 	case m.hasOutcomeAsHome():
-		m.goTo(d.here().Outcome())
+		m.goTo(d.currentPlace().Outcome())
 	case d.page() != pageLive:
 		m.showOverview(pageLive)
 	}
 }
 
-func (m *Model) hasOutcomeAsHome() bool { return m.current().IsRecording() && m.src.opensOnRecap() }
+func (m *Model) hasOutcomeAsHome() bool {
+	return m.currentBranch().IsRecording() && m.src.opensOnRecap()
+}
 
 // showOverview shows a page without a subject.
 func (m *Model) showOverview(p viewPage) {
-	here := m.display.here()
+	here := m.display.currentPlace()
 	m.goTo(here.Overview(place.Page(p), here.List))
 }
 
 // returnTo shows a waypoint as the user left it.
 func (m *Model) returnTo(to place.Waypoint) {
-	if to.Moment != m.current().Moment() {
+	if to.Moment != m.currentBranch().Moment() {
 		m.travelFor(to.Moment, to.Unmoved)
 	}
-	m.display.blame(false)
+	m.display.showCulprit(false)
 	m.goTo(to.Place)
 
 	m.whenLoaded(func() {
-		followedRun := to.Wish == place.Wish{} // so time may have replaced its subject
+		followedRun := to.Wish == place.ViewRequest{} // so time may have replaced its subject
 		if followedRun && m.scene.Subject != to.Shown.Subject {
 			m.goTo(insistingOn(to))
 		}
 	})
 }
 
-// insistingOn returns the place of a waypoint, with a wish for what was shown there.
+// insistingOn returns the place of a waypoint, with a request for what was shown there.
 func insistingOn(s place.Waypoint) place.Place {
-	s.Wish = place.Wish{Chosen: s.Shown.Subject}
+	s.Wish = place.ViewRequest{Chosen: s.Shown.Subject}
 	if s.Shown.Subject == 0 {
 		s.Wish.Page = place.Page(pageLive)
 	}
 	return s.Place
 }
 
-// show shows a view, unless that needs a run and there are only files. The cursor moves to it.
-func (m *Model) show(v view) {
+// showView shows a view, unless that needs a run and there are only files. The cursor moves to it.
+func (m *Model) showView(v viewNumber) {
 	d := &m.display
 	if d.files.alone && v != viewLogs {
 		m.message.say(d.files.noRun())
@@ -202,8 +204,8 @@ func (m *Model) show(v view) {
 	}
 
 	d.showUsualLayout()
-	d.blame(v == viewSource)
-	m.goTo(d.here().Showing(int(v), m.history().Chosen(m.scene.Selection())))
+	d.showCulprit(v == viewSource)
+	m.goTo(d.currentPlace().Showing(int(v), m.history().Chosen(m.scene.Selection())))
 }
 
 // returnsTo reports whether backspace retraces the way to a page.

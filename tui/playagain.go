@@ -11,16 +11,16 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// playable returns what R plays: the selected write, or else the write behind the subject, or else the subject. It can be the zero view.
-func playable(s *pane.Scene) replay.MachineView {
+// playTarget returns what R plays: the selected write, or else the write behind the subject, or else the subject. It can be the zero view.
+func playTarget(s *pane.Scene) replay.MachineView {
 	v := s.View
 	w := v.Machine(cmp.Or(s.Subject, s.Selected))
 	switch selected := s.Machine(); {
 	case pane.IsWrite(selected):
 		w = selected
-	case !w.Known(), facts.Is(w, catalog.Node), facts.Is(w, catalog.Replication): // these last for most of a run
+	case !w.Known(), facts.IsKind(w, catalog.Node), facts.IsKind(w, catalog.Replication): // these last for most of a run
 		return replay.MachineView{}
-	case facts.Is(w, catalog.Truncate): // it is only the last millisecond of the story
+	case facts.IsKind(w, catalog.Truncate): // it is only the last millisecond of the story
 		w = cmp.Or(firstVictim(v, w), w)
 	default:
 		w = cmp.Or(v.Writer(w.Machine), w)
@@ -39,20 +39,20 @@ func firstVictim(v replay.View, truncate replay.MachineView) (first replay.Machi
 }
 
 // playAgainKey plays the selected write again.
-func playAgainKey(m *Model) intent {
-	w := playable(&m.scene)
+func playAgainKey(m *Model) keyIntent {
+	w := playTarget(&m.scene)
 	if !w.Known() {
-		return m.declines("no write is selected. To play from here, press space")
+		return m.declineIntent("no write is selected. To play from here, press space")
 	}
-	return intent{do: func() { m.playAgain(w) }}
+	return keyIntent{do: func() { m.playAgain(w) }}
 }
 
 // goToRequest goes back to the start of a machine, or of the first attempt of a write. It calls then with that.
 func (m *Model) goToRequest(w replay.MachineView, then func(first sm.ID)) {
 	first := facts.FirstAttempt(m.scene.View, w.Machine)
-	start := debugger.Place{Events: first.BornEvent() + 1, Operation: first.ID()}
+	start := debugger.SummaryPlace{Events: first.BornEvent() + 1, Operation: first.ID()}
 	m.travel(m.cursor().ToPlace(start), func() {
-		m.look()
+		m.updateScene()
 		then(start.Operation)
 	})
 }
@@ -65,7 +65,7 @@ func (m *Model) playAgain(w replay.MachineView) {
 // stepRow begins to step the write of the recap's selected row.
 func (m *Model) stepRow() {
 	m.goToRow(func() {
-		if w := playable(&m.scene); w.Known() {
+		if w := playTarget(&m.scene); w.Known() {
 			m.goToRequest(w, func(sm.ID) {})
 		}
 	})
@@ -74,19 +74,19 @@ func (m *Model) stepRow() {
 // playRow plays the selected row of the recap. A fault or a note has only a moment, so the run plays on from there.
 func (m *Model) playRow() {
 	m.goToRow(func() {
-		if w := playable(&m.scene); m.subjects().chosen != 0 && w.Known() {
+		if w := playTarget(&m.scene); m.subjects().chosen != 0 && w.Known() {
 			m.playAgain(w)
 			return
 		}
 		m.display.pick(0)
-		m.look()
+		m.updateScene()
 		m.runOrStop()
 	})
 }
 
 // isOver reports whether a machine has ended. A write also needs its final fate.
 func isOver(v replay.View, w replay.MachineView) bool {
-	if facts.Is(w, catalog.Exec) {
+	if facts.IsKind(w, catalog.Exec) {
 		return facts.IsSettled(v, w.Machine)
 	}
 	return w.Known() && !w.Open()

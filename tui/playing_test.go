@@ -15,7 +15,7 @@ import (
 
 func TestThreePressesReachRealTime(t *testing.T) {
 	for _, from := range []prompt.Pace{{PerSecond: 1}, {PerSecond: 3}, {PerSecond: 1000}, {Factor: prompt.FactorMin}, {Factor: 0.9}} {
-		var p pace
+		var p playback
 		p.set(from)
 		for presses := 0; p.speed != realTime; presses++ {
 			if presses == 3 {

@@ -37,7 +37,7 @@ func TestRecordingIsOnlyPreparedForWhatActs(t *testing.T) {
 	t.Parallel()
 	for name, run := range map[string]*replay.Timeline{"short": slowRun(t), "long": inWindows(t, slowRun(t))} {
 		t.Run(name, func(t *testing.T) {
-			c := newCockpit(t, withPool(t, debugger.Options{}, runSource(run)), 120, 36)
+			c := newCockpit(t, withPool(t, debugger.PoolOptions{}, runSource(run)), 120, 36)
 			c.command("goto 15s")
 			c.wantPrepared(false, "goto")
 			c.keys("s", "s").wantPrepared(false, "steps")

@@ -18,7 +18,7 @@ func presentKey(m *Model) {
 		b.leaveNote()
 	}
 
-	if noted := m.current().Notes(); d.presents && m.walk() == nil && len(noted) > 0 {
+	if noted := m.currentBranch().Notes(); d.presents && m.walk() == nil && len(noted) > 0 {
 		m.goToNote(noted[0], m.sayLeftOutNotes)
 		return
 	}
@@ -28,7 +28,7 @@ func presentKey(m *Model) {
 	case d.presents:
 		m.showFigure(d.printsLogs)
 	case d.page() == pageFigure && !d.printsLogs:
-		m.show(m.viewBeforeFigure())
+		m.showView(m.viewBeforeFigure())
 	}
 	if d.presents {
 		m.sayLeftOutNotes()
@@ -37,15 +37,15 @@ func presentKey(m *Model) {
 
 // sayLeftOutNotes names the notes that are no slides, because their moments are only on other branches.
 func (m *Model) sayLeftOutNotes() {
-	if left := m.dbg.Notes().Without(m.current().Notes()...); len(left) > 0 {
+	if left := m.dbg.Notes().Without(m.currentBranch().Notes()...); len(left) > 0 {
 		m.message.say("this branch lacks " + save.Inventory{Notes: left}.Brief() + ". :notes lists all notes")
 	}
 }
 
-func (m *Model) viewBeforeFigure() view {
+func (m *Model) viewBeforeFigure() viewNumber {
 	for at := range m.history().Waypoints() {
 		if viewPage(at.Shown.Page) != pageFigure {
-			return view(at.View)
+			return viewNumber(at.View)
 		}
 	}
 	return viewTree
@@ -55,9 +55,9 @@ func (m *Model) viewBeforeFigure() view {
 func (m *Model) showFigure(printsLogs bool) {
 	d := &m.display
 	if d.page() != pageFigure {
-		m.show(viewLogs)
+		m.showView(viewLogs)
 	}
-	d.offerFigure(m.stage(), printsLogs)
+	d.offerFigure(m.walkState(), printsLogs)
 }
 
 // keepFigure returns a function that brings a presented figure back, unless the user has left it in the meantime.
@@ -74,14 +74,14 @@ func (m *Model) keepFigure() func() {
 func (m *Model) leaveFigureFor(cmd grammar.Command) {
 	_, isRead := cmd.(grammar.Read)
 	if isRead && m.display.printsLogs && !m.display.presents && !m.walk().Busy() {
-		m.show(viewTree)
+		m.showView(viewTree)
 	}
 }
 
 func (d *display) togglePresenting() { d.presents = !d.presents }
 
 // offerFigure is placeFigure once it is decided whether the page of a lesson asks for the logs.
-func (d *display) offerFigure(s walk.Stage, printsLogs bool) {
+func (d *display) offerFigure(s walk.ScreenState, printsLogs bool) {
 	d.printsLogs = printsLogs
 	d.placeFigure(s)
 }
@@ -90,7 +90,7 @@ func (d *display) offerFigure(s walk.Stage, printsLogs bool) {
 func (d *display) presentsFigure() bool { return d.presents && d.page() == pageFigure }
 
 // placeFigure puts the figure in the place of the logs view, or takes it away.
-func (d *display) placeFigure(s walk.Stage) {
+func (d *display) placeFigure(s walk.ScreenState) {
 	p := &d.panes
 	d.printsLogs = d.printsLogs && d.view == viewLogs
 	wanted := noPage
@@ -105,6 +105,6 @@ func (d *display) placeFigure(s walk.Stage) {
 
 	p.turnTo(viewLogs, wanted)
 	if d.view == viewLogs && d.focus == regionSubject {
-		d.enter(regionSubject)
+		d.enterRegion(regionSubject)
 	}
 }

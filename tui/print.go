@@ -20,13 +20,13 @@ import (
 const printMax = 2000
 
 // printsOfWholeRun are the print commands that read a run from its start.
-var printsOfWholeRun = []grammar.What{grammar.PrintOutcomes, grammar.PrintData, grammar.PrintHistory, grammar.PrintDigest, grammar.PrintPages}
+var printsOfWholeRun = []grammar.PrintSubject{grammar.PrintOutcomes, grammar.PrintData, grammar.PrintHistory, grammar.PrintDigest, grammar.PrintPages}
 
 // print runs a print command for a moment in the background, and then calls then with its output. narrow is that of
 // inspect.Printer.
 func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(text string)) {
 	var out strings.Builder
-	b := m.current()
+	b := m.currentBranch()
 	p := inspect.Printer{Target: m.src.Target, Pages: &m.scene.Pages.Repeater, Breaks: m.dbg.BreakpointStates(), Narrow: narrow}
 	isPast := !b.HasReport() || v.Events() != b.Run().Events()
 	switch dead := b.Report().Dead; {
@@ -52,14 +52,14 @@ func (m *Model) print(c grammar.Print, v replay.View, narrow bool, then func(tex
 	}
 	done := func() { then(strings.TrimRight(out.String(), "\n")) }
 	if slices.Contains(printsOfWholeRun, c.What) && b.Whole().Long() {
-		m.await(work, done)
+		m.awaitRead(work, done)
 		return
 	}
 	m.inBackground(work, done)
 }
 
-// await does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.
-func (m *Model) await(work func(context.Context) error, then sequel) {
+// awaitRead does work that reads the past of a long run, and then calls then. The user waits as for a load, and can cancel it.
+func (m *Model) awaitRead(work func(context.Context) error, then restOfLine) {
 	leg := func(ctx context.Context) debugger.Seek { return debugger.Seek{Err: work(ctx)} }
 	m.travel(debugger.Seek{Near: m.scene.View.Now(), Far: leg}, then)
 }

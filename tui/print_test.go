@@ -57,7 +57,7 @@ func TestCockpitPrintsLikeAScenario(t *testing.T) {
 		if c.command(line); c.dialog() == nil {
 			t.Fatalf("%s: %s", line, c.message())
 		}
-		got := c.dialog().Key("y", "y").Action.(pane.Copy).Text
+		got := c.dialog().Key("y", "y").Action.(pane.CopyText).Text
 		if want := outputs[i][1]; !slices.Equal(strings.Fields(got), strings.Fields(want)) { // a transcript is indented
 			t.Errorf("%s: got\n%.1000s\nwant\n%.1000s", line, got, want)
 		}

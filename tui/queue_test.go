@@ -12,21 +12,21 @@ import (
 )
 
 // queueWith returns a queue whose job has started.
-func queueWith(t *testing.T, j job) *queue {
-	q := &queue{clock: &fakeClock{}}
-	var work background.Owner[askedFor]
+func queueWith(t *testing.T, j queuedJob) *jobQueue {
+	q := &jobQueue{clock: &fakeClock{}}
+	var work background.Owner[requestOrigin]
 	q.start(work.Start(t.Context(), background.Rules{}), j, nil)
 	return q
 }
 
 func TestQueueKeepsOrder(t *testing.T) {
-	q := queueWith(t, job{Command: grammar.Step{N: 99}})
+	q := queueWith(t, queuedJob{Command: grammar.Step{N: 99}})
 	for n := range queueMax {
-		if !q.add(job{Command: grammar.Step{N: n}}) {
+		if !q.add(queuedJob{Command: grammar.Step{N: n}}) {
 			t.Fatalf("job %d has no room", n)
 		}
 	}
-	if err := q.errBusy(); q.add(job{}) || !strings.HasPrefix(err.Error(), "step 99 is still running") {
+	if err := q.errBusy(); q.add(queuedJob{}) || !strings.HasPrefix(err.Error(), "step 99 is still running") {
 		t.Errorf("a full queue says: %v", err)
 	}
 	if _, ok := q.next(); ok {
@@ -44,17 +44,17 @@ func TestQueueKeepsOrder(t *testing.T) {
 func TestOutcomesOfACommand(t *testing.T) {
 	t.Parallel()
 	src, failure := liveSource(t, "cluster seed=7", "run until leader", "write leader set x 1"), errors.New("no")
-	late := debugger.Report{Err: failure, TimedOut: true}
+	late := debugger.ClusterReport{Err: failure, TimedOut: true}
 	for name, test := range map[string]struct {
 		line, key string
-		report    debugger.Report
+		report    debugger.ClusterReport
 		commands  int
 		says      string
 	}{
 		"success":     {line: "step 2 ; step 3", commands: 3},
-		"error":       {line: "step 2 ; step 3", report: debugger.Report{Err: failure}, commands: 1, says: "no. What you typed meanwhile did not run"},
-		"death":       {line: "step 2 ; step 3", report: debugger.Report{Err: failure, Dead: &debugger.Death{Reason: "no"}}, commands: 1, says: "the cluster's process died: no"},
-		"interrupted": {line: "step 2 ; step 3", report: debugger.Report{Interrupted: true}, commands: 1, says: "interrupted"},
+		"error":       {line: "step 2 ; step 3", report: debugger.ClusterReport{Err: failure}, commands: 1, says: "no. What you typed meanwhile did not run"},
+		"death":       {line: "step 2 ; step 3", report: debugger.ClusterReport{Err: failure, Dead: &debugger.ProcessDeath{Reason: "no"}}, commands: 1, says: "the cluster's process died: no"},
+		"interrupted": {line: "step 2 ; step 3", report: debugger.ClusterReport{Interrupted: true}, commands: 1, says: "interrupted"},
 		"idle step":   {line: "step ; step 3", report: late, commands: 2, says: "nothing happened for a while, except heartbeats and timers"},
 		"late":        {key: "f", report: late, commands: 2, says: "set x 1 does not finish within 0 ms"},
 		"idle run":    {key: "space", report: late, commands: 2},

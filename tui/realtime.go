@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// clock is the cockpit's only source of real time, so that tests can replace it. A run has its own time: see sm.Time.
-type clock interface {
+// realClock is the cockpit's only source of real time, so that tests can replace it. A run has its own time: see sm.Time.
+type realClock interface {
 	// Now may be called from any goroutine.
 	Now() time.Time
 	// After returns a command that sends msg once d has passed.

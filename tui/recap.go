@@ -21,14 +21,14 @@ func (s *Source) opensOnRecap() bool {
 
 // awaitsEnd reports whether the rest of a recording is still to come. The outcome of its first part would mislead.
 func (m *Model) awaitsEnd() bool {
-	return m.current().IsRecording() && m.dbg.Reading() && !m.src.Follow
+	return m.currentBranch().IsRecording() && m.dbg.Reading() && !m.src.Follow
 }
 
 // followRecap keeps the recap up to date, and reports whether it is on the screen and still filling in.
 func (m *Model) followRecap() (isPending bool) {
 	d := &m.display
 	if d.page() == pageRecap && d.focus != regionSubject { // a command has put the cursor behind it
-		d.subjects.uncover()
+		d.subjects.hideRecap()
 	}
 	if d.page() != pageRecap {
 		return false
@@ -51,12 +51,12 @@ func recapKey(m *Model) {
 		m.message.say("these pages need view 1. To see what has happened so far, press 4")
 	default:
 		d.endZoom()
-		m.goTo(d.here().Outcome())
+		m.goTo(d.currentPlace().Outcome())
 	}
 }
 
 // goToRow leaves the recap for where the story of its selected row ends, and calls then there.
-func (m *Model) goToRow(then sequel) {
+func (m *Model) goToRow(then restOfLine) {
 	to := m.display.panes.recap.Choose()
 	if to.Note.Place.IsZero() {
 		m.leaveRecap(debugger.Cursor.ToPlace, then)
@@ -68,30 +68,30 @@ func (m *Model) goToRow(then sequel) {
 }
 
 // goToRowTime is goToRow for the time that the row shows.
-func (m *Model) goToRowTime(then sequel) {
+func (m *Model) goToRowTime(then restOfLine) {
 	at, _ := m.display.panes.recap.RowTime()
-	m.leaveRecap(func(c debugger.Cursor, p debugger.Place) debugger.Seek { return c.ToStart(p, at) }, then)
+	m.leaveRecap(func(c debugger.Cursor, p debugger.SummaryPlace) debugger.Seek { return c.ToStart(p, at) }, then)
 }
 
 // leaveRecap takes a seek for the place of the selected row. Summaries still cover the whole recording.
-func (m *Model) leaveRecap(seek func(debugger.Cursor, debugger.Place) debugger.Seek, then sequel) {
+func (m *Model) leaveRecap(seek func(debugger.Cursor, debugger.SummaryPlace) debugger.Seek, then restOfLine) {
 	m.message.clear()
 	to := m.display.panes.recap.Choose()
 	m.depart() // a click has only just chosen the row to return to
 
 	m.display.openStop(0)
 	m.travel(seek(m.cursor(), to), func() {
-		m.placed = m.current().Moment()
-		m.look()
+		m.placed = m.currentBranch().Moment()
+		m.updateScene()
 		then()
 	})
 }
 
 // behindRow is goToRowTime, but the recap stays in view 1.
-func (m *Model) behindRow(then sequel) {
+func (m *Model) behindRow(then restOfLine) {
 	m.goToRowTime(func() {
 		m.subjects().cover()
-		m.look()
+		m.updateScene()
 		then()
 	})
 }
@@ -108,48 +108,48 @@ func (m *Model) rowTime() *sm.Time {
 }
 
 // needsMoment reports whether a key leaves the recap for what is at the moment behind it.
-func (k *key) needsMoment() bool {
+func (k *keyBinding) needsMoment() bool {
 	return k.has(moves|acts|onRequest) && k != runKey("home") && k != runKey("end") || hasWord("d tab shift+tab", k.keys)
 }
 
 // looksAtMoment reports whether a key shows the moment behind the recap, and leaves the recap in view 1.
-func (k *key) looksAtMoment() bool { return hasWord("2 3 4 5 6 : t", k.keys) }
+func (k *keyBinding) looksAtMoment() bool { return hasWord("2 3 4 5 6 : t", k.keys) }
 
 // intentOnRecap returns what a key of the cockpit would do there. One that needs a selection acts on the row. One that needs a moment
 // takes the row's time in a recording, and otherwise uncovers the recap.
-func (m *Model) intentOnRecap(k *key) intent {
+func (m *Model) intentOnRecap(k *keyBinding) keyIntent {
 	isRecorded := m.isOnRecordedOutcome()
 	hasChosenRow := m.display.panes.recap.Bookmark() != recap.Bookmark{}
 	startsTour := k == runKey(")") && !hasChosenRow // at the first note, wherever the cursor has begun
 	note, isOnNote := m.noteOnScreen()
 	isNotesPage := isOnNote && note.Place.Page == grammar.PageOutcome
-	switch noted := m.current().Notes(); {
+	switch noted := m.currentBranch().Notes(); {
 	case m.slides().IsOnStill() && hasWord("space { } ( )", k.keys), isNotesPage && hasWord("( )", k.keys):
 	case isRecorded && startsTour && len(noted) > 0:
-		return intent{do: func() { m.goToNote(noted[0], nothing) }}
+		return keyIntent{do: func() { m.goToNote(noted[0], nothing) }}
 	case k == runKey("space"):
-		return intent{do: func() {
+		return keyIntent{do: func() {
 			m.display.pick(0)
 			m.playRange()
 		}}
 	case k == runKey("R"):
-		return intent{do: m.playRow}
+		return keyIntent{do: m.playRow}
 	case k == runKey("s") && m.display.panes.recap.IsOnWrite():
-		return intent{do: m.stepRow}
+		return keyIntent{do: m.stepRow}
 	case k == runKey("p") && isRecorded:
-		return intent{do: func() { m.goToRowTime(func() { m.openCrumb(0) }) }}
+		return keyIntent{do: func() { m.goToRowTime(func() { m.openCrumb(0) }) }}
 	case k == runKey("p"): // the path of the subject behind the recap is not on the screen
-		return intent{do: func() { m.openCrumb(0) }}
+		return keyIntent{do: func() { m.openCrumb(0) }}
 	case isRecorded && k.looksAtMoment():
-		return intent{do: func() { m.behindRow(func() { m.intentOf(k).do() }) }}
+		return keyIntent{do: func() { m.behindRow(func() { m.intentOf(k).do() }) }}
 	case k.has(onSelected):
-		return intent{do: func() { m.leaveRecap(debugger.Cursor.ToPlace, func() { m.press(k) }) }}
+		return keyIntent{do: func() { m.leaveRecap(debugger.Cursor.ToPlace, func() { m.press(k) }) }}
 	case isRecorded && k.needsMoment() && !startsTour:
-		return intent{do: func() { m.goToRowTime(func() { m.press(k) }) }}
+		return keyIntent{do: func() { m.goToRowTime(func() { m.press(k) }) }}
 	case k == runKey("L"): // new load shows the live view by itself
 	case k.has(moves | acts | onRequest):
-		return intent{do: func() {
-			m.subjects().uncover()
+		return keyIntent{do: func() {
+			m.subjects().hideRecap()
 			m.intentOf(k).do()
 		}}
 	}
@@ -157,9 +157,9 @@ func (m *Model) intentOnRecap(k *key) intent {
 }
 
 // recapKeys returns the candidates for the last place of the row, on the recap.
-func (d *display) recapKeys(st *status) (all []hint) {
+func (d *display) recapKeys(st *runStatus) (all []keyHint) {
 	if d.panes.recap.HasOtherItems() {
-		all = append(all, hint{"h l", "problems"})
+		all = append(all, keyHint{"h l", "problems"})
 	}
 	if st.branch != "" {
 		all = append(all, hintFor("|"))

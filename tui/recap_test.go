@@ -170,7 +170,7 @@ func TestOpensOnTheWorstItem(t *testing.T) {
 	runtest.Compare(t, func(s *runtest.Session) {
 		place, _ := newCockpit(s.T, lostWriteSource(s.T), 80, 24).surveyed().Opening()
 		src := openedSource(s.T, runtest.Replayed, ownFile)
-		src.OpenOn = &debugger.Place{Events: place.Events, Operation: sm.ID(place.Operation.ID)}
+		src.OpenOn = &debugger.SummaryPlace{Events: place.Events, Operation: sm.ID(place.Operation.ID)}
 		c := newCockpit(s.T, src, 80, 24)
 		c.shows("set y 7", "leadership lost")
 		c.hides(onRecap)
@@ -207,7 +207,7 @@ func TestKeysDoNotWaitForTheRecap(t *testing.T) {
 	tier.Slow(t)
 	whole := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; client rate=10 set=1 ; advance 8s")
 	addingUp := func(run *replay.Timeline) *cockpit {
-		src := withPool(t, debugger.Options{}, loadingSource(run, nil))
+		src := withPool(t, debugger.PoolOptions{}, loadingSource(run, nil))
 		src.Loading = func() load.Progress { return load.Progress{Size: smallRecording} }
 		c := startingCockpit(t, src, 80, 24)
 		c.until(func() bool { return strings.Contains(c.screen(), "Adding up the writes") })

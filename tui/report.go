@@ -17,16 +17,16 @@ import (
 )
 
 // reportCommand writes what raftscope report would for the saved run, in the background.
-func reportCommand(m *Model, c prompt.Report, then sequel) {
+func reportCommand(m *Model, c prompt.ReportArgs, then restOfLine) {
 	var written markdown.Written
-	m.perform(job{label: "report"}, func() (debugger.Task, error) {
+	m.runTaskWhenIdle(queuedJob{label: "report"}, func() (debugger.Task, error) {
 		if err := m.dbg.CheckLoaded(); err != nil {
 			return nil, fmt.Errorf("report: %w", err)
 		}
 
 		c.File = cmp.Or(c.File, m.reportName(c.Force))
 		src := m.reportSource(c.File)
-		return reading(func(ctx context.Context) (err error) {
+		return readOnlyTask(func(ctx context.Context) (err error) {
 			written, err = markdown.Write(ctx, c.File, c.Force, src)
 			if file, ok := errors.AsType[*fs.PathError](err); ok && file.Op == "write" && errors.Is(err, fs.ErrExist) {
 				return debugger.Exists(file.Path, "report "+words.Quote(c.File)+" force")
@@ -45,7 +45,7 @@ func reportCommand(m *Model, c prompt.Report, then sequel) {
 
 // reportName returns the usual name for a report. Without force, it replaces no file.
 func (m *Model) reportName(force bool) string {
-	name := draw.Name(cmp.Or(m.current().Report().Recording, m.src.Name, m.src.fileName()), nil, markdown.End)
+	name := draw.Name(cmp.Or(m.currentBranch().Report().Recording, m.src.Name, m.src.fileName()), nil, markdown.End)
 	if force {
 		return name
 	}
@@ -55,14 +55,14 @@ func (m *Model) reportName(force bool) string {
 // reportSource returns what a page needs of the investigation.
 func (m *Model) reportSource(page string) markdown.Source {
 	m.noteWalk()
-	b := m.current()
+	b := m.currentBranch()
 	recording := b.File()
 	if b.IsRecording() {
 		recording = cmp.Or(m.src.Name, recording)
 	}
 
 	src := markdown.Source{Name: page, Title: recording, Work: m.dbg.Snapshot()}
-	src.Omissions = m.unread().WithBranches(src.Work).Omissions()
+	src.Omissions = m.inputFlaws().WithBranches(src.Work).Omissions()
 	if recording != "" {
 		src.Files = filepath.Base(recording)
 	}

@@ -10,7 +10,7 @@ import (
 // isUnsettled reports whether a machine stands for a request that has no answer, whose fate is open, that no node
 // has applied yet, or whose lost entry is still in a log.
 func isUnsettled(v replay.View, m replay.MachineView) bool {
-	if facts.Is(m, catalog.Read) { // it has no entry
+	if facts.IsKind(m, catalog.Read) { // it has no entry
 		return m.Open()
 	}
 

@@ -40,7 +40,7 @@ func TestScreenStaysOnAnOpenWrite(t *testing.T) {
 			}
 
 			control := atRisk(t).keys("f").types(fault).types("advance 8s")
-			if !facts.Is(control.subject(), catalog.Election) {
+			if !facts.IsKind(control.subject(), catalog.Election) {
 				t.Errorf("without an open write, expected an election:\n%s", control.screen())
 			}
 		})

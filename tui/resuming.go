@@ -19,20 +19,20 @@ func (m *Model) resumeCluster() {
 		return
 	}
 
-	m.upkeep(offload(func() func() {
+	m.spawnUpkeep(offload(func() func() {
 		commit := task(m.ctx)
 		return func() { m.onResumed(commit) }
 	}))
 	m.showResuming()
 }
 
-func (m *Model) onResumed(commit debugger.Commit) {
+func (m *Model) onResumed(commit debugger.TaskCommit) {
 	said, err := commit(false)
 	if m.message.text == "" { // good news must not cover the answer to a key
 		m.message.say(said)
 	}
 	m.message.fail(err)
-	m.spawn(collect) // the run has a new timeline
+	m.spawn(collectGarbage) // the run has a new timeline
 }
 
 // showResuming asks for frames until the cluster has resumed.
@@ -51,7 +51,7 @@ func (m *Model) resumingText() string {
 }
 
 // whenRead calls then once a branch is read, which may be nil. Keys wait meanwhile, and esc stops.
-func (m *Model) whenRead(then sequel, b *debugger.Branch) {
+func (m *Model) whenRead(then restOfLine, b *debugger.Branch) {
 	if b == nil || !b.Unread() {
 		then()
 		return
@@ -66,6 +66,6 @@ func (m *Model) whenRead(then sequel, b *debugger.Branch) {
 			next()
 			return
 		}
-		m.do(job{label: fmt.Sprint("reading branch ", b.Number()), holdsKeys: true, task: m.dbg.Read(b), then: next})
+		m.runJob(queuedJob{label: fmt.Sprint("reading branch ", b.Number()), holdsKeys: true, task: m.dbg.Read(b), then: next})
 	})
 }

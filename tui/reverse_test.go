@@ -78,7 +78,7 @@ func (c *cockpit) hitScreen() string {
 	text := fmt.Sprintf("%v: %s\nsubject %d, selected %d\n", c.at().Now(), c.message(), c.scene().Subject, c.scene().Selected)
 
 	panes := []grid.Rect{c.layout().headline}
-	if !facts.Is(c.subject(), catalog.Node) { // in a long run, a node only lists and counts the operations that are loaded
+	if !facts.IsKind(c.subject(), catalog.Node) { // in a long run, a node only lists and counts the operations that are loaded
 		panes = append(panes, c.layout().subject)
 	}
 	for _, r := range panes {

@@ -41,7 +41,7 @@ func TestEnterOpensARemovalUnderItsWrite(t *testing.T) {
 			c := firstWrite(t, 3, 120, 36).types(fault).types(losesFirstWrite).selectRow("removes entry 3")
 			removal := c.selected()
 			c.keys("enter").matches(`all › set x 1 › (stores|rejects) entry 3 › removes entry 3`)
-			if !facts.Is(removal, catalog.Truncate) || c.subject().ID() != removal.ID() {
+			if !facts.IsKind(removal, catalog.Truncate) || c.subject().ID() != removal.ID() {
 				t.Errorf("%s is open, want %s", c.subject().Name(), removal.Name())
 			}
 		})
@@ -75,7 +75,7 @@ func TestEnterOpensALostWriteInTheLogs(t *testing.T) {
 			c.keys("enter")
 			opensWrite("enter")
 
-			if c.keys("2", "h"); !facts.Is(c.selected(), catalog.Entry) || c.selected().Removed() {
+			if c.keys("2", "h"); !facts.IsKind(c.selected(), catalog.Entry) || c.selected().Removed() {
 				t.Errorf("h has not selected the new entry:\n%s", c.screen())
 			}
 			c.keys("l", "enter")

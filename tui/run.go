@@ -29,13 +29,13 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	if opt.Stats != nil {
 		m.stats.start()
 	}
-	p := pane.NewProgram(ctx, m, os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(calm(m.clock)), tea.WithFPS(flushesPerSecond))
+	p := pane.NewProgram(ctx, m, os.Environ(), tea.WithInput(opt.In), tea.WithOutput(opt.Out), tea.WithFilter(throttleMouse(m.clock)), tea.WithFPS(flushesPerSecond))
 	if src.Saver != nil {
 		src.Saver.OnAutosaveChange(func() { p.Send(resumeMsg(nothing)) }) // a paused cockpit draws no frames
 	}
 	err = pane.RunAsJob(p, opt.Out)
 	if errors.Is(err, tea.ErrProgramPanic) {
-		m.keep() // Update may have added notes or branches before it panicked
+		m.autosave() // Update may have added notes or branches before it panicked
 	}
 	if !src.hidesValues() { // any line can have one, even a mistyped one
 		m.entered.Save() // an error is not worth a message
@@ -59,9 +59,9 @@ func Run(ctx context.Context, src Source, opt Options) (err error) {
 	return nil
 }
 
-// guarded turns a panic in a background goroutine into a message, so that the cockpit can
+// catchPanic turns a panic in a background goroutine into a message, so that the cockpit can
 // restore the terminal before it ends.
-func guarded(do func() tea.Msg) tea.Cmd {
+func catchPanic(do func() tea.Msg) tea.Cmd {
 	return func() (msg tea.Msg) {
 		defer func() {
 			if r := recover(); r != nil {
@@ -74,15 +74,15 @@ func guarded(do func() tea.Msg) tea.Cmd {
 
 // offload does work in the background. It then calls the result on the goroutine of the cockpit.
 func offload(work func() (done func())) tea.Cmd {
-	return guarded(func() tea.Msg { return resumeMsg(work()) })
+	return catchPanic(func() tea.Msg { return resumeMsg(work()) })
 }
 
 // panicMsg reports a panic of a background goroutine.
 type panicMsg struct{ err error }
 
 // inBackground does work while the user goes on. It calls then if that succeeds, and else shows the error.
-func (m *Model) inBackground(work func(context.Context) error, then sequel) {
-	m.upkeep(offload(func() func() {
+func (m *Model) inBackground(work func(context.Context) error, then restOfLine) {
+	m.spawnUpkeep(offload(func() func() {
 		err := work(m.ctx)
 		return func() {
 			if !m.message.fail(err) {

@@ -26,7 +26,7 @@ func (m *Model) noteWalk() {
 // resumeWalks continues the scenario of a saved investigation. If it cannot, the slides that have run stay notes.
 func (m *Model) resumeWalks() {
 	file := m.dbg.Scenario()
-	if file == nil || m.current().IsRecording() || !canResume(file) {
+	if file == nil || m.currentBranch().IsRecording() || !canResume(file) {
 		return
 	}
 

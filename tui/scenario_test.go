@@ -78,7 +78,7 @@ func (c onDisk) runTo(slides int) onDisk {
 		if tries > 5*slides {
 			c.t.Fatalf("slide %d does not run:\n%s", slides, c.screen())
 		}
-		if c.m.stage().Question() != nil {
+		if c.m.walkState().Question() != nil {
 			c.keys("1")
 		} else {
 			c.page()

@@ -9,15 +9,15 @@ import (
 // mainScreen is what a display shows below its dialogs: a run, server logs, or the files of servers. It has no state.
 type mainScreen interface {
 	// header returns the first word of the first row, and its other parts.
-	header(*display, *status) (string, []headerPart)
+	header(*display, *runStatus) (string, []headerPart)
 	// draw draws everything between the first row and the last.
-	draw(*display, grid.Canvas, *status, walk.Sheet)
+	draw(*display, grid.Canvas, *runStatus, walk.PageLayout)
 	// steadyKeys returns the last row for the kind of run, and those of its keys that this run never has.
-	steadyKeys(*display, *status) (row *keyRow, lacks string)
+	steadyKeys(*display, *runStatus) (row *keyRow, lacks string)
 	// neededKeys returns the candidates for the last place of that row: see footer_last.go.
-	neededKeys(*display, *status) []hint
+	neededKeys(*display, *runStatus) []keyHint
 	// help returns the help, open at a topic or a command.
-	help(d *display, st *status, about string) *dialog.Help
+	help(d *display, st *runStatus, about string) *dialog.Help
 }
 
 func (d *display) screen() mainScreen {

@@ -16,33 +16,33 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-// Files are the files of a cluster's servers. They take the place of the logs in view 2.
-type Files struct {
+// ServerFiles are the files of a cluster's servers. They take the place of the logs in view 2.
+type ServerFiles struct {
 	Cluster *evidence.Cluster // required
-	Plan    *Plan             // open at this recovery; nil: at the overview
+	Plan    *RecoveryPlan     // open at this recovery; nil: at the overview
 	First   bool              // open at the files, even if there are logs with a chronology
 
 	// Start prepares a cluster that runs from the files: the servers in keep after a recovery or, if keep is nil, all
 	// as they are. shown is the Plan to return to. It is called in the background. If it succeeds, the cockpit ends. It may be nil.
-	Start func(keep []string, shown *Plan) error
+	Start func(keep []string, shown *RecoveryPlan) error
 }
 
-// Plan is a recovery on the screen.
-type Plan struct {
+// RecoveryPlan is a recovery on the screen.
+type RecoveryPlan struct {
 	Keep []string // the servers that the user has named. Without any, raftscope chooses them.
 }
 
 // openFiles is the state of the cockpit's files.
 type openFiles struct {
-	*Files   // nil if there are none
-	view     *files.View
-	alone    bool // there is no run
-	starting bool // Files.Start is running
+	*ServerFiles // nil if there are none
+	view         *files.View
+	alone        bool // there is no run
+	starting     bool // ServerFiles.Start is running
 }
 
 // open opens the files at their overview, or at their plan.
-func (f *openFiles) open(all *Files, alone bool) {
-	*f = openFiles{Files: all, view: files.New(all.Cluster), alone: alone}
+func (f *openFiles) open(all *ServerFiles, alone bool) {
+	*f = openFiles{ServerFiles: all, view: files.New(all.Cluster), alone: alone}
 	if all.Plan != nil {
 		f.view.Recover(all.Plan.Keep)
 	}
@@ -52,7 +52,7 @@ func (f *openFiles) beginStart() { f.starting = true }
 func (f *openFiles) endStart()   { f.starting = false }
 
 // showFiles makes the files view 2, and shows it.
-func (d *display) showFiles(f *Files, alone bool) {
+func (d *display) showFiles(f *ServerFiles, alone bool) {
 	d.files.open(f, alone)
 	d.panes.showFiles(d.files.view)
 	d.view = viewLogs
@@ -82,7 +82,7 @@ func (m *Model) readFiles() {
 		return
 	}
 	for _, job := range d.files.view.Jobs(m.ctx) {
-		m.upkeep(offload(job))
+		m.spawnUpkeep(offload(job))
 	}
 	if !d.dialogs.searching() && d.onFiles() {
 		if text, err := d.files.view.News(); !m.message.fail(err) {
@@ -93,7 +93,7 @@ func (m *Model) readFiles() {
 
 // verbs returns the commands of the cockpit that the prompt accepts.
 func (f *openFiles) verbs() verbTable {
-	all := slices.DeleteFunc(cockpitVerbs(), func(v *verb) bool { return f.alone && !v.has(needsNoRun) })
+	all := slices.DeleteFunc(cockpitVerbs(), func(v *promptVerb) bool { return f.alone && !v.has(needsNoRun) })
 	if f.view == nil || len(f.Cluster.Servers) == 0 {
 		return all
 	}
@@ -104,7 +104,7 @@ func (f *openFiles) verbs() verbTable {
 	return slices.Insert(all, 0, recoverVerb(servers))
 }
 
-func (filesScreen) help(d *display, _ *status, about string) *dialog.Help {
+func (filesScreen) help(d *display, _ *runStatus, about string) *dialog.Help {
 	f := &d.files
 	move := keys.Map{Name: pane.Motion.Name}
 	for _, b := range pane.Motion.Bindings {
@@ -118,7 +118,7 @@ func (filesScreen) help(d *display, _ *status, about string) *dialog.Help {
 		}
 		move.Bindings = append(move.Bindings, b)
 	}
-	look := keyTable{lookKeys.name, slices.Concat(lookKeys.rows, rareKeys.rows)}.only(func(k *key) bool {
+	look := keyTable{lookKeys.name, slices.Concat(lookKeys.rows, rareKeys.rows)}.only(func(k *keyBinding) bool {
 		isView := "1" <= k.keys && k.keys <= "6"
 		return k.has(needsNoRun) && !(isView && (f.alone || k.keys == "2"))
 	})
@@ -129,7 +129,7 @@ func (filesScreen) help(d *display, _ *status, about string) *dialog.Help {
 	return dialog.NewFilesHelp(about, []keys.Map{filesKeys.doc(), move, look.doc(), mouse}, f.verbs().syntax())
 }
 
-func (filesScreen) steadyKeys(d *display, _ *status) (row *keyRow, lacks string) {
+func (filesScreen) steadyKeys(d *display, _ *runStatus) (row *keyRow, lacks string) {
 	if d.files.alone {
 		lacks += " 1"
 	}
@@ -139,27 +139,27 @@ func (filesScreen) steadyKeys(d *display, _ *status) (row *keyRow, lacks string)
 	return &filesRow, lacks
 }
 
-func (filesScreen) neededKeys(d *display, _ *status) (all []hint) {
+func (filesScreen) neededKeys(d *display, _ *runStatus) (all []keyHint) {
 	view := d.files.view
 	if view.Found() {
-		all = append(all, hint{"n N", "next, previous hit"}, hint{"n N", "hits"})
+		all = append(all, keyHint{"n N", "next, previous hit"}, keyHint{"n N", "hits"})
 	}
 	if opens := view.Opens(); opens != "" {
-		all = append(all, hint{"enter", opens})
+		all = append(all, keyHint{"enter", opens})
 	}
 	if keep, _ := view.Kept(); len(keep) > 0 && view.Withheld() == nil {
-		all = append(all, hint{"y", "copy peers.json"})
+		all = append(all, keyHint{"y", "copy peers.json"})
 	}
 	if view.Wide() {
-		all = append(all, hint{"h l", "more servers"})
+		all = append(all, keyHint{"h l", "more servers"})
 	}
 	if view.Closes() != "" {
-		all = append(all, hint{"esc", view.Closes()})
+		all = append(all, keyHint{"esc", view.Closes()})
 	}
 	return append(all, openHint)
 }
 
-func (filesScreen) header(d *display, st *status) (string, []headerPart) {
+func (filesScreen) header(d *display, st *runStatus) (string, []headerPart) {
 	f, name := &d.files, st.name
 	parts := []headerPart{{"offline, nothing is written", theme.Ink}}
 	switch {
@@ -174,7 +174,7 @@ func (filesScreen) header(d *display, st *status) (string, []headerPart) {
 	return "files", parts
 }
 
-func (filesScreen) draw(d *display, c grid.Canvas, st *status, _ walk.Sheet) {
+func (filesScreen) draw(d *display, c grid.Canvas, st *runStatus, _ walk.PageLayout) {
 	l := &d.layout
 	d.focusOn(regionSubject)
 	d.drawFilesNote(c.Sub(l.timeline))

@@ -16,10 +16,10 @@ type logsScreen struct{ runScreen }
 // derivedPanes are the panes for such a run. Both are nil for other runs.
 type derivedPanes struct {
 	story   *story.Story
-	servers *story.Servers
+	servers *story.ServerPane
 }
 
-func newDerivedPanes() derivedPanes { return derivedPanes{&story.Story{}, &story.Servers{}} }
+func newDerivedPanes() derivedPanes { return derivedPanes{&story.Story{}, &story.ServerPane{}} }
 
 // derived reports whether the run is derived from server logs.
 func (d *display) derived() bool { return d.logged.story != nil }
@@ -27,8 +27,8 @@ func (d *display) derived() bool { return d.logged.story != nil }
 // showDerived replaces the panes that need all events of a run.
 func (d *display) showDerived() {
 	d.logged = newDerivedPanes()
-	d.subjects.uncover() // the findings take the place of the recap
-	d.setRange(pane.Range{})
+	d.subjects.hideRecap() // the findings take the place of the recap
+	d.setRange(pane.TimeRange{})
 	d.placePage()
 	d.panes.showDerived(d.logged, d.files.view != nil)
 }
@@ -36,12 +36,12 @@ func (d *display) showDerived() {
 // showDerived puts the panes for server logs in their places. Views that need more say so.
 func (p *panes) showDerived(logged derivedPanes, hasFiles bool) {
 	p.regions[regionCluster] = logged.servers
-	p.regions[regionWords] = story.Band{Story: logged.story}
-	p.views[viewMessages] = &pane.Missing{Why: "Server logs do not show the messages, only some that failed. Press 1 to see those lines."}
-	p.views[viewTime] = &pane.Missing{Why: "Server logs do not show writes, or how long they took. Press 1 to see what they show."}
-	p.views[viewSource] = &pane.Missing{Why: "Server logs do not show raft's stacks or variables. Press 1 to see what they show."}
+	p.regions[regionWords] = story.DetailPane{Story: logged.story}
+	p.views[viewMessages] = &pane.EmptyView{Why: "Server logs do not show the messages, only some that failed. Press 1 to see those lines."}
+	p.views[viewTime] = &pane.EmptyView{Why: "Server logs do not show writes, or how long they took. Press 1 to see what they show."}
+	p.views[viewSource] = &pane.EmptyView{Why: "Server logs do not show raft's stacks or variables. Press 1 to see what they show."}
 	if !hasFiles {
-		p.views[viewLogs] = &pane.Missing{Why: "Server logs do not name the entries. To see them, open the servers' data directories together with their logs."}
+		p.views[viewLogs] = &pane.EmptyView{Why: "Server logs do not name the entries. To see them, open the servers' data directories together with their logs."}
 	}
 }
 
@@ -54,33 +54,33 @@ func (d *display) followStory() {
 }
 
 // storyKeys explains the keys that mean something else in a derived run. In the help, they take the place of those for the cluster.
-var storyKeys = keyTable{"server logs", []key{
+var storyKeys = keyTable{"server logs", []keyBinding{
 	{keys: "backspace", help: "show the findings"},
 	{keys: "enter", help: "show the lines around a finding, or only those of a server"},
 	{keys: "tab", help: "select a server, to see its clock and its files"},
 	{keys: ":", help: "type a command. :save FILE writes a recording, with the findings"},
 }}.doc()
 
-func (logsScreen) steadyKeys(d *display, _ *status) (row *keyRow, lacks string) {
+func (logsScreen) steadyKeys(d *display, _ *runStatus) (row *keyRow, lacks string) {
 	if d.files.view == nil {
 		lacks = "2"
 	}
 	return &logsRow, lacks
 }
 
-func (logsScreen) neededKeys(d *display, st *status) []hint {
+func (logsScreen) neededKeys(d *display, st *runStatus) []keyHint {
 	switch {
 	case st.pace.on:
-		return []hint{hintFor("space"), paceKeys}
+		return []keyHint{hintFor("space"), paceKeys}
 	case d.focus == regionCluster:
-		return []hint{{"enter", "only its lines"}, {"enter", "its lines"}}
+		return []keyHint{{"enter", "only its lines"}, {"enter", "its lines"}}
 	case d.logged.story.Listing():
-		return []hint{{"enter", "lines around it"}, {"enter", "its lines"}}
+		return []keyHint{{"enter", "lines around it"}, {"enter", "its lines"}}
 	}
-	return []hint{{"backspace", "findings"}}
+	return []keyHint{{"backspace", "findings"}}
 }
 
-func (logsScreen) header(_ *display, st *status) (string, []headerPart) {
+func (logsScreen) header(_ *display, st *runStatus) (string, []headerPart) {
 	c, now := st.Part.Calendar(), st.scene.View.Now()
 	when := c.Short(now)
 	if st.width >= widthUsual {
@@ -98,7 +98,7 @@ func (d *display) showFindings(run *replay.Timeline) (events int) {
 }
 
 // draw gives the timeline the same columns as the roles below it.
-func (logsScreen) draw(d *display, c grid.Canvas, st *status, _ walk.Sheet) {
+func (logsScreen) draw(d *display, c grid.Canvas, st *runStatus, _ walk.PageLayout) {
 	x, w := d.logged.servers.Span(d.scene, d.size.W)
 	d.panes.timeline.DrawDated(c.Sub(d.layout.timeline), d.scene, x, w)
 	d.drawRun(c, st)

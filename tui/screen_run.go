@@ -13,11 +13,11 @@ import (
 // runScreen is the mainScreen for a run with all its events, live or recorded.
 type runScreen struct{}
 
-func (runScreen) header(_ *display, st *status) (string, []headerPart) {
+func (runScreen) header(_ *display, st *runStatus) (string, []headerPart) {
 	return st.time(), st.headerParts()
 }
 
-func (runScreen) draw(d *display, c grid.Canvas, st *status, sheet walk.Sheet) {
+func (runScreen) draw(d *display, c grid.Canvas, st *runStatus, sheet walk.PageLayout) {
 	if untouched := d.view == viewTree && d.focus == regionSubject && d.scene.Selected == d.scene.Subject; untouched && st.stage.OnlyNodes() && !d.layout.cluster.Empty() {
 		d.frame.regions[regionCluster].drawPane(d, d.panes.regions[regionCluster], d.layout.cluster, false)
 	} else {
@@ -35,7 +35,7 @@ func (p *panes) drawTimeline(c grid.Canvas, s *pane.Scene, page viewPage, rowTim
 	p.timeline.Draw(c, s)
 }
 
-func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) {
+func (runScreen) steadyKeys(d *display, st *runStatus) (row *keyRow, lacks string) {
 	isLive := d.page() == pageLive
 	switch {
 	case st.stage.Walk.IsOfNotes():
@@ -44,7 +44,7 @@ func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) 
 		return &notesRow, "P" // that does not end its slides
 	case d.page() == pageRecap && !st.stage.Walk.IsOnStill():
 		return &recapRow, ""
-	case st.bug.Exhibit != nil:
+	case st.bug.GalleryEntry != nil:
 		return &bugRow, ""
 	case st.stage.Answering():
 		return &questionRow, ""
@@ -68,10 +68,10 @@ func (runScreen) steadyKeys(d *display, st *status) (row *keyRow, lacks string) 
 	return &recordingRow, ""
 }
 
-func (runScreen) neededKeys(d *display, st *status) []hint { return d.neededKeys(st) }
+func (runScreen) neededKeys(d *display, st *runStatus) []keyHint { return d.neededKeys(st) }
 
-func (runScreen) help(d *display, st *status, about string) *dialog.Help {
-	works := func(k *key) bool {
+func (runScreen) help(d *display, st *runStatus, about string) *dialog.Help {
+	works := func(k *keyBinding) bool {
 		hasNoCluster := d.derived() || st.Run.Joined()
 		return !(st.Wall && k.notOnWall != nil) && !(hasNoCluster && k.has(usesCluster|acts))
 	}
@@ -84,7 +84,7 @@ func (runScreen) help(d *display, st *status, about string) *dialog.Help {
 		maps = []keys.Map{wallKeys, act, {Name: "in the past", Bindings: time.Bindings}}
 	case st.Run.Joined():
 		maps = []keys.Map{joinedKeys.doc(), time}
-	case st.bug.Exhibit != nil:
+	case st.bug.GalleryEntry != nil:
 		maps = []keys.Map{bugKeys.doc(), time, act}
 	}
 	if k := d.focused().Keys(); len(k.Bindings) > 0 {

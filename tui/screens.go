@@ -17,7 +17,7 @@ func Themes() []string { return theme.Names() }
 
 // NewCourseList returns the list, with the cursor on the first lesson from position at on that is not
 // done. problem says why there is no progress, or is nil.
-var NewCourseList = dialog.NewCourse
+var NewCourseList = dialog.NewLessonList
 
 // NewChooser returns a table from which the user picks a row. Use it as a Source's Cover.
 var NewChooser = dialog.NewChooser

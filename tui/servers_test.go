@@ -95,7 +95,7 @@ func incidentFiles() evidence.Files {
 			madeStore("incident/consul-2", members, 1, 1450, 1311, 2, 1510),
 			madeStore("incident/consul-3", members, 2, 1319, 1123, 2, 1503, 3, 1568),
 		},
-		Unused: []evidence.Unused{{Path: "incident/consul-1/serf/local.snapshot", What: "a text file"}},
+		Unused: []evidence.UnusedFile{{Path: "incident/consul-1/serf/local.snapshot", What: "a text file"}},
 	}
 }
 
@@ -117,7 +117,7 @@ func manyFiles(n int) (f evidence.Files) {
 func hostileFiles() evidence.Files {
 	const bad = "\x1b]52;c;b3duZWQ=\a\x1b[2J\u202e\xff"
 	members := []evidence.Member{{ID: "a" + bad, Address: bad + ":1"}, {ID: "日本語のノード", Address: "e\u0301\t:2"}, {ID: strings.Repeat("x", 100_000), Nonvoter: true}}
-	f := evidence.Files{Unused: []evidence.Unused{{Path: "notes" + bad, What: "a text file" + bad}}}
+	f := evidence.Files{Unused: []evidence.UnusedFile{{Path: "notes" + bad, What: "a text file" + bad}}}
 	for i := range members {
 		s := madeStore(fmt.Sprint("copy", i, bad), members, i, 0, 1, 1, 1, 2, uint64(4+i))
 		s.Log.(*madeLog).data = func(evidence.Entry) []byte { return []byte(strings.Repeat(bad+"日本 e\u0301\r\n", 200)) }

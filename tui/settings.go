@@ -17,16 +17,16 @@ import (
 // settingsBytesMax is the largest size of the file with the settings.
 const settingsBytesMax = 64 << 10
 
-// settings are commands that last. They are kept in a file as the user would type them, one on each line. The cockpit stores theme
+// userSettings are commands that last. They are kept in a file as the user would type them, one on each line. The cockpit stores theme
 // and labels. It only reads pace, because the right pace depends on the run. Other lines of the file stay as they are.
-type settings struct {
+type userSettings struct {
 	file    string
 	lines   []string
 	changed bool
 }
 
 // read carries out the commands of a file, and returns its first error. A theme of the command line has priority.
-func (s *settings) read(file string, d *display, p *pace) (first error) {
+func (s *userSettings) read(file string, d *display, p *playback) (first error) {
 	if file == "" {
 		return nil
 	}
@@ -34,7 +34,7 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("your settings cannot be read: %w", err)
 	}
-	*s = settings{file: file, lines: lines}
+	*s = userSettings{file: file, lines: lines}
 	wrong := func(i int, text string) { first = cmp.Or(first, fmt.Errorf("%s, line %d: %s", file, i+1, text)) }
 	for i, line := range lines {
 		all, err := grammar.Parser{More: cockpitVerbs().syntax()}.Line(1, line)
@@ -44,13 +44,13 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 		}
 		for _, c := range all {
 			switch c := callOf(c).with.(type) {
-			case prompt.Theme:
+			case prompt.ThemeName:
 				if d.theme == theme.Auto {
 					d.chooseTheme(string(c))
 				}
 			case prompt.Pace:
 				p.set(c)
-			case prompt.Names:
+			case prompt.LabelSetting:
 				d.scene.Names = bool(c)
 			default:
 				wrong(i, "expected theme, pace or labels, but found "+firstWord(line))
@@ -60,8 +60,8 @@ func (s *settings) read(file string, d *display, p *pace) (first error) {
 	return first
 }
 
-// keep remembers a command in the settings.
-func (s *settings) keep(line string) {
+// remember remembers a command in the settings.
+func (s *userSettings) remember(line string) {
 	at := slices.IndexFunc(s.lines, func(old string) bool { return firstWord(old) == firstWord(line) })
 	switch {
 	case at < 0:
@@ -75,7 +75,7 @@ func (s *settings) keep(line string) {
 }
 
 // save writes the settings if they have changed.
-func (s *settings) save() error {
+func (s *userSettings) save() error {
 	if s.file == "" || !s.changed {
 		return nil
 	}
@@ -86,8 +86,8 @@ func (s *settings) save() error {
 func (m *Model) showNames(names bool) {
 	m.scene.Names = names
 	if names {
-		m.settings.keep("labels names")
+		m.settings.remember("labels names")
 	} else {
-		m.settings.keep("labels words")
+		m.settings.remember("labels words")
 	}
 }

@@ -26,12 +26,12 @@ func (m *Model) turnSlide(dir int) {
 	w, events := m.slides(), m.scene.View.Events()
 	switch {
 	case dir > 0 && m.notesComeNext():
-		m.goToNote(m.current().Notes()[0], nothing)
+		m.goToNote(m.currentBranch().Notes()[0], nothing)
 	case dir < 0 && m.scenarioComesBefore():
 		m.talk = nil
-		m.play(m.walk(), m.walk().Return()...)
+		m.runWalkActions(m.walk(), m.walk().Return()...)
 	default:
-		m.play(w, w.Turn(events, dir)...)
+		m.runWalkActions(w, w.Turn(events, dir)...)
 	}
 }
 
@@ -39,7 +39,7 @@ func (m *Model) turnSlide(dir int) {
 func (m *Model) notesComeNext() bool {
 	w := m.walk()
 	isOnLast := w != nil && w.Over() && w.IsOnLastPage(m.scene.View.Events())
-	return isOnLast && m.talk == nil && m.display.presents && len(m.current().Notes()) > 0
+	return isOnLast && m.talk == nil && m.display.presents && len(m.currentBranch().Notes()) > 0
 }
 
 // scenarioComesBefore reports whether the slide on the screen is the first note after a scenario's own slides.
@@ -49,7 +49,7 @@ func (m *Model) scenarioComesBefore() bool {
 
 // spaceTurns reports whether space goes straight to the next slide, instead of playing the time up to it.
 func (m *Model) spaceTurns() bool {
-	s := m.stage()
+	s := m.walkState()
 	if s.Running || s.AtHit {
 		return false
 	}
@@ -68,7 +68,7 @@ func (m *Model) isOnLastSlide() bool {
 // presenter can act on a slide and then continue.
 func (m *Model) presentNote(note notes.Note) {
 	if !m.talk.TurnToNote(note) {
-		m.talk = walk.OfNotes(m.current().Notes())
+		m.talk = walk.OfNotes(m.currentBranch().Notes())
 		m.talk.TurnToNote(note)
 	}
 	m.forgetWayBack()
@@ -88,14 +88,14 @@ func (m *Model) showNoteOfTalk(note notes.Note) {
 }
 
 // showStill shows the slide of a scenario that has chosen its page.
-func (m *Model) showStill(a walk.Still) {
+func (m *Model) showStill(a walk.ShowStill) {
 	m.forgetWayBack()
 	m.display.openStop(0)
 	m.printView(a.Cmd, m.endOfPage(a.End), a.End, nothing)
 }
 
 // endOfPage returns the moment for the end of a page. Time can have passed since its last event.
-func (m *Model) endOfPage(end walk.End) debugger.Moment {
+func (m *Model) endOfPage(end walk.PageEnd) debugger.Moment {
 	to := m.cursor().MomentAfter(end.Events)
 	if !to.End {
 		to.Later = end.Clock
@@ -104,9 +104,9 @@ func (m *Model) endOfPage(end walk.End) debugger.Moment {
 }
 
 // printView shows the page of a print view. Without --at, it shows it at a moment. --at can lead to any earlier one.
-func (m *Model) printView(c grammar.Print, at debugger.Moment, limit walk.End, then sequel) {
+func (m *Model) printView(c grammar.Print, at debugger.Moment, limit walk.PageEnd, then restOfLine) {
 	show := func() {
-		m.look()
+		m.updateScene()
 		m.showKept(c.Place, then)
 	}
 	if c.At != nil && c.At.At > limit.Clock {
@@ -123,8 +123,8 @@ func (m *Model) printView(c grammar.Print, at debugger.Moment, limit walk.End, t
 
 // rememberSlide keeps the picture of a page that has just come to rest, for the way back.
 func (m *Model) rememberSlide() {
-	s, d := m.stage(), &m.display
-	if m.paging.waiting() || m.queue.busy || !s.RestsUnseen() {
+	s, d := m.walkState(), &m.display
+	if m.windowLoader.waiting() || m.queue.busy || !s.RestsUnseen() {
 		return
 	}
 
@@ -136,18 +136,18 @@ func (m *Model) rememberSlide() {
 }
 
 // revisit returns to the end of a page, and shows it as it was.
-func (m *Model) revisit(a walk.Revisit) {
+func (m *Model) revisit(a walk.RevisitPage) {
 	d := &m.display
 	m.dbg.Travel(debugger.SeekTo(m.endOfPage(a.End)))
-	m.pace.stop()
+	m.playback.stop()
 	m.subjects().revisit(a.Subject)
-	m.look()
+	m.updateScene()
 	if a.Seen == nil {
 		return
 	}
 
 	to := *a.Seen
-	hasOwnView := a.LeftView != 0 && view(a.LeftView) != d.view // the user compares the slides in another view
+	hasOwnView := a.LeftView != 0 && viewNumber(a.LeftView) != d.view // the user compares the slides in another view
 	if hasOwnView || to.View == 0 || d.page() == pageFigure {
 		to.View = int(d.view)
 		to.Cursor.Pane = int(regionSubject)
@@ -155,7 +155,7 @@ func (m *Model) revisit(a walk.Revisit) {
 	to.Range = m.scene.Range
 	m.goTo(to.Place)
 	m.whenLoaded(func() {
-		if followedRun := to.Wish == (place.Wish{}); followedRun && m.scene.Subject != to.Shown.Subject {
+		if followedRun := to.Wish == (place.ViewRequest{}); followedRun && m.scene.Subject != to.Shown.Subject {
 			m.goTo(insistingOn(to))
 		}
 		m.scene.Request = to.Via

@@ -37,22 +37,22 @@ func compareSpeeds(a, b prompt.Pace) int {
 	)
 }
 
-// hurries reports whether steps may outrun real time, because a reader waits for the end of a page or a task.
-func (p *pace) hurries() bool { return p.playing() || p.on && p.until > 0 }
+// mayOutrunRealTime reports whether steps may outrun real time, because a reader waits for the end of a page or a task.
+func (p *playback) mayOutrunRealTime() bool { return p.playing() || p.on && p.until > 0 }
 
 // ladder returns the speeds that + and - go through, the slowest first.
-func (p *pace) ladder() []prompt.Pace {
+func (p *playback) ladder() []prompt.Pace {
 	switch {
-	case p.hurries() && p.speed.PerSecond > 0: // any factor could be slower
+	case p.mayOutrunRealTime() && p.speed.PerSecond > 0: // any factor could be slower
 		return slices.Concat(stepSpeeds, []prompt.Pace{{PerSecond: 64}, fullSpeed})
-	case p.fromSteps && !p.hurries():
+	case p.fromSteps && !p.mayOutrunRealTime():
 		return slices.Concat(stepSpeeds, fastSpeeds)
 	}
 	return slices.Concat(slowSpeeds, fastSpeeds)
 }
 
 // change goes to the next faster speed, or with -1 to the next slower one. If there is none, the speed stays.
-func (p *pace) change(by int) {
+func (p *playback) change(by int) {
 	if p.on && p.least > 0 {
 		p.speed.PerSecond = p.least
 	}

@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// stats are measurements of the cockpit for --stats.
-type stats struct {
-	clock clock // required
+// frameStats are measurements of the cockpit for --stats.
+type frameStats struct {
+	clock realClock // required
 
 	on      bool
 	views   [viewsMax]time.Duration // of the newest views
@@ -32,10 +32,10 @@ const (
 )
 
 // start begins the measurements that take time.
-func (s *stats) start() { s.on = true }
+func (s *frameStats) start() { s.on = true }
 
 // view starts to measure a view. Call end after it.
-func (s *stats) view() (end func()) {
+func (s *frameStats) view() (end func()) {
 	if !s.on {
 		return func() {}
 	}
@@ -64,7 +64,7 @@ func (s *stats) view() (end func()) {
 }
 
 // key records that a key was pressed.
-func (s *stats) key() {
+func (s *frameStats) key() {
 	if s.on {
 		s.keys++
 		s.pressed = s.clock.Now()
@@ -72,21 +72,21 @@ func (s *stats) key() {
 }
 
 // queued records how many commands wait.
-func (s *stats) queued(waiting int) { s.waiting = max(s.waiting, waiting) }
+func (s *frameStats) queued(waiting int) { s.waiting = max(s.waiting, waiting) }
 
 // frame records the number of events at a frame.
-func (s *stats) frame(events int) {
+func (s *frameStats) frame(events int) {
 	s.peak = max(s.peak, events-s.events)
 	s.events = events
 }
 
-func (s *stats) write(w io.Writer, m *Model) {
+func (s *frameStats) write(w io.Writer, m *Model) {
 	n := min(s.count, viewsMax)
 	p50, p99 := quantiles(slices.Clone(s.views[:n]))
 	allocs := s.allocs / max(1, s.sampled)
 	var mem runtime.MemStats
 	runtime.ReadMemStats(&mem)
-	b := m.current()
+	b := m.currentBranch()
 	t := b.Run()
 	fmt.Fprintf(w, "views       %d, %dus p50, %dus p99, %dus at most, %d allocations\n",
 		s.count, p50.Microseconds(), p99.Microseconds(), s.worst.Microseconds(), allocs)

@@ -9,7 +9,7 @@ import (
 // of a truncation, or the check marks of a request. Two asides share it if they can: that steps stay on a write, and the legend of rules.
 
 // drawStatus draws the status line and the asides.
-func (d *display) drawStatus(c grid.Canvas, st *status) {
+func (d *display) drawStatus(c grid.Canvas, st *runStatus) {
 	line := c.Sub(d.layout.status)
 	w, _ := line.Size()
 	followed := followedNotes(st.Followed(), d.leavingKey())

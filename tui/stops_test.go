@@ -70,7 +70,7 @@ func (c *cockpit) stopFrame() stopFrame {
 	if !c.scene().Loaded { // else the live view has a digest, and figures that may lag
 		frame.now, _, _ = c.band()
 	}
-	if frame.now != "" && facts.Is(c.subject(), catalog.Exec) { // a recording chooses among elections by itself
+	if frame.now != "" && facts.IsKind(c.subject(), catalog.Exec) { // a recording chooses among elections by itself
 		frame.headline = c.line(c.layout().headline.Y)
 	}
 	return frame

@@ -15,12 +15,12 @@ import (
 	"raftscope/tui/internal/place"
 )
 
-// subjects decides what the subject of a branch is: what the user chose or caused, or else the newest request.
-type subjects struct {
-	wish
+// subjectTracker decides what the subject of a branch is: what the user chose or caused, or else the newest request.
+type subjectTracker struct {
+	viewRequest
 	history place.History
 
-	awaited awaited
+	awaited awaitedSubject
 	opened  int   // number of events when the cockpit opened the cluster
 	parked  sm.ID // see parkRow
 	isHit   bool  // a breakpoint has opened the subject, so a load does not slow down for it
@@ -31,7 +31,7 @@ type subjects struct {
 }
 
 // wanted returns the machine whose tree the user wants to see, or 0.
-func (u *subjects) wanted() sm.ID {
+func (u *subjectTracker) wanted() sm.ID {
 	if u.wantsOverview() {
 		return 0
 	}
@@ -39,31 +39,31 @@ func (u *subjects) wanted() sm.ID {
 }
 
 // inherit starts a new branch, which has some events, on the overview or the voters that the user had open.
-func (u *subjects) inherit(from *subjects, events int) {
-	*u = subjects{opened: min(from.opened, events)}
+func (u *subjectTracker) inherit(from *subjectTracker, events int) {
+	*u = subjectTracker{opened: min(from.opened, events)}
 	if hasVoters := from.asked == pageVoters && from.since <= events; hasVoters || from.wantsOverview() {
 		u.asked, u.since = from.asked, from.since
 	}
 }
 
 // openCluster notes after how many events the user first sees the cluster.
-func (u *subjects) openCluster(events int) { u.opened = events }
+func (u *subjectTracker) openCluster(events int) { u.opened = events }
 
 // wayBack returns the places to which backspace leads.
-func (u *subjects) wayBack() *place.History { return &u.history }
+func (u *subjectTracker) wayBack() *place.History { return &u.history }
 
 // forgetWayBack makes the place on the screen the first one.
-func (u *subjects) forgetWayBack() { u.history = place.History{} }
+func (u *subjectTracker) forgetWayBack() { u.history = place.History{} }
 
 // openForHit calls open for a breakpoint, and notes if that changes the subject.
-func (u *subjects) openForHit(open func()) {
+func (u *subjectTracker) openForHit(open func()) {
 	wasOpen, wasHit := u.wanted(), u.isHit
 	open()
 	u.isHit = wasHit || u.wanted() != wasOpen
 }
 
 // putOffLoad notes whether the tree of the wanted machine is still to be loaded.
-func (u *subjects) putOffLoad(w *debugger.Window) {
+func (u *subjectTracker) putOffLoad(w *debugger.Window) {
 	u.unloaded = 0
 	if id := u.wanted(); w.Lacks(id) {
 		u.unloaded = id
@@ -71,19 +71,19 @@ func (u *subjects) putOffLoad(w *debugger.Window) {
 }
 
 // expect makes what a command will cause the next subject.
-func (u *subjects) expect(a awaited) { u.awaited = a }
+func (u *subjectTracker) expect(a awaitedSubject) { u.awaited = a }
 
 // stopAwaiting keeps the subject, whatever the last command causes.
-func (u *subjects) stopAwaiting() { u.awaited = awaited{} }
+func (u *subjectTracker) stopAwaiting() { u.awaited = awaitedSubject{} }
 
-// awaited is what the command of a slide, or a recorded one, will cause soon, such as an election. It becomes the subject.
-type awaited struct {
+// awaitedSubject is what the command of a slide, or a recorded one, will cause soon, such as an election. It becomes the subject.
+type awaitedSubject struct {
 	kind   *sm.Kind // nil: nothing
 	events int      // of the run before the command
 }
 
 // in returns the awaited machine, or the zero view until it has begun. An election can fail, so the newest one stands in until one is won.
-func (a awaited) in(v replay.View) (_ replay.MachineView, isFinal bool) {
+func (a awaitedSubject) in(v replay.View) (_ replay.MachineView, isFinal bool) {
 	if a.kind == nil {
 		return replay.MachineView{}, false
 	}
@@ -100,10 +100,10 @@ func (a awaited) in(v replay.View) (_ replay.MachineView, isFinal bool) {
 	return w, a.kind != catalog.Election
 }
 
-// causes returns what a command has caused or will cause, nil if that is a request or nothing.
+// causedKind returns what a command has caused or will cause, nil if that is a request or nothing.
 //
 //raftscope:covers adminRequestKind
-func causes(cmd grammar.Command, v replay.View) *sm.Kind {
+func causedKind(cmd grammar.Command, v replay.View) *sm.Kind {
 	//raftscope:covers faultCommand
 	//raftscope:except Bandwidth Fault Disk Timeouts CorruptRaft Truncate: they do not remove a leader at once
 	switch cmd.(type) {
@@ -145,7 +145,7 @@ func isNoStart(reason string) bool {
 }
 
 // await makes what a command has caused the subject, once it has begun. It reports whether it has selected that.
-func (u *subjects) await(s *pane.Scene) bool {
+func (u *subjectTracker) await(s *pane.Scene) bool {
 	v, a := s.View, u.awaited
 	w, isFinal := a.in(v)
 	if !w.Known() {
@@ -158,7 +158,7 @@ func (u *subjects) await(s *pane.Scene) bool {
 	shown := v.Machine(u.chosen)
 	isRetry := shown.Known() && shown.BornEvent() >= a.events
 	if isFinal {
-		a = awaited{}
+		a = awaitedSubject{}
 	}
 	movedOn := isRetry && (s.Node != "" || u.wantsOverview()) // the user's next key is for what they have selected since
 	selects := u.chosen != w.ID() && !movedOn
@@ -170,7 +170,7 @@ func (u *subjects) await(s *pane.Scene) bool {
 }
 
 // follow keeps the subject of a scene up to date. logs is the story of a derived run, or nil. See Model.causedSubject for caused.
-func (u *subjects) follow(s *pane.Scene, logs *story.Story, caused func() sm.ID) {
+func (u *subjectTracker) follow(s *pane.Scene, logs *story.Story, caused func() sm.ID) {
 	if s.Node != "" { // each life of a node is another machine
 		s.Choose(pane.SelectNode(s.View, s.Node))
 	}
@@ -201,7 +201,7 @@ func showSubject(s *pane.Scene, id sm.ID) {
 // newest returns the newest request at this moment, or else the newest election.
 // Clients in the background write all the
 // time, so a request of theirs is not replaced by another one. A write of real servers stays up to the step that answers it.
-func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
+func (u *subjectTracker) newest(s *pane.Scene, logs *story.Story) sm.ID {
 	v := s.View
 	if logs != nil { // the selected finding, if it has begun
 		if w := v.Of(logs.Finding()); w.Known() {
@@ -231,8 +231,8 @@ func (u *subjects) newest(s *pane.Scene, logs *story.Story) sm.ID {
 }
 
 // pick makes a machine the subject and selects it.
-func (u *subjects) pick(s *pane.Scene, id sm.ID) {
-	u.want(wish{chosen: id})
+func (u *subjectTracker) pick(s *pane.Scene, id sm.ID) {
+	u.setRequest(viewRequest{chosen: id})
 	s.Choose(pane.Select{Machine: id})
 	s.Subject = id
 	u.liftCopy(s)
@@ -240,7 +240,7 @@ func (u *subjects) pick(s *pane.Scene, id sm.ID) {
 }
 
 // liftCopy replaces a chosen copy of an entry with the root of that entry's tree. The copy stays selected.
-func (u *subjects) liftCopy(s *pane.Scene) {
+func (u *subjectTracker) liftCopy(s *pane.Scene) {
 	root := idOf(facts.RootOf(s.View, s.View.Machine(u.chosen)))
 	if root == 0 || root == u.chosen {
 		return
@@ -254,18 +254,18 @@ func (u *subjects) liftCopy(s *pane.Scene) {
 }
 
 // dropCopy makes the headline about the subject again, instead of one copy of its entry.
-func (u *subjects) dropCopy(s *pane.Scene) {
+func (u *subjectTracker) dropCopy(s *pane.Scene) {
 	u.copy = 0
 	u.showCopy(s)
 }
 
 // showCopy gives the scene the copy that its headline is about.
-func (u *subjects) showCopy(s *pane.Scene) {
+func (u *subjectTracker) showCopy(s *pane.Scene) {
 	s.Copy = u.copy
 }
 
-// follow keeps the subject up to date.
-func (m *Model) follow() {
+// followSubject keeps the subject up to date.
+func (m *Model) followSubject() {
 	m.subjects().liftCopy(&m.scene) // it may only just have been loaded
 	m.subjects().showCopy(&m.scene)
 	m.parkRow()
@@ -281,9 +281,9 @@ func (m *Model) follow() {
 	guided := m.isGuided()
 	m.scene.Guided = guided
 	m.scene.Loaded = !guided && m.hasLoad()
-	races := m.pace.on && !guided && (m.pace.rate() == 0 || m.pace.rate() > readableRate)
-	staysOnWrite := m.cursor().Followed().Known() || m.pace.on && m.pace.plays != 0 // R also shows the step that settles it
-	if m.watch.follow(&m.display, m.queue.busy || m.timePasses(), races, staysOnWrite) {
+	races := m.playback.on && !guided && (m.playback.rate() == 0 || m.playback.rate() > readableRate)
+	staysOnWrite := m.cursor().Followed().Known() || m.playback.on && m.playback.plays != 0 // R also shows the step that settles it
+	if m.liveView.follow(&m.display, m.queue.busy || m.timePasses(), races, staysOnWrite) {
 		return
 	}
 	defer m.display.placePage()
@@ -304,17 +304,17 @@ func (m *Model) parkRow() {
 }
 
 // park remembers the selected row if it or its page is yet to begin. The first such row stays.
-func (u *subjects) park(s *pane.Scene) {
+func (u *subjectTracker) park(s *pane.Scene) {
 	if u.parked == 0 && (isYetToBegin(s.View, s.Selected) || isYetToBegin(s.View, u.wanted())) {
 		u.parked = s.Selected
 	}
 }
 
 // unpark forgets the parked row, so the cursor does not return to it.
-func (u *subjects) unpark() { u.parked = 0 }
+func (u *subjectTracker) unpark() { u.parked = 0 }
 
 // returnToRow selects the parked row once it exists again.
-func (u *subjects) returnToRow(s *pane.Scene) {
+func (u *subjectTracker) returnToRow(s *pane.Scene) {
 	if u.parked != 0 && !isYetToBegin(s.View, u.parked) && !isYetToBegin(s.View, u.wanted()) {
 		s.Choose(pane.Select{Machine: u.parked})
 		u.parked = 0
@@ -331,7 +331,7 @@ func isYetToBegin(v replay.View, id sm.ID) bool {
 func (m *Model) followCursor() {
 	d, s := &m.display, &m.scene
 	hasCursor := d.focus == regionSubject && !d.onFiles()
-	isLoading := m.paging.waiting() || m.queue.forking() || m.dbg.Window().Lacks(s.Subject)
+	isLoading := m.windowLoader.waiting() || m.queue.forking() || m.dbg.Window().Lacks(s.Subject)
 	if !hasCursor || isLoading || s.Selected == s.Subject {
 		return
 	}
@@ -353,18 +353,18 @@ func (m *Model) hasLoad() bool {
 	if m.branch().clients.Demand(m.scene.View).Exists() {
 		return true
 	}
-	return m.current().Run().Records().UnseenClients && health.Steady(m.scene.View)
+	return m.currentBranch().Run().Records().UnseenClients && health.Steady(m.scene.View)
 }
 
 // followAwaited moves the cursor to what a command has caused, once that has begun.
 func (m *Model) followAwaited() {
-	if !m.current().Moment().End {
+	if !m.currentBranch().Moment().End {
 		return
 	}
 
 	selected := m.subjects().await(&m.scene)
 	if selected {
-		m.display.picked()
+		m.display.focusSubject()
 	}
 }
 
@@ -388,8 +388,8 @@ func (d *display) pick(id sm.ID) { d.pickOn(noPage, id) }
 // pickOn is pick for a certain page.
 func (d *display) pickOn(p viewPage, id sm.ID) {
 	d.subjects.pick(d.scene, id)
-	d.subjects.ask(p)
-	d.picked()
+	d.subjects.requestPage(p)
+	d.focusSubject()
 	d.placePage()
 }
 
@@ -398,23 +398,23 @@ func (m *Model) openSubject(id sm.ID) {
 	s := &m.scene
 	if w := s.Last.Machine(id); m.display.derived() && w.Known() { // there is no tree, so it shows the lines where the machine begins
 		m.display.openView(viewTree)
-		m.jump(m.current().Run().EndOfInstant(w.BornEvent()))
+		m.jump(m.currentBranch().Run().EndOfInstant(w.BornEvent()))
 		m.display.logged.story.ShowLines()
 		return
 	}
 	if m.display.view == viewTree && s.Subject == id {
-		m.subjects().uncover()
+		m.subjects().hideRecap()
 		m.subjects().dropCopy(s)
 		s.Choose(pane.Select{Machine: id})
 		return
 	}
-	m.goTo(m.display.here().Opening(id, place.Page(noPage)))
+	m.goTo(m.display.currentPlace().Opening(id, place.Page(noPage)))
 }
 
 // openRow opens the machine of a row. That of the voters is the election, so it leads to its tree.
 func (m *Model) openRow(id sm.ID) {
 	if m.display.page() == pageVoters && m.scene.Subject == id {
-		m.goTo(m.display.here().Opening(id, place.Page(pageTree)))
+		m.goTo(m.display.currentPlace().Opening(id, place.Page(pageTree)))
 		return
 	}
 	m.openSubject(id)
@@ -422,31 +422,31 @@ func (m *Model) openRow(id sm.ID) {
 
 // visit opens the machine of a row of a summary. If that row is a moment, it goes to where the machine ended. Summaries that
 // covered the whole recording then still do.
-func (m *Model) visit(a pane.Visit) {
+func (m *Model) visit(a pane.VisitSubject) {
 	isOnLive := m.display.page() == pageLive
 	if isOnLive { // a long run only loads an old write while it rests
-		m.pace.stop()
+		m.playback.stop()
 	}
-	isMoment := m.current().IsRecording() && !isOnLive || isYetToBegin(m.scene.View, a.Machine)
-	cannotRest := m.timePasses() && !m.pace.on // as on the wall clock, so the screen leaves the present
+	isMoment := m.currentBranch().IsRecording() && !isOnLive || isYetToBegin(m.scene.View, a.Machine)
+	cannotRest := m.timePasses() && !m.playback.on // as on the wall clock, so the screen leaves the present
 	if !isMoment && !cannotRest {
-		m.goTo(m.display.here().Opening(a.Machine, place.Page(noPage)))
+		m.goTo(m.display.currentPlace().Opening(a.Machine, place.Page(noPage)))
 		return
 	}
 
-	whole := m.scene.Unmoved || m.current().Moment().End
+	whole := m.scene.Unmoved || m.currentBranch().Moment().End
 	open := func() {
-		m.subjects().want(wish{chosen: a.Machine}) // else the live view would follow to that moment
+		m.subjects().setRequest(viewRequest{chosen: a.Machine}) // else the live view would follow to that moment
 		t := m.dbg.Window().Part()
 		op := t.View().Machine(a.Machine)
 		if op.Known() && (!op.Open() || op.BornEvent() >= m.scene.View.Events()) {
 			m.travelFor(m.cursor().MomentAfter(debugger.Ended(t, op.Machine)), whole)
 		}
-		m.goTo(m.display.here().Opening(a.Machine, place.Page(noPage)))
+		m.goTo(m.display.currentPlace().Opening(a.Machine, place.Page(noPage)))
 	}
 
 	if a.Event > 0 && !m.cursor().Has(a.Event+1) {
-		m.take(m.cursor().Visit(debugger.LoadBeyond(m.current().Whole(), a.Event, 1), open))
+		m.runSeek(m.cursor().Visit(debugger.LoadBeyond(m.currentBranch().Whole(), a.Event, 1), open))
 	} else {
 		open()
 	}
@@ -457,7 +457,7 @@ func (m *Model) travelFor(to debugger.Moment, whole bool) {
 	if m.moveTo(to); whole {
 		m.placed = to
 	}
-	m.look()
+	m.updateScene()
 }
 
 // showSelected makes the selected machine the subject if the tree does not contain it.

@@ -18,7 +18,7 @@ import (
 type lastCause struct {
 	request sm.ID
 	read    int // the position at which it continues
-	all     []awaited
+	all     []awaitedSubject
 
 	planned []string // the rest of a plan that loses an acknowledged write. Its election is only a means
 }
@@ -62,14 +62,14 @@ func (c *lastCause) add(t *replay.Timeline, event int) {
 	}
 
 	after := t.At(t.EndOfInstant(event))
-	kind := causes(cmd.Done(), after)
+	kind := causedKind(cmd.Done(), after)
 	if kind == nil {
 		return
 	}
 
 	keepsRequest := len(c.all) == 0 && kind == catalog.Election && isAtRisk(t.At(event), after, c.request)
 	if !keepsRequest {
-		c.all = append(c.all, awaited{kind, event})
+		c.all = append(c.all, awaitedSubject{kind, event})
 	}
 }
 

@@ -32,7 +32,7 @@ func TestHitOpensWhatItFound(t *testing.T) {
 	}
 
 	c.keys("/", "kind:apply", "enter")
-	if !facts.Is(c.subject(), catalog.Exec) || !facts.Is(c.selected(), catalog.Apply) {
+	if !facts.IsKind(c.subject(), catalog.Exec) || !facts.IsKind(c.selected(), catalog.Apply) {
 		t.Errorf("a proposal opens %s, with %s selected", c.subject().Name(), c.selected().Name())
 	}
 }
@@ -49,7 +49,7 @@ func TestEveryCopyOpensTheTreeOfItsEntry(t *testing.T) {
 				t.Fatalf("%s opens %s, with %s selected", entry.Name(), c.subject().Name(), c.selected().Name())
 			}
 
-			if c.keys("down"); !facts.Is(c.selected(), catalog.Append) || c.selected().Node() != node {
+			if c.keys("down"); !facts.IsKind(c.selected(), catalog.Append) || c.selected().Node() != node {
 				t.Errorf("%v: below the copy on %s is %s:\n%s", size, node, c.selected().Name(), c.screen())
 			}
 		}

@@ -39,9 +39,9 @@ func threeNodes() grammar.Parser {
 
 // standardForm reads a line while n2 leads.
 func standardForm(line string) (all []grammar.Command, err error) {
-	var state grammar.State
+	var state grammar.ClusterState
 	for _, name := range threeNodes().Nodes {
-		state.All = append(state.All, grammar.Node{Name: name, Up: true, Leads: name == "n2", Suffrage: grammar.VoterWord})
+		state.All = append(state.All, grammar.NodeStatus{Name: name, Up: true, Leads: name == "n2", Suffrage: grammar.VoterWord})
 	}
 	typed, err := threeNodes().Line(1, line)
 	for _, c := range typed {

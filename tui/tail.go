@@ -14,8 +14,8 @@ import (
 
 // This file has what is different at the end of a recording that another process still writes.
 
-// Servers tells the cockpit about running servers what is not in their events.
-type Servers interface {
+// RunningServers tells the cockpit about running servers what is not in their events.
+type RunningServers interface {
 	// Silent returns the last recorded moment of each node that has stopped writing, but may still run.
 	Silent() map[string]sm.Time
 	// Late returns the most by which an event's time is too late, because the run had passed that time when the event was read.
@@ -26,17 +26,17 @@ type Servers interface {
 	Reopen([]breaks.Break)
 }
 
-// tail is the cockpit's state for such a recording.
-type tail struct {
-	afterStop sequel // the rest of the line that waits for a stop, or nil
-	outdated  bool   // going to the present opens the files again
+// followState is the cockpit's state while it follows a recording that is still being written.
+type followState struct {
+	afterStop restOfLine // the rest of the line that waits for a stop, or nil
+	outdated  bool       // going to the present opens the files again
 }
 
 // awaitStop keeps the rest of a line until its stop is recorded.
-func (t *tail) awaitStop(then sequel) { t.afterStop = then }
+func (t *followState) awaitStop(then restOfLine) { t.afterStop = then }
 
 // outdate notes that the files no longer continue the run.
-func (t *tail) outdate() { t.outdated = true }
+func (t *followState) outdate() { t.outdated = true }
 
 // noticeShown is how long the first message about running servers stays. Nobody has pressed a key that would draw the eye to it.
 const noticeShown = 8 * time.Second
@@ -49,13 +49,13 @@ func (m *Model) checkTail() {
 	if servers := m.src.Servers; servers != nil {
 		m.scene.Silent, m.scene.Late = servers.Silent(), servers.Late()
 	}
-	if m.paging.seek.Far != nil { // a search has its own copy of the breakpoints
+	if m.windowLoader.seek.Far != nil { // a search has its own copy of the breakpoints
 		return
 	}
 
-	then := sequel(nothing)
-	if m.dbg.AwaitsStop() && m.tail.afterStop != nil {
-		then = m.tail.afterStop
+	then := restOfLine(nothing)
+	if m.dbg.AwaitsStop() && m.followState.afterStop != nil {
+		then = m.followState.afterStop
 	}
 	before := m.dbg.BreakpointStates()
 	if seek, ok := m.dbg.CheckTail(); ok {
@@ -66,14 +66,14 @@ func (m *Model) checkTail() {
 }
 
 // travelToStop is travel for a seek that may have to wait for its stop to be recorded.
-func (m *Model) travelToStop(t debugger.Seek, then sequel) {
+func (m *Model) travelToStop(t debugger.Seek, then restOfLine) {
 	m.travel(t, func() {
 		if !m.dbg.AwaitsStop() {
 			then()
 			return
 		}
 
-		m.tail.awaitStop(then)
+		m.followState.awaitStop(then)
 		m.message.say("waiting at the present. Press space to stop")
 		if !m.dbg.Reading() { // no frame will come
 			m.checkTail()
@@ -83,7 +83,7 @@ func (m *Model) travelToStop(t debugger.Seek, then sequel) {
 
 // leaveTail keeps the screen at its moment while the recording grows.
 func (m *Model) leaveTail() {
-	m.take(m.cursor().Stay())
+	m.runSeek(m.cursor().Stay())
 	m.message.say("the recording continues. Press end to return to the present")
 }
 
@@ -93,10 +93,10 @@ func (m *Model) noteOutdated() {
 		return
 	}
 
-	m.tail.outdate()
+	m.followState.outdate()
 	text := m.src.Servers.Outdated() + ". Press end to follow that"
 	if len(m.dbg.Notes()) > 0 {
-		m.take(m.cursor().Stay())
+		m.runSeek(m.cursor().Stay())
 		text += ", but save your notes first"
 	}
 	m.message.say(text)
@@ -104,15 +104,15 @@ func (m *Model) noteOutdated() {
 
 // reopenAtPresent leaves an outdated run.
 func (m *Model) reopenAtPresent() {
-	isAtWork := m.display.dialogs.top() != nil || m.queue.busy || m.paging.waiting()
-	if m.tail.outdated && m.current().Moment().End && !isAtWork && !m.quits {
+	isAtWork := m.display.dialogs.top() != nil || m.queue.busy || m.windowLoader.waiting()
+	if m.followState.outdated && m.currentBranch().Moment().End && !isAtWork && !m.quits {
 		m.src.Servers.Reopen(m.dbg.Breakpoints())
 		m.quits = true
 	}
 }
 
 // silence names the servers that are silent at the moment on the screen, or returns "".
-func (st *status) silence() string {
+func (st *runStatus) silence() string {
 	var names []string
 	for _, node := range slices.Sorted(maps.Keys(st.scene.Silent)) {
 		if st.scene.SilenceOf(node) > 0 {

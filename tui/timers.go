@@ -24,7 +24,7 @@ const (
 
 // timerReader keeps the scene's Readings up to date. Like the source view, it asks a second cluster, so the run never changes.
 type timerReader struct {
-	clock clock // required
+	clock realClock // required
 
 	run    *replay.Timeline // of the readings
 	failed *replay.Timeline // cannot be looked into
@@ -39,7 +39,7 @@ type timerReader struct {
 // showsHeartbeats reports whether followers that hear their leader show their timers too. These take the room of the logs and the
 // copies, which may be what a note is about. So a slide with its own place shows the nodes as they were rehearsed.
 func (m *Model) showsHeartbeats() bool {
-	if m.pace.slowMotion() && !m.scene.Loaded {
+	if m.playback.slowMotion() && !m.scene.Loaded {
 		return true
 	}
 	if kept, ok := m.slides().PlaceOfStill(); ok {
@@ -53,7 +53,7 @@ func (m *Model) showsHeartbeats() bool {
 // follow drops the readings of another branch, and says whether the scene shows heartbeats.
 func (r *timerReader) follow(s *pane.Scene, heartbeats bool) {
 	if run := s.View.Timeline(); r.run != run || s.Readings == nil { // a switch to the same branch also empties the scene
-		r.run, s.Readings = run, map[string]facts.Reading{}
+		r.run, s.Readings = run, map[string]facts.TimerReading{}
 	}
 	s.Heartbeats = heartbeats
 }
@@ -99,8 +99,8 @@ func (r *timerReader) read(ctx context.Context, target source.Target, s *pane.Sc
 	})
 }
 
-// countdown lets a run in steps pass the wait for an election in slices of time. A step would skip it.
-type countdown struct {
+// electionCountdown lets a run in steps pass the wait for an election in slices of time. A step would skip it.
+type electionCountdown struct {
 	least  sm.Time // for a page, which must not take too long
 	last   sm.Time // the cluster's last slice
 	events int     // of the run after it, if nothing has happened
@@ -114,7 +114,7 @@ const (
 )
 
 // slice returns how much time passes in a frame at a number of steps per second. It is zero if no timer is worth watching.
-func (c *countdown) slice(s *pane.Scene, rate int) (d sm.Time) {
+func (c *electionCountdown) slice(s *pane.Scene, rate int) (d sm.Time) {
 	if s.Truncating { // slices would show what its steps skip, and a cluster would run past its stops
 		return 0
 	}
@@ -131,7 +131,7 @@ func (c *countdown) slice(s *pane.Scene, rate int) (d sm.Time) {
 }
 
 // inPast returns the next slice, or zero if the next stop comes first.
-func (c *countdown) inPast(s *pane.Scene, rate int, stop debugger.Moment) time.Duration {
+func (c *electionCountdown) inPast(s *pane.Scene, rate int, stop debugger.Moment) time.Duration {
 	d := c.slice(s, rate)
 	if stop.In(s.View.Timeline()).Now() <= s.View.Now()+d {
 		return 0
@@ -140,7 +140,7 @@ func (c *countdown) inPast(s *pane.Scene, rate int, stop debugger.Moment) time.D
 }
 
 // atPresent is inPast for a cluster, whose next event is only known in part.
-func (c *countdown) atPresent(s *pane.Scene, rate int) time.Duration {
+func (c *electionCountdown) atPresent(s *pane.Scene, rate int) time.Duration {
 	d, now := c.slice(s, rate), s.View.Now()
 	if d == 0 {
 		return 0

@@ -90,7 +90,7 @@ func (c *cockpit) checkTimers(from sm.Time) (n int) {
 			if m := timerFigure.FindStringSubmatch(c.row(node)); m != nil {
 				lo, _ := time.ParseDuration(m[1] + "s")
 				hi, _ := time.ParseDuration(m[2] + "s")
-				drawn = facts.Bounds{Lo: now + sm.Time(lo), Hi: now + sm.Time(max(lo+rounding, hi))}
+				drawn = facts.TimeBounds{Lo: now + sm.Time(lo), Hi: now + sm.Time(max(lo+rounding, hi))}
 			}
 			if began < max(drawn.Lo, timer.Campaigns.Lo) || began > min(drawn.Hi, timer.Campaigns.Hi) {
 				c.t.Errorf("at %d, %s has %+v, but campaigns at %d:\n%s", now, node, timer, began, c.row(node))

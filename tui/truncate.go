@@ -20,14 +20,14 @@ import (
 
 // truncateKey opens the menu of truncations. Its plans are for one moment, so earlier commands run first. While a truncation is in
 // progress, the menu only says that this must finish first.
-func truncateKey(m *Model) intent {
+func truncateKey(m *Model) keyIntent {
 	if m.queue.slow() {
-		return intent{refuses: true, do: m.sayBusy}
+		return keyIntent{refuses: true, do: m.sayBusy}
 	}
 
-	in := intent{refuses: m.display.truncation.BlocksAnother() || m.hasNothingToLose(), do: m.offerTruncations}
-	if m.queue.busy && m.current().AtPresent() && !m.runsInRealTime() {
-		in.do = func() { m.do(job{idle: func() { m.whenLoaded(m.offerTruncations) }, holdsKeys: true}) }
+	in := keyIntent{refuses: m.display.truncation.BlocksAnother() || m.hasNothingToLose(), do: m.offerTruncations}
+	if m.queue.busy && m.currentBranch().AtPresent() && !m.runsInRealTime() {
+		in.do = func() { m.runJob(queuedJob{idle: func() { m.whenLoaded(m.offerTruncations) }, holdsKeys: true}) }
 	}
 	return in
 }
@@ -35,7 +35,7 @@ func truncateKey(m *Model) intent {
 // hasNothingToLose reports whether the menu would have no write to offer, and no node that can lose new entries. While the clock runs,
 // a plan for each frame would cost too much.
 func (m *Model) hasNothingToLose() bool {
-	stake, hasStake := dialog.StakeAt(&m.scene)
+	stake, hasStake := dialog.LossTargetAt(&m.scene)
 	isGone := stake.Fate == replay.FateNeverStored || replay.Outcome{Fate: stake.Fate}.IsGone()
 	hasWrite := hasStake && !isGone || dialog.AcknowledgedAt(&m.scene).Known()
 	if hasWrite || m.timePasses() || m.queue.busy {
@@ -47,15 +47,15 @@ func (m *Model) hasNothingToLose() bool {
 // offerTruncations opens the menu. It first finds the earlier moments at which the selected write could be lost.
 func (m *Model) offerTruncations() {
 	v := m.scene.View
-	offer := dialog.Truncations{Running: m.runsInRealTime()}
-	open := offers(func(m *Model) *dialog.Menu {
+	offer := dialog.TruncationOptions{Running: m.runsInRealTime()}
+	open := menuHandler(func(m *Model) *dialog.Menu {
 		if offer.Sent.Write.Known() && offer.Sent.Err == nil {
 			offer.Sent.Err = m.dbg.CanFork(offer.Sent.At)
 		}
 		return dialog.TruncationMenu(&m.scene, offer)
 	})
 
-	stake, hasStake := dialog.StakeAt(&m.scene)
+	stake, hasStake := dialog.LossTargetAt(&m.scene)
 	needsRewind := hasStake && !offer.Running && stake.NeedsRewind(v)
 	acknowledged := dialog.AcknowledgedAt(&m.scene)
 	needsSending := acknowledged.Known() && !offer.Running
@@ -73,8 +73,8 @@ func (m *Model) offerTruncations() {
 		}
 		return debugger.Seek{Then: func() { open(m) }}
 	}
-	if m.current().Whole().Long() {
-		m.take(debugger.Seek{Far: search})
+	if m.currentBranch().Whole().Long() {
+		m.runSeek(debugger.Seek{Far: search})
 		return
 	}
 	search(m.ctx).Then()
@@ -82,8 +82,8 @@ func (m *Model) offerTruncations() {
 
 // runsInRealTime reports whether the cluster keeps running while the user chooses a truncation.
 func (m *Model) runsInRealTime() bool {
-	isPaced := m.pace.on && m.pace.live && m.pace.rate() == 0 && !m.pace.slowMotion()
-	return isPaced || m.current().OnWallClock()
+	isPaced := m.playback.on && m.playback.live && m.playback.rate() == 0 && !m.playback.slowMotion()
+	return isPaced || m.currentBranch().OnWallClock()
 }
 
 // holdsPace reports whether a slow run waits for the user's choice. The write would be safe a few steps later.
@@ -93,13 +93,13 @@ func (m *Model) holdsPace() bool {
 }
 
 // chooseTruncation injects what the user has chosen in the menu. It keeps the pace and the view.
-func (m *Model) chooseTruncation(a pane.Truncate) {
+func (m *Model) chooseTruncation(a pane.InjectTruncation) {
 	if a.Sent.Timeline() != nil {
 		m.loseSentWrite(a)
 		return
 	}
 	if a.Goal.Acknowledged != "" {
-		m.whenLoaded(func() { m.here(func() { m.loseNewWrites(a) }) })
+		m.whenLoaded(func() { m.actAtCursor(func() { m.loseNewWrites(a) }) })
 		return
 	}
 
@@ -112,25 +112,25 @@ func (m *Model) chooseTruncation(a pane.Truncate) {
 	}
 	if a.Back > 0 {
 		m.moveTo(debugger.Moment{Events: a.Back})
-		m.look()
+		m.updateScene()
 	}
 
 	m.whenLoaded(func() {
-		m.here(func() { m.inject(a.Goal, func(debugger.Result) {}) })
+		m.actAtCursor(func() { m.inject(a.Goal, func(debugger.CommandResult) {}) })
 	})
 }
 
 // inject injects the faults of a truncation, and calls then. A write that it makes becomes the subject, unless there is load.
-func (m *Model) inject(goal grammar.Truncate, then func(debugger.Result)) {
+func (m *Model) inject(goal grammar.Truncate, then func(debugger.CommandResult)) {
 	const few = 9 // so many lost writes get a row each
 	hasRows := goal.Entries > 1 && goal.Entries <= few
 	goal.Distinct = goal.Distinct || hasRows
 	goal.NoWait = true
 
-	m.command(goal, job{holdsKeys: true, after: func(r debugger.Result) {
+	m.runCommand(goal, queuedJob{holdsKeys: true, after: func(r debugger.CommandResult) {
 		m.subjects().stopAwaiting() // the election is only a means
 		p := m.display.truncation
-		if write := m.current().Run().NextWrite(p.Event, 1); write != nil && p.InProgress() && !p.Loaded && r.Hit == nil {
+		if write := m.currentBranch().Run().NextWrite(p.Event, 1); write != nil && p.InProgress() && !p.Loaded && r.Hit == nil {
 			m.openCreated(write.ID())
 		}
 		then(r)
@@ -138,10 +138,10 @@ func (m *Model) inject(goal grammar.Truncate, then func(debugger.Result)) {
 }
 
 // truncate carries out the command of a line, shows what it has removed, and calls then.
-func (m *Model) truncate(goal grammar.Truncate, then sequel) {
+func (m *Model) truncate(goal grammar.Truncate, then restOfLine) {
 	switch {
 	case m.walk().Busy(): // a page must do the same as a run of its scenario
-		m.command(goal, job{after: func(r debugger.Result) {
+		m.runCommand(goal, queuedJob{after: func(r debugger.CommandResult) {
 			v := m.scene.End
 			if op := v.Newest(catalog.Truncate, goal.Node); facts.IsIn(op, catalog.Done) && facts.LastMove(op) >= r.From {
 				m.showRemoval(facts.CauseAs(v, op, catalog.TruncatesBy))
@@ -150,13 +150,13 @@ func (m *Model) truncate(goal grammar.Truncate, then sequel) {
 		}})
 	case goal.NoWait:
 		warning := truncation.Warning(m.scene.View)
-		m.inject(goal, func(debugger.Result) {
+		m.inject(goal, func(debugger.CommandResult) {
 			m.message.say(warning)
 			then()
 		})
 	default:
-		m.pace.stop()
-		m.inject(goal, func(r debugger.Result) {
+		m.playback.stop()
+		m.inject(goal, func(r debugger.CommandResult) {
 			if r.Hit != nil || m.queue.stopped {
 				then()
 				return
@@ -176,11 +176,11 @@ func (m *Model) finishesTruncation() bool {
 // keysAwaitRemoval reports whether keys wait for the end of the truncation in progress, which moves the cursor to the removal.
 // That takes a moment, except under load, on the wall clock and after a slow command. Then the user may look around meanwhile.
 func (m *Model) keysAwaitRemoval() bool {
-	return !m.display.truncation.Loaded && !m.current().OnWallClock() && !m.queue.slow()
+	return !m.display.truncation.Loaded && !m.currentBranch().OnWallClock() && !m.queue.slow()
 }
 
 // awaitTruncation runs the cluster to the end of the truncation in progress, and calls then. The lost write becomes the subject.
-func (m *Model) awaitTruncation(then sequel) {
+func (m *Model) awaitTruncation(then restOfLine) {
 	p, _ := m.branch().stops.Truncations.At(m.scene.End)
 	script := p.Finish(m.scene.End)
 	first := script(m.scene.End)
@@ -189,15 +189,15 @@ func (m *Model) awaitTruncation(then sequel) {
 		return
 	}
 
-	m.do(job{Command: first, More: script, late: debugger.LateTruncation, holdsKeys: m.keysAwaitRemoval(), after: func(r debugger.Result) {
+	m.runJob(queuedJob{Command: first, More: script, late: debugger.LateTruncation, holdsKeys: m.keysAwaitRemoval(), after: func(r debugger.CommandResult) {
 		switch p := m.display.truncation; {
-		case r.Hit != nil || !m.current().Moment().End:
+		case r.Hit != nil || !m.currentBranch().Moment().End:
 		case m.display.subjectIsRemoved():
 			m.selectRemoval()
 		case p.Call == 0 || p.Loaded: // no single write has the story
-			m.opens(func() { m.showRemoval(m.scene.View.Machine(p.Removal.Request)) })
+			m.openWithHistory(func() { m.showRemoval(m.scene.View.Machine(p.Removal.Request)) })
 		default:
-			m.opens(func() { m.openSubject(p.Call) })
+			m.openWithHistory(func() { m.openSubject(p.Call) })
 			m.selectRemoval()
 		}
 		then()

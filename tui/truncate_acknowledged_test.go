@@ -60,7 +60,7 @@ func (c *cockpit) marksBelow(heading, label, remark string) *cockpit {
 func (c *cockpit) isAtStartOf(write sm.ID) {
 	c.t.Helper()
 	w := c.subject()
-	if !w.Known() || w.ID() != write || !w.Open() || c.at().Now() != w.Born() || c.m.current().AtPresent() {
+	if !w.Known() || w.ID() != write || !w.Open() || c.at().Now() != w.Born() || c.m.currentBranch().AtPresent() {
 		c.t.Fatalf("this is not the start of #%d:\n%s", write, c.screen())
 	}
 	if told := c.run().View().Outcome(w.Machine).Told; told != catalog.ToldOK {
@@ -72,7 +72,7 @@ func (c *cockpit) isAtStartOf(write sm.ID) {
 func (c *cockpit) showsRemovalOf(write sm.ID) {
 	c.t.Helper()
 	o := c.at().Outcome(c.at().Machine(write).Machine)
-	if o.Told != catalog.ToldOK || o.Fate != replay.FateTruncated || !facts.Is(c.selected(), catalog.Truncate) {
+	if o.Told != catalog.ToldOK || o.Fate != replay.FateTruncated || !facts.IsKind(c.selected(), catalog.Truncate) {
 		c.t.Fatalf("the client was told %q, and the entry is %s, want a selected truncation:\n%s", o.Told, o.Fate, c.screen())
 	}
 }
@@ -86,7 +86,7 @@ type standing struct {
 }
 
 func (c *cockpit) standing() standing {
-	return standing{c.branchNumber(), c.run().Events(), c.m.current().Moment(), c.at().Now(), c.scene().Subject}
+	return standing{c.branchNumber(), c.run().Events(), c.m.currentBranch().Moment(), c.at().Now(), c.scene().Subject}
 }
 
 func (c *cockpit) standsAt(want standing) {
@@ -161,7 +161,7 @@ func TestStepThroughTheLossOfAnAcknowledgedWrite(t *testing.T) {
 
 				v, w := c.at(), c.subject()
 				note("ok", !w.Open() && v.Now() == v.Timeline().Event(facts.LastMove(w)).At)
-				note("present", c.m.current().AtPresent())
+				note("present", c.m.currentBranch().AtPresent())
 				note("new leader", v.NewestLeader() != "" && v.Node(v.NewestLeader()).Term > term)
 				note("removal", v.Outcome(w.Machine).Fate == replay.FateTruncated)
 			}
@@ -305,7 +305,7 @@ func TestLossAfterTheOKKeepsThePaceAndTheView(t *testing.T) {
 
 			c.marksNew(choice.row).keys("enter")
 			for c.truncation().Stage != truncation.Ended {
-				if c.one(); !c.running() || c.scene().Traffic == nil || !c.m.current().AtPresent() {
+				if c.one(); !c.running() || c.scene().Traffic == nil || !c.m.currentBranch().AtPresent() {
 					t.Fatalf("the live view has stopped:\n%s", c.screen())
 				}
 			}
@@ -325,7 +325,7 @@ func TestUndoOfALossWhoseOriginIsDropped(t *testing.T) {
 	c.command("branch 1 drop")
 
 	c.keys("u").shows("undid truncate", "set x 1 can still be lost")
-	if got := c.actions(); len(got) != 1 || !c.m.current().AtPresent() {
+	if got := c.actions(); len(got) != 1 || !c.m.currentBranch().AtPresent() {
 		t.Errorf("u leaves %q:\n%s", got, c.screen())
 	}
 }

@@ -120,7 +120,7 @@ func (d *display) truncationNews() (rows styledRows) {
 		text = p.Trouble("") // the command at its end must stay
 	}
 
-	isWrite := facts.Is(d.scene.View.Machine(d.scene.Subject), catalog.Exec)
+	isWrite := facts.IsKind(d.scene.View.Machine(d.scene.Subject), catalog.Exec)
 	verdictHasLoss := d.page() == pageTree && isWrite && d.subjectIsLost() && d.scene.Verdict().Is == facts.VerdictLost
 	switch {
 	case p.InProgress():

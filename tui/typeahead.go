@@ -6,7 +6,7 @@ import (
 	"raftscope/tui/internal/background"
 )
 
-// Keys are meant for the screen that the user expects. So they wait for the tasks that bring one: see background.Hold.
+// Keys are meant for the screen that the user expects. So they wait for the tasks that bring one: see background.InputHold.
 
 // typedMax is how many keys may wait.
 const typedMax = 1000
@@ -69,8 +69,8 @@ func isDrag(msg tea.Msg) bool {
 	return ok
 }
 
-// retype offers the input that has waited again. What must still wait keeps its order.
-func (m *Model) retype() (cmd tea.Cmd) {
+// replayTypeahead offers the input that has waited again. What must still wait keeps its order.
+func (m *Model) replayTypeahead() (cmd tea.Cmd) {
 	typed := m.typed
 	m.typed = nil
 	for _, msg := range typed {

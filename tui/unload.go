@@ -14,7 +14,7 @@ func (m *Model) unload() {
 	if m.unloading.Runs() {
 		return
 	}
-	spare := slices.DeleteFunc(m.dbg.Spare(), m.mayNeed)
+	spare := slices.DeleteFunc(m.dbg.Unloadable(), m.mayNeed)
 	if len(spare) == 0 {
 		return
 	}
@@ -28,7 +28,7 @@ func (m *Model) unload() {
 		writes = ""
 	}
 	isInMemory := b.isInMemory()
-	m.unloading = m.launch(background.Rules{}, func(ctx context.Context) func(bool) {
+	m.unloading = m.startTask(background.Rules{}, func(ctx context.Context) func(bool) {
 		if writes == "" && isInMemory { // otherwise the list of branches would have to read it again
 			writes = rundiff.Writes(end, fork)
 		}

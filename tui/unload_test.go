@@ -14,7 +14,7 @@ import (
 )
 
 func (c *cockpit) readBranches() int {
-	return len(c.m.dbg.Those(func(b *debugger.Branch) bool { return !b.Unread() }))
+	return len(c.m.dbg.BranchesWhere(func(b *debugger.Branch) bool { return !b.Unread() }))
 }
 
 // triedWrites returns a cockpit that has undone some writes, and the timelines of the branches that it has left.
@@ -22,7 +22,7 @@ func triedWrites(t *testing.T, writes int) (c *cockpit, left []weak.Pointer[repl
 	c = seven(t, 120, 36).types("client rate=20 set=1 ; advance 2s")
 	for range writes {
 		c.types("set a 1 ; advance 100ms").keys("2", "3", "4", "5", "1", "[", "end")
-		left = append(left, weak.Make(c.m.current().Run()))
+		left = append(left, weak.Make(c.m.currentBranch().Run()))
 		c.keys("u")
 	}
 	return c, left
@@ -68,7 +68,7 @@ func TestEveryWayToALeftBranch(t *testing.T) {
 			}
 
 			c.rest()
-			if read := c.readBranches(); read > debugger.RecentMax+2 || c.m.current().Unread() {
+			if read := c.readBranches(); read > debugger.RecentMax+2 || c.m.currentBranch().Unread() {
 				t.Errorf("%d branches are read", read)
 			}
 		})
@@ -114,7 +114,7 @@ func TestFirstRowUnderLoadCountsTheTimeOfTheOthers(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	c := seven(t, 120, 36).types("client rate=400 set=1 ; advance 5s")
-	if events := c.m.current().Events(); events <= quickEvents {
+	if events := c.m.currentBranch().Events(); events <= quickEvents {
 		t.Fatalf("the run only has %d events", events)
 	}
 	whole := c.writesInList()

@@ -49,7 +49,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.display.frame.keep()
 	}
 	m.requestPaneFrames(msg)
-	return m, tea.Batch(m.takeSpawned(), m.retype())
+	return m, tea.Batch(m.takeSpawned(), m.replayTypeahead())
 }
 
 // beginInput notes what was on the screen before a key or the mouse changes it. It ignores other messages.
@@ -69,7 +69,7 @@ func (m *Model) beginInput(msg tea.Msg) {
 // endsSlice reports whether a message ends a slice of time in the cluster.
 func (m *Model) endsSlice(msg tea.Msg) bool {
 	_, endsJob := msg.(taskMsg)
-	return endsJob && m.queue.job.pace && m.pace.rate() == 0
+	return endsJob && m.queue.job.pace && m.playback.rate() == 0
 }
 
 // route passes a message to its handler. It returns false if there is none.
@@ -81,10 +81,10 @@ func (m *Model) route(msg tea.Msg) bool {
 		}
 	case tea.KeyPressMsg:
 		m.stats.key()
-		m.pace.noteKey(m.clock.Now())
-		m.message.key()
+		m.playback.noteKey(m.clock.Now())
+		m.message.onKey()
 		m.message.release()
-		m.clicked.interrupt()
+		m.lastClick.interrupt()
 		if !m.stopsWait(msg) {
 			m.onKey(msg.String(), msg.Text)
 		}
@@ -98,7 +98,7 @@ func (m *Model) route(msg tea.Msg) bool {
 	case tea.MouseReleaseMsg:
 		m.onRelease(msg.Mouse())
 	case tea.MouseWheelMsg:
-		m.clicked.interrupt()
+		m.lastClick.interrupt()
 		m.onWheel(msg.Mouse())
 	case tea.BackgroundColorMsg:
 		m.display.onBackground(msg.IsDark())
@@ -108,7 +108,7 @@ func (m *Model) route(msg tea.Msg) bool {
 		}
 	case frameMsg:
 		m.onFrame()
-	case paceMsg:
+	case playbackMsg:
 		m.onPace(msg)
 	case taskMsg:
 		m.onTask(msg)
@@ -150,14 +150,14 @@ func (m *Model) catchUp(endsSlice bool) {
 // can move to another moment.
 func (m *Model) followDebugger() {
 	m.restore()
-	m.look()
-	m.work.Follow(m.standpoint())
+	m.updateScene()
+	m.work.Follow(m.requestOrigin())
 }
 
 // continueMove takes the next step toward where the user is going. The search comes first, because its hit may need a load.
 func (m *Model) continueMove() {
 	m.followSearch()
-	m.page()
+	m.loadWindows()
 }
 
 // settleSelection selects what the cursor is on. Only then can a slide remember its picture, which includes the selection.
@@ -171,7 +171,7 @@ func (m *Model) endInput(recapFillsIn bool) {
 	if !m.isOnItsWay() {
 		m.arrive()
 	}
-	awaitsRecap := recapFillsIn && !m.current().Whole().Long()
+	awaitsRecap := recapFillsIn && !m.currentBranch().Whole().Long()
 	if !m.dbg.Reading() && !awaitsRecap {
 		m.firstRead.End()
 	}
@@ -188,25 +188,25 @@ func (m *Model) continueLesson() {
 func (m *Model) startReadings(endsSlice bool) {
 	m.readFiles()
 	m.askSource()
-	if midCommand := m.queue.busy && m.current().Moment().End; !midCommand && m.display.showsTimers() {
-		m.upkeep(m.timers.read(m.ctx, m.src.Target, &m.scene, m.pace.on))
+	if midCommand := m.queue.busy && m.currentBranch().Moment().End; !midCommand && m.display.showsTimers() {
+		m.spawnUpkeep(m.timers.read(m.ctx, m.src.Target, &m.scene, m.playback.on))
 	}
 	m.readInBackground(endsSlice)
 }
 
 // tendBranches prepares the branch that the user may start, unloads a spare one, and keeps all of them for the autosave.
 func (m *Model) tendBranches() {
-	m.prepare()
+	m.prepareCluster()
 	m.unload()
-	m.keep()
+	m.autosave()
 }
 
 // requestPaneFrames asks for a tick if the pane on the screen has work to do, or may find some when it is drawn.
 func (m *Model) requestPaneFrames(msg tea.Msg) {
 	_, isFrame := msg.(frameMsg)
-	mayNeedOldEntries := !isFrame && m.display.view == viewLogs && m.current().Whole().Long() // that only shows once the logs are drawn
+	mayNeedOldEntries := !isFrame && m.display.view == viewLogs && m.currentBranch().Whole().Long() // that only shows once the logs are drawn
 	if m.display.busyPane() != nil || mayNeedOldEntries {
-		m.frames()
+		m.requestFrames()
 	}
 }
 
@@ -216,15 +216,15 @@ func (m *Model) readInBackground(endsSlice bool) {
 	mayStart := endsSlice || !m.runsInSlices()
 	m.scan(mayStart)
 	if mayStart {
-		m.upkeep(m.watch.takeFigures(&m.scene))
+		m.spawnUpkeep(m.liveView.takeFigures(&m.scene))
 	}
 	if endsSlice && m.runsInSlices() && m.scans.of == nil {
-		m.upkeep(m.watch.readAhead(&m.scene))
+		m.spawnUpkeep(m.liveView.readAhead(&m.scene))
 	}
 }
 
-// frames requests ticks until nothing is running any more.
-func (m *Model) frames() { m.frameAfter(frameEvery) }
+// requestFrames requests ticks until nothing is running any more.
+func (m *Model) requestFrames() { m.frameAfter(frameEvery) }
 
 func (m *Model) frameAfter(d time.Duration) {
 	if m.ticking {
@@ -236,7 +236,7 @@ func (m *Model) frameAfter(d time.Duration) {
 
 func (m *Model) onFrame() {
 	m.ticking = false
-	b := m.current()
+	b := m.currentBranch()
 	m.stats.frame(b.Run().Events())
 	m.memory.check(m.clock.Now())
 	if m.src.Loading != nil {
@@ -257,7 +257,7 @@ func (m *Model) onFrame() {
 	m.paneWork()
 	switch wall := b.OnWallClock() && b.Live(); {
 	case m.running(), wall && grown:
-		m.frames()
+		m.requestFrames()
 	case wall && m.display.busyPane() == nil:
 		m.frameAfter(idleFrameEvery)
 	}
@@ -265,7 +265,7 @@ func (m *Model) onFrame() {
 
 // running reports whether the timeline may grow, or a search continue, without a key.
 func (m *Model) running() bool {
-	return m.queue.busy || m.dbg.Reading() || m.paging.waiting()
+	return m.queue.busy || m.dbg.Reading() || m.windowLoader.waiting()
 }
 
 // sliceTime is the largest duration of a slice of the work of a pane.
@@ -275,10 +275,10 @@ const sliceTime = 8 * time.Millisecond
 func (m *Model) paneWork() {
 	if w := m.display.busyPane(); w != nil {
 		budget := sliceTime
-		if m.pace.on { // a key may have to wait for a frame of the run too
+		if m.playback.on { // a key may have to wait for a frame of the run too
 			budget /= 2
 		}
-		m.act(w.Work(&m.scene, budget))
+		m.runAction(w.Work(&m.scene, budget))
 	}
 }
 

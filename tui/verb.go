@@ -9,73 +9,73 @@ import (
 	"raftscope/tui/internal/prompt"
 )
 
-// verb is a row of the table of commands: all that the parser, completion, the help and the cockpit know about it.
-type verb struct {
+// promptVerb is a row of the table of commands: all that the parser, completion, the help and the cockpit know about it.
+type promptVerb struct {
 	name      string
 	args      string // the rest of its usage
 	help      string
 	label     string // see grammar.Traits
-	is        traits
+	is        inputTraits
 	notOnWall error // why it never works on the wall clock, or nil
-	do        action
+	do        verbAction
 
 	// alias replaces do if the verb is short for other commands. It reads the arguments, and returns the command that they mean.
 	alias func(*grammar.Reader) grammar.Command
 }
 
-// sequel runs the rest of a line. A handler calls it when its command has succeeded, which can be much later.
-type sequel = func()
+// restOfLine runs the rest of a line. A handler calls it when its command has succeeded, which can be much later.
+type restOfLine = func()
 
-// action is the reader of a verb's arguments, and their handler. at is the moment that the command is about.
-type action struct {
+// verbAction is the reader of a verb's arguments, and their handler. at is the moment that the command is about.
+type verbAction struct {
 	read func(*grammar.Reader) any
-	run  func(m *Model, args any, at replay.View, then sequel)
+	run  func(m *Model, args any, at replay.View, then restOfLine)
 }
 
-// takes is the action of a verb with arguments.
-func takes[T any](read func(*grammar.Reader) T, run func(*Model, T, sequel)) action {
-	return action{
+// actionWithArgs is the action of a verb with arguments.
+func actionWithArgs[T any](read func(*grammar.Reader) T, run func(*Model, T, restOfLine)) verbAction {
+	return verbAction{
 		read: func(r *grammar.Reader) any { return read(r) },
-		run:  func(m *Model, args any, _ replay.View, then sequel) { run(m, args.(T), then) },
+		run:  func(m *Model, args any, _ replay.View, then restOfLine) { run(m, args.(T), then) },
 	}
 }
 
-// sets is takes for a handler that ends at once, and cannot fail.
-func sets[T any](read func(*grammar.Reader) T, set func(*Model, T)) action {
-	return takes(read, func(m *Model, args T, then sequel) {
+// settingAction is actionWithArgs for a handler that ends at once, and cannot fail.
+func settingAction[T any](read func(*grammar.Reader) T, set func(*Model, T)) verbAction {
+	return actionWithArgs(read, func(m *Model, args T, then restOfLine) {
 		set(m, args)
 		then()
 	})
 }
 
-// bare is the action of a verb without arguments.
-func bare(run func(*Model, sequel)) action {
-	return action{run: func(m *Model, _ any, _ replay.View, then sequel) { run(m, then) }}
+// actionWithoutArgs is the action of a verb without arguments.
+func actionWithoutArgs(run func(*Model, restOfLine)) verbAction {
+	return verbAction{run: func(m *Model, _ any, _ replay.View, then restOfLine) { run(m, then) }}
 }
 
-// final is bare for a command that ends its line.
-func final(do handler) action {
-	return bare(func(m *Model, _ sequel) { do(m) })
+// finalAction is actionWithoutArgs for a command that ends its line.
+func finalAction(do keyHandler) verbAction {
+	return actionWithoutArgs(func(m *Model, _ restOfLine) { do(m) })
 }
 
-// answers is the action for a command of the language that the cluster never gets.
-func answers[T grammar.Command](run func(*Model, T, replay.View, sequel)) action {
-	return action{run: func(m *Model, c any, at replay.View, then sequel) { run(m, c.(T), at, then) }}
+// localAction is the action for a command of the language that the cluster never gets.
+func localAction[T grammar.Command](run func(*Model, T, replay.View, restOfLine)) verbAction {
+	return verbAction{run: func(m *Model, c any, at replay.View, then restOfLine) { run(m, c.(T), at, then) }}
 }
 
-// call is a verb with its arguments. It implements grammar.Command.
-type call struct {
+// verbCall is a verb with its arguments. It implements grammar.Command.
+type verbCall struct {
 	grammar.Pos
-	*verb
+	*promptVerb
 	text string
 	with any // what the verb has read, or a command of the language
 }
 
-func (c call) String() string { return c.text }
+func (c verbCall) String() string { return c.text }
 
 // callOf returns any standard command as a call.
-func callOf(c grammar.Command) call {
-	if own, ok := c.(call); ok {
+func callOf(c grammar.Command) verbCall {
+	if own, ok := c.(verbCall); ok {
 		return own
 	}
 	text := c.String()
@@ -84,24 +84,24 @@ func callOf(c grammar.Command) call {
 	if truncate, ok := c.(grammar.Truncate); ok && !truncate.Plan { // see Model.truncate
 		row.notOnWall = nil
 	}
-	return call{c.Position(), &row, text, c}
+	return verbCall{c.Position(), &row, text, c}
 }
 
-func (v *verb) read(r *grammar.Reader) grammar.Command {
+func (v *promptVerb) read(r *grammar.Reader) grammar.Command {
 	if v.alias != nil {
 		return v.alias(r)
 	}
-	c := call{Pos: r.At, verb: v, text: prompt.CommandText(v.name, *r.Cursor)}
+	c := verbCall{Pos: r.At, promptVerb: v, text: prompt.CommandText(v.name, *r.Cursor)}
 	if v.do.read != nil {
 		c.with = v.do.read(r)
 	}
 	return c
 }
 
-func (v *verb) has(some traits) bool { return v.is&some != 0 }
+func (v *promptVerb) has(some inputTraits) bool { return v.is&some != 0 }
 
 // refusal says why the verb does not work in a branch, or returns nil. now means that it is for the present.
-func (v *verb) refusal(b *debugger.Branch, now bool) error {
+func (v *promptVerb) refusal(b *debugger.Branch, now bool) error {
 	switch {
 	case b.Run().Derived() && v.has(usesCluster):
 		return debugger.ErrDerived
@@ -122,22 +122,22 @@ func hiddenVerbs(m *Model) func(name string) bool {
 	}
 	return func(name string) bool {
 		v := rows.named(name)
-		return v.has(lacking) || v.refusal(m.current(), true) != nil
+		return v.has(lacking) || v.refusal(m.currentBranch(), true) != nil
 	}
 }
 
 // verbTable is a table of commands.
-type verbTable []*verb
+type verbTable []*promptVerb
 
 // named returns the first row with a name. A verb of the language that has no row is for the cluster.
-func (t verbTable) named(name string) *verb {
+func (t verbTable) named(name string) *promptVerb {
 	for _, v := range t {
 		if v.name == name {
 			return v
 		}
 	}
 	declared := grammar.VerbIn(name)
-	v := &verb{name: name, is: usesCluster, notOnWall: declared.NotOnWall}
+	v := &promptVerb{name: name, is: usesCluster, notOnWall: declared.NotOnWall}
 	if !declared.Class.Passive() {
 		v.is |= acts
 	}

@@ -17,14 +17,14 @@ import (
 	"raftscope/tui/internal/walk"
 )
 
-func readField(r *grammar.Reader) target {
-	return target{node: r.Node(), field: replay.Field(r.Field())}
+func readField(r *grammar.Reader) changeTarget {
+	return changeTarget{node: r.Node(), field: replay.NodeField(r.Field())}
 }
 
 func readTopic(r *grammar.Reader) string { return prompt.ReadTopic(r, cockpitVerbs().syntax()) }
 
 func readList(r *grammar.Reader) grammar.Command {
-	return call{r.At, lookVerbs.named("view"), "view source", int(viewSource)}
+	return verbCall{r.At, lookVerbs.named("view"), "view source", int(viewSource)}
 }
 
 func readBacktrace(r *grammar.Reader) grammar.Command {
@@ -34,50 +34,50 @@ func readBacktrace(r *grammar.Reader) grammar.Command {
 	return grammar.Print{Pos: r.At, What: grammar.PrintStack, Machine: r.Machine()}
 }
 
-func runBackCommand(m *Model, until cond.Cond, then sequel) {
+func runBackCommand(m *Model, until cond.Cond, then restOfLine) {
 	m.travel(m.cursor().Rewind(until), then)
 }
 
-func reverseContinueCommand(m *Model, then sequel) {
+func reverseContinueCommand(m *Model, then restOfLine) {
 	m.travel(m.dbg.ReverseContinue(), then)
 }
 
-func changedCommand(m *Model, field target, then sequel) {
+func changedCommand(m *Model, field changeTarget, then restOfLine) {
 	if m.goToChange(field) {
 		m.whenLoaded(then)
 	}
 }
 
-func undoCommand(m *Model, c grammar.Command, then sequel) {
+func undoCommand(m *Model, c grammar.Command, then restOfLine) {
 	m.undo(c.(grammar.Undo).N, then)
 }
 
-func branchesCommand(m *Model, then sequel) {
+func branchesCommand(m *Model, then restOfLine) {
 	m.listBranches()
 	then()
 }
 
-func diffCommand(m *Model, number int, then sequel) {
+func diffCommand(m *Model, number int, then restOfLine) {
 	pair := func() (debugger.Comparison, error) { return m.dbg.Compare(number) }
 	m.whenRead(func() { m.compare(pair, then) }, m.dbg.Compared(number))
 }
 
 // onMachine is the action that shows a machine. If that is born later, it goes to when the machine had ended.
-func onMachine(show func(*Model, sm.ID)) action {
-	return takes((*grammar.Reader).Machine, func(m *Model, which cond.Ref, then sequel) {
+func onMachine(show func(*Model, sm.ID)) verbAction {
+	return actionWithArgs((*grammar.Reader).Machine, func(m *Model, which cond.Ref, then restOfLine) {
 		w := m.scene.View.Find(which)
 		isOldEntry := which.Form == cond.EntryAt && w.Known() && w.BornEvent() < m.dbg.Window().Part().FirstEvent()
-		if m.current().Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
+		if m.currentBranch().Whole().Long() && (!w.Known() || isOldEntry) { // of an old entry, another copy may be meant
 			m.travel(m.cursor().ToMachine(which, func(id sm.ID) { show(m, id) }), then)
 			return
 		}
 		if !w.Known() {
-			if w = m.current().Run().View().Find(which); !w.Known() {
+			if w = m.currentBranch().Run().View().Find(which); !w.Known() {
 				m.message.fail(debugger.NoMachine(which))
 				return
 			}
-			m.jump(debugger.Ended(m.current().Run(), w.Machine))
-			m.look()
+			m.jump(debugger.Ended(m.currentBranch().Run(), w.Machine))
+			m.updateScene()
 		}
 		show(m, w.ID())
 		m.whenLoaded(then)
@@ -90,35 +90,35 @@ func selectMachine(m *Model, id sm.ID) {
 }
 
 func paceCommand(m *Model, speed prompt.Pace) {
-	m.pace.set(speed)
-	m.message.say("pace: " + m.pace.about())
+	m.playback.set(speed)
+	m.message.say("pace: " + m.playback.describeSpeed())
 }
 
-func themeCommand(m *Model, name prompt.Theme) {
+func themeCommand(m *Model, name prompt.ThemeName) {
 	m.display.chooseTheme(string(name))
-	m.settings.keep("theme " + string(name))
+	m.settings.remember("theme " + string(name))
 }
 
 func recoverCommand(m *Model, keep []string) {
-	m.show(viewLogs)
+	m.showView(viewLogs)
 	m.display.files.view.Recover(keep)
 }
 
-func saveCommand(m *Model, c debugger.SaveRequest, then sequel) {
-	story := verb{is: usesCluster, notOnWall: errWallOnce} // a scenario must be able to repeat the run
-	if c.IsScenario() && m.message.fail(story.refusal(m.current(), true)) {
+func saveCommand(m *Model, c debugger.SaveRequest, then restOfLine) {
+	story := promptVerb{is: usesCluster, notOnWall: errWallOnce} // a scenario must be able to repeat the run
+	if c.IsScenario() && m.message.fail(story.refusal(m.currentBranch(), true)) {
 		return
 	}
 	m.save(c, then)
 }
 
-func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ sequel) {
-	m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.dbg.CanFork(m.current().End()) == nil)))
+func clusterCommand(m *Model, c grammar.Cluster, _ replay.View, _ restOfLine) {
+	m.message.fail(errors.New("cluster: this cluster is already running. " + c.Instead(m.dbg.CanFork(m.currentBranch().End()) == nil)))
 }
 
-func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) {
+func printCommand(m *Model, c grammar.Print, at replay.View, then restOfLine) {
 	if c.What == grammar.PrintView {
-		m.printView(c, m.current().Moment(), walk.End{Events: m.scene.End.Events(), Clock: m.scene.End.Now()}, then)
+		m.printView(c, m.currentBranch().Moment(), walk.PageEnd{Events: m.scene.End.Events(), Clock: m.scene.End.Now()}, then)
 		return
 	}
 	m.print(c, at, false, func(text string) {
@@ -127,17 +127,17 @@ func printCommand(m *Model, c grammar.Print, at replay.View, then sequel) {
 	})
 }
 
-func bookmarkCommand(m *Model, c grammar.Note, at replay.View, then sequel) {
+func bookmarkCommand(m *Model, c grammar.Note, at replay.View, then restOfLine) {
 	note, err := m.addNote(c.Text, at)
 	if m.message.fail(err) {
 		return
 	}
-	m.message.say("noted at " + note.Clock(m.current().Run()) + ". ( and ) go to notes, :notes lists them, P presents them")
+	m.message.say("noted at " + note.Clock(m.currentBranch().Run()) + ". ( and ) go to notes, :notes lists them, P presents them")
 	then()
 }
 
 // expectCommand says whether a condition holds. If so, it becomes a mark.
-func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) {
+func expectCommand(m *Model, c grammar.Expect, at replay.View, then restOfLine) {
 	var holds bool
 	var saw string
 	check := func(ctx context.Context) error {
@@ -147,7 +147,7 @@ func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) {
 		}
 		return err
 	}
-	b := m.current()
+	b := m.currentBranch()
 	answer := func() {
 		if !holds {
 			m.message.fail(fmt.Errorf("%s: no, %s", c, saw))
@@ -160,8 +160,8 @@ func expectCommand(m *Model, c grammar.Expect, at replay.View, then sequel) {
 		m.message.say(fmt.Sprintf("%s: yes, %s", c, saw))
 		then()
 	}
-	if m.current().Whole().Long() { // it may have to read all of the run
-		m.await(check, answer)
+	if m.currentBranch().Whole().Long() { // it may have to read all of the run
+		m.awaitRead(check, answer)
 	} else if !m.message.fail(check(m.ctx)) {
 		answer()
 	}

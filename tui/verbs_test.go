@@ -44,24 +44,24 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 		"quit": nil, "again": nil, "solution": nil, "redo": nil, "branches": nil, "share": nil, "debug": nil, "reverse-continue": nil,
 		"save run.rsc": debugger.SaveRequest{File: "run.rsc"}, `save "a b;c" force`: debugger.SaveRequest{File: "a b;c", Force: true},
 		`save "force"`: debugger.SaveRequest{File: "force"}, `save "all" all force`: debugger.SaveRequest{File: "all", All: true, Force: true},
-		"why": prompt.Question{}, "why so slow": prompt.Question{Topic: prompt.Slowness, Words: []string{"so", "slow"}},
-		"why did n1 not win": prompt.Question{Topic: prompt.LostElection, Words: []string{"did", "n1", "not", "win"}},
-		"draw":               prompt.Drawing{}, "draw a.svg": prompt.Drawing{File: "a.svg"}, "draw force": prompt.Drawing{Force: true},
-		`draw "a b.png" logs force`: prompt.Drawing{File: "a b.png", View: "logs", Force: true},
-		"report":                    prompt.Report{}, "report force": prompt.Report{Force: true}, `report "a b.md" force`: prompt.Report{File: "a b.md", Force: true},
-		"goto home":      prompt.Place{Form: prompt.AtHome},
+		"why": prompt.WhyQuestion{}, "why so slow": prompt.WhyQuestion{Topic: prompt.Slowness, Words: []string{"so", "slow"}},
+		"why did n1 not win": prompt.WhyQuestion{Topic: prompt.LostElection, Words: []string{"did", "n1", "not", "win"}},
+		"draw":               prompt.DrawArgs{}, "draw a.svg": prompt.DrawArgs{File: "a.svg"}, "draw force": prompt.DrawArgs{Force: true},
+		`draw "a b.png" logs force`: prompt.DrawArgs{File: "a b.png", View: "logs", Force: true},
+		"report":                    prompt.ReportArgs{}, "report force": prompt.ReportArgs{Force: true}, `report "a b.md" force`: prompt.ReportArgs{File: "a b.md", Force: true},
+		"goto home":      prompt.MomentArgs{Form: prompt.AtHome},
 		"find " + sought: search.Query{Filter: mustFilter(t, sought)}, "filter " + filter: mustFilter(t, filter), "filter": replay.Filter{},
 		"view tree": 1, "view logs": 2, "view events": 5, "view 5": 5,
 		"root exec#12": exec, "root entry n2:2/5": entry, "select entry n2:2/5": entry,
 		"undo": grammar.Undo{Pos: first, N: 1}, "undo 3": grammar.Undo{Pos: first, N: 3},
-		"branch 2": prompt.Branch{Number: 2}, "branch 2 drop": prompt.Branch{Number: 2, Drop: true},
-		"zoom": prompt.Zoom{}, "zoom all": prompt.Zoom{IsAll: true},
-		"zoom 41 43.5s": prompt.Zoom{From: prompt.Place{Form: prompt.AtTime, Time: 41e9}, To: prompt.Place{Form: prompt.AtTime, Time: 43.5e9}},
+		"branch 2": prompt.BranchArgs{Number: 2}, "branch 2 drop": prompt.BranchArgs{Number: 2, Drop: true},
+		"zoom": prompt.ZoomArgs{}, "zoom all": prompt.ZoomArgs{IsAll: true},
+		"zoom 41 43.5s": prompt.ZoomArgs{From: prompt.MomentArgs{Form: prompt.AtTime, Time: 41e9}, To: prompt.MomentArgs{Form: prompt.AtTime, Time: 43.5e9}},
 		"diff":          0, "diff 3": 3, "with net=1ms..2ms inflight=3": "net=1ms..2ms inflight=3",
-		"notes": prompt.Notes{}, "notes 2": prompt.Notes{Number: 2}, "notes 2 delete": prompt.Notes{Number: 2, Delete: true},
-		`notes 2 edit "n1's “vote”; # \"b\""`: prompt.Notes{Number: 2, Text: `n1's “vote”; # "b"`},
-		"run back until leader n1":            cond.Leader{Node: "n1"}, "changed n2 term": target{node: "n2", field: replay.FieldTerm},
-		"theme dark": prompt.Theme("dark"), "labels words": prompt.Names(false), "labels names": prompt.Names(true),
+		"notes": prompt.NotesArgs{}, "notes 2": prompt.NotesArgs{Number: 2}, "notes 2 delete": prompt.NotesArgs{Number: 2, Delete: true},
+		`notes 2 edit "n1's “vote”; # \"b\""`: prompt.NotesArgs{Number: 2, Text: `n1's “vote”; # "b"`},
+		"run back until leader n1":            cond.Leader{Node: "n1"}, "changed n2 term": changeTarget{node: "n2", field: replay.FieldTerm},
+		"theme dark": prompt.ThemeName("dark"), "labels words": prompt.LabelSetting(false), "labels names": prompt.LabelSetting(true),
 		"pace max": prompt.Pace{}, "pace 4": prompt.Pace{PerSecond: 4}, "pace 1x": prompt.Pace{Factor: 1},
 		"pace 0.0001x": prompt.Pace{Factor: prompt.FactorMin}, "pace 2.5x": prompt.Pace{Factor: 2.5},
 		"help": "", "help KEYS": prompt.KeysTopic, "help keys": prompt.KeysTopic, "help paper": "paper", "help write": "write", "help filter": "filter",
@@ -89,7 +89,7 @@ func TestEveryCommandPrintsItself(t *testing.T) {
 }
 
 func TestPlacesOfGoto(t *testing.T) {
-	for want, texts := range map[prompt.Place][]string{
+	for want, texts := range map[prompt.MomentArgs][]string{
 		{Form: prompt.AtTime, Time: 1_318_000_000}: {"1.318s", "1318ms", "1.318", "#1.318s"},
 		{Form: prompt.AtTime}:                      {"0s"},
 		{Form: prompt.AtEvent, Seq: 412}:           {"412", " event 412 ", "#412", " # 412 "},
@@ -248,7 +248,7 @@ func FuzzLine(f *testing.F) {
 
 // completed returns the completions at the end of a line, and the texts of the candidates.
 func completed(line string) (r prompt.Completions, texts []string) {
-	r = prompt.Complete(line, len(line), prompt.Scope{Parser: threeNodes()})
+	r = prompt.Complete(line, len(line), prompt.CompletionScope{Parser: threeNodes()})
 	for _, c := range r.Candidates {
 		texts = append(texts, c.Text)
 	}

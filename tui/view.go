@@ -1,10 +1,10 @@
 package tui
 
-// view is the number of a view, which is also its key.
-type view int
+// viewNumber is the number of a view, which is also its key.
+type viewNumber int
 
 const (
-	viewTree view = 1 + iota
+	viewTree viewNumber = 1 + iota
 	viewLogs
 	viewMessages
 	viewTime
@@ -15,7 +15,7 @@ const (
 
 // hasCluster reports whether the cluster is above the view. The others show the nodes
 // themselves, or need the room.
-func (v view) hasCluster() bool { return v != viewLogs && v != viewTime }
+func (v viewNumber) hasCluster() bool { return v != viewLogs && v != viewTime }
 
 // hasExplanation reports whether the explanation is next to the view.
-func (v view) hasExplanation() bool { return v == viewTree || v == viewEvents }
+func (v viewNumber) hasExplanation() bool { return v == viewTree || v == viewEvents }

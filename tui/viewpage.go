@@ -53,7 +53,7 @@ func (p viewPage) has(some pageTraits) bool { return viewPages[p].is&some != 0 }
 func (d *display) page() viewPage { return d.pageOf(d.view) }
 
 // pageOf returns the page that the key of a view shows.
-func (d *display) pageOf(v view) viewPage {
+func (d *display) pageOf(v viewNumber) viewPage {
 	if v == viewTree && d.subjects.isCovered {
 		return pageRecap
 	}
@@ -72,7 +72,7 @@ func (d *display) viewPane() pane.View {
 func (d *display) subjectPane() pane.View { return viewPages[d.panes.pages[viewTree]].pane(d) }
 
 // turnTo gives a view its page.
-func (p *panes) turnTo(v view, page viewPage) { p.pages[v] = page }
+func (p *panes) turnTo(v viewNumber, page viewPage) { p.pages[v] = page }
 
 // placePage turns view 1 to the page that fits the scene and what the user has asked for.
 func (d *display) placePage() {

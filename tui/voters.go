@@ -20,12 +20,12 @@ func hasWorkingLeader(v replay.View) bool {
 }
 
 // showsVoters reports whether the user follows the elections, and their page exists at a moment.
-func (u *subjects) showsVoters(v replay.View) bool {
+func (u *subjectTracker) showsVoters(v replay.View) bool {
 	return u.asked == pageVoters && (v.Events() >= u.since || facts.IsLeaderless(v) && voters.Campaign(v).Known())
 }
 
 // followElections returns the subject of that page: the election that was won, and until then the one that says most. It may be 0.
-func (u *subjects) followElections(s *pane.Scene) sm.ID {
+func (u *subjectTracker) followElections(s *pane.Scene) sm.ID {
 	v := s.View
 	if u.chosen == 0 {
 		u.chosen = firstWon(v, u.since)
@@ -90,19 +90,19 @@ func idOf(m replay.MachineView) sm.ID {
 }
 
 // voterKeys returns the key that leads from the table of voters to a fix or to the tree, or the one that leads back.
-func (d *display) voterKeys() []hint {
+func (d *display) voterKeys() []keyHint {
 	s := d.scene
 	isOnTreesRoot := d.page() == pageTree && d.subjects.wantsTreeOf(s.Subject) && s.Selected == s.Subject
 	switch {
 	case isOnTreesRoot && d.returnsTo(pageVoters):
-		return []hint{{"backspace", "voters"}, hintFor("backspace")}
+		return []keyHint{{"backspace", "voters"}, hintFor("backspace")}
 	case d.page() != pageVoters:
 	case d.panes.voters.OnRemedy(s):
-		return []hint{{"enter", "do it"}}
+		return []keyHint{{"enter", "do it"}}
 	case voters.IsStalled(s.View) && d.panes.voters.HasRemedies(s):
-		return []hint{{"j k", "pick a fix"}, {"j k", "fixes"}}
+		return []keyHint{{"j k", "pick a fix"}, {"j k", "fixes"}}
 	case s.Subject != 0:
-		return []hint{{"enter", "tree"}}
+		return []keyHint{{"enter", "tree"}}
 	}
 	return nil
 }

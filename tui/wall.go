@@ -21,7 +21,7 @@ var (
 
 // followWallClock takes what the cluster has reported since the last command.
 func (m *Model) followWallClock() {
-	b := m.current()
+	b := m.currentBranch()
 	if !b.OnWallClock() || !b.Live() || m.queue.busy || b.Report().Full {
 		return
 	}
@@ -33,7 +33,7 @@ func (m *Model) followWallClock() {
 }
 
 // wallKeys explains the keys that mean something else on the wall clock.
-var wallKeys = keyTable{"wall clock", []key{
+var wallKeys = keyTable{"wall clock", []keyBinding{
 	{keys: "[", help: "look at the past. The cluster keeps running, and s, f, e and space only work there"},
 	{keys: "end", help: "return to the present, the only moment at which you can act"},
 }}.doc()

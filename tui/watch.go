@@ -21,8 +21,8 @@ const oldFigures = time.Second
 // readableRate is how many steps per second a person can follow in words.
 const readableRate = 8
 
-// watch is the state of the live view. That takes the place of the tree while requests keep arriving and nothing is picked.
-type watch struct {
+// liveView is the state of the live view. That takes the place of the tree while requests keep arriving and nothing is picked.
+type liveView struct {
 	window health.TrafficWindow
 	read   time.Time        // when the figures were taken
 	fresh  time.Time        // when their moment was last on the screen
@@ -34,10 +34,10 @@ type watch struct {
 }
 
 // view returns the pane of the live view.
-func (w *watch) view() pane.View { return &w.pane }
+func (w *liveView) view() pane.View { return &w.pane }
 
-// move is that of a pane.Mover. It does not wait for a busy window, and the pane keeps its writes as long as their figures are shown.
-func (w *watch) move(to *replay.Timeline) {
+// move is that of a pane.TimelineMover. It does not wait for a busy window, and the pane keeps its writes as long as their figures are shown.
+func (w *liveView) move(to *replay.Timeline) {
 	if w.busy {
 		w.next = to
 	} else {
@@ -46,7 +46,7 @@ func (w *watch) move(to *replay.Timeline) {
 	w.moved = true
 }
 
-func (w *watch) movePane(to *replay.Timeline) {
+func (w *liveView) movePane(to *replay.Timeline) {
 	if w.moved {
 		w.pane.Move(to)
 		w.moved = false
@@ -55,7 +55,7 @@ func (w *watch) movePane(to *replay.Timeline) {
 
 // follow decides whether view 1 is the live view, and keeps its figures up to date. If it is, there is no subject. runs means that
 // time passes, and races that it passes too fast for words. With staysOnWrite, the words leave out the load.
-func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
+func (w *liveView) follow(d *display, runs, races, staysOnWrite bool) bool {
 	u, s := d.subjects, d.scene
 	lacksSubject := !u.wantsOverview() && !u.showsVoters(s.View) && u.shownChoice(s) == 0
 	outlastsLoad := u.asked == pageLive && u.since > 0 && s.View.Events() >= u.since
@@ -83,14 +83,14 @@ func (w *watch) follow(d *display, runs, races, staysOnWrite bool) bool {
 		s.Subject = 0
 		d.placePage()
 		if d.page() == pageLive && d.focus == regionSubject {
-			d.enter(regionSubject)
+			d.enterRegion(regionSubject)
 		}
 	}
 	return true
 }
 
 // update gives a scene the figures of its moment if that is quick. Otherwise it leaves them to takeFigures.
-func (w *watch) update(s *pane.Scene, runs bool) {
+func (w *liveView) update(s *pane.Scene, runs bool) {
 	was := s.Traffic
 	isStale := was == nil || was.View.Timeline() != s.View.Timeline() || was.View != s.View && !runs
 	switch {
@@ -122,14 +122,14 @@ func standsIn(old, now replay.View, runs bool) bool {
 	return window.SameRun(old.Timeline(), now.Timeline()) && (passed.Abs() <= figuresEvery || runs && passed > 0)
 }
 
-func (w *watch) showFigures(s *pane.Scene, f *health.Traffic) {
+func (w *liveView) showFigures(s *pane.Scene, f *health.Traffic) {
 	w.movePane(f.View.Timeline())
 	s.Traffic, w.read = f, s.RealTime()
 }
 
 // takeFigures works out the next figures in the background. After a jump, or with thousands of writes stuck, that takes
 // longer than a key may wait.
-func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
+func (w *liveView) takeFigures(s *pane.Scene) tea.Cmd {
 	v, old := s.View, s.Traffic
 	if old == nil || !w.due || w.busy {
 		return nil
@@ -151,7 +151,7 @@ func (w *watch) takeFigures(s *pane.Scene) tea.Cmd {
 
 // readAhead reads the events of a slice while the cluster rests. If they piled up until the next figures, that work would overlap
 // with a slice, and leave no core for a key.
-func (w *watch) readAhead(s *pane.Scene) tea.Cmd {
+func (w *liveView) readAhead(s *pane.Scene) tea.Cmd {
 	if s.Traffic == nil || w.busy {
 		return nil
 	}
@@ -166,7 +166,7 @@ func (w *watch) readAhead(s *pane.Scene) tea.Cmd {
 }
 
 // release takes the window back from a goroutine.
-func (w *watch) release() {
+func (w *liveView) release() {
 	w.busy = false
 	if w.next != nil {
 		w.window.Move(w.next)
@@ -177,16 +177,16 @@ func (w *watch) release() {
 // showLive gives view 1 the live view. That is home, so there is no way back from it.
 func (m *Model) showLive() {
 	m.subjects().forgetWayBack()
-	m.watch.pane.Follow()
+	m.liveView.pane.Follow()
 	m.display.pickOn(pageLive, 0)
-	m.follow()
+	m.followSubject()
 }
 
 // leaveEndedPage shows the live view if the cluster runs under load, and nothing more will happen on the open page.
 func (m *Model) leaveEndedPage() {
 	d, s := &m.display, &m.scene
 	isOpen := d.page() == pageTree || d.page() == pageVoters
-	if isOpen && s.Loaded && m.current().AtPresent() && !m.situation(false).goesOn && !d.awaitsWinner() {
+	if isOpen && s.Loaded && m.currentBranch().AtPresent() && !m.playbackSituation(false).goesOn && !d.awaitsWinner() {
 		m.showLive()
 	}
 }
@@ -196,27 +196,27 @@ func treeKey(m *Model) {
 	if d := &m.display; m.scene.Loaded && d.view == viewTree && d.page() != pageLive && !m.isOnRecordedOutcome() {
 		m.showLive()
 	}
-	m.show(viewTree)
+	m.showView(viewTree)
 }
 
 // showsFrozenListsElsewhere reports whether the live view is on the screen with frozen lists, while the cursor is in another region.
 func (m *Model) showsFrozenListsElsewhere() bool {
 	d := &m.display
 	isShown := d.page() == pageLive && d.layout.region(regionSubject).H > 0
-	return isShown && m.watch.pane.IsFrozen() && d.focus != regionSubject
+	return isShown && m.liveView.pane.IsFrozen() && d.focus != regionSubject
 }
 
 // liveKeys returns the keys that lead out of the live view, or back to it.
-func (d *display) liveKeys(st *status) []hint {
+func (d *display) liveKeys(st *runStatus) []keyHint {
 	switch {
 	case d.page() == pageLive && d.scene.Selected == 0: // the user only watches
-		return []hint{hintFor("space"), openHint}
+		return []keyHint{hintFor("space"), openHint}
 	case d.page() == pageLive:
-		return []hint{openHint}
+		return []keyHint{openHint}
 	case st.toLive && d.view == viewTree:
-		return []hint{{"backspace", "live view"}, {"backspace", "live"}, hintFor("backspace")}
+		return []keyHint{{"backspace", "live view"}, {"backspace", "live"}, hintFor("backspace")}
 	case d.scene.Loaded && st.Present && d.view == viewTree:
-		return []hint{{"1", "live view"}}
+		return []keyHint{{"1", "live view"}}
 	}
 	return nil
 }

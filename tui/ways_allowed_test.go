@@ -60,7 +60,7 @@ func (c *cockpit) evenHeight() int {
 	height := wayHeight + all - present
 
 	// With more nodes, the frame of a tree can give up its blank rows.
-	treeRows := func(h, nodes int) int { return frameOf(shape{h: h, view: viewTree, nodes: nodes}).tree }
+	treeRows := func(h, nodes int) int { return frameOf(layoutInputs{h: h, view: viewTree, nodes: nodes}).tree }
 	for c.m.display.hasTreeFrame() && treeRows(height, all) > treeRows(wayHeight, present) {
 		height--
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 // laterVerdicts has what may follow each verdict that promises something. Any verdict may follow the others.
-var laterVerdicts = map[facts.Verdict][]facts.Verdict{
+var laterVerdicts = map[facts.LossVerdict][]facts.LossVerdict{
 	facts.VerdictSafe:        {facts.VerdictSafe, facts.VerdictCommitted},
 	facts.VerdictCommitted:   {facts.VerdictCommitted},
 	facts.VerdictNoEffect:    {facts.VerdictNoEffect, facts.VerdictLost},
@@ -116,7 +116,7 @@ func momentsOf(end replay.View, write *replay.Machine) (all []replay.View) {
 // pastOfWrite is what the earlier moments have said about a write.
 type pastOfWrite struct {
 	events    int
-	verdict   facts.Verdict
+	verdict   facts.LossVerdict
 	words     string            // of the verdict
 	sentences map[string]string // by their words without the numbers
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // whyCommand opens what answers a question.
-func whyCommand(m *Model, q prompt.Question) {
+func whyCommand(m *Model, q prompt.WhyQuestion) {
 	v := m.scene.View
 	node := nodeIn(q.Words, &m.scene)
 	hasElections := v.Records().Raft
@@ -28,7 +28,7 @@ func whyCommand(m *Model, q prompt.Question) {
 	case m.display.derived():
 		m.back() // the findings are the explanation of server logs
 	case q.Topic == prompt.Slowness:
-		m.show(viewTime)
+		m.showView(viewTime)
 	case q.Topic == prompt.Failure:
 		m.explainFailure(node)
 	case q.Topic != prompt.OnScreen && hasElections:
@@ -74,7 +74,7 @@ func (m *Model) explainSelection() {
 }
 
 // explainElection opens the election that a question means. node is empty if that names none.
-func (m *Model) explainElection(topic prompt.Topic, node string) {
+func (m *Model) explainElection(topic prompt.WhyTopic, node string) {
 	v := m.scene.View
 	isAboutNow := node == "" && topic != prompt.WonElection && facts.IsLeaderless(v)
 	switch election := electionFor(v, topic, node); {
@@ -84,7 +84,7 @@ func (m *Model) explainElection(topic prompt.Topic, node string) {
 		m.openVoters(election.ID())
 	case topic == prompt.LostElection && node != "" && facts.IsLeaderless(v): // as in "why can't n2 win"
 		m.explainWinners(node)
-	case v.Timeline().Joined() || m.current().Whole().Long():
+	case v.Timeline().Joined() || m.currentBranch().Whole().Long():
 		m.message.say("the events up to here show no such election. E goes back to earlier ones, and e to later ones")
 	default:
 		m.message.say("there has been no such election so far")
@@ -97,14 +97,14 @@ func (m *Model) explainWinners(node string) {
 	view, hasLogs := d.panes.views[viewLogs].(*logs.View)
 	switch outlook := winners.At(m.scene.View); {
 	case d.files.view != nil: // the files have their own answer
-		m.show(viewLogs)
+		m.showView(viewLogs)
 	case !hasLogs || !outlook.IsKnown():
 		m.message.say(outlook.Headline().Text)
 	case d.presents && m.slides().HasFigure(): // that has the place of the logs
 		printCommand(m, grammar.Print{What: grammar.PrintWinners}, m.scene.View, nothing)
 	default:
-		m.show(viewLogs)
-		d.placeFigure(m.stage())
+		m.showView(viewLogs)
+		d.placeFigure(m.walkState())
 		if a, ok := view.AskWhoCanWin(&m.scene, node).(pane.Select); ok {
 			m.scene.Choose(a)
 		}
@@ -112,7 +112,7 @@ func (m *Model) explainWinners(node string) {
 }
 
 // electionFor returns the newest election of a node, or of any, that fits a topic. It may be the zero view.
-func electionFor(v replay.View, topic prompt.Topic, node string) replay.MachineView {
+func electionFor(v replay.View, topic prompt.WhyTopic, node string) replay.MachineView {
 	leader := v.NewestLeader()
 	isAboutLeader := leader != "" && (node == "" || node == leader) // then an open question means the election that it won
 	wantsWinner := topic == prompt.WonElection || topic != prompt.LostElection && isAboutLeader
@@ -130,9 +130,9 @@ const searchedMax = 10_000
 
 // openVoters shows the table of an election. For 0, it shows the voters of a cluster without a leader.
 func (m *Model) openVoters(election sm.ID) {
-	to := m.display.here().Opening(election, place.Page(noPage))
+	to := m.display.currentPlace().Opening(election, place.Page(noPage))
 	if v := m.scene.View; election == 0 {
-		to.Wish = place.Wish{Page: place.Page(pageVoters), Since: v.Events()}
+		to.Wish = place.ViewRequest{Page: place.Page(pageVoters), Since: v.Events()}
 		to.Cursor.Selected.Machine = idOf(voters.Campaign(v))
 	}
 	m.goTo(to)

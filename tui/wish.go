@@ -6,62 +6,62 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// wish is place.Wish with the cockpit's pages. The moment may not have it: see display.fittingPage.
-type wish struct {
-	chosen sm.ID // the subject; 0: see subjects.follow
-	copy   sm.ID // of an entry, that chosen has replaced: see subjects.liftCopy
+// viewRequest is place.ViewRequest with the cockpit's pages. The moment may not have it: see display.fittingPage.
+type viewRequest struct {
+	chosen sm.ID // the subject; 0: see subjectTracker.follow
+	copy   sm.ID // of an entry, that chosen has replaced: see subjectTracker.liftCopy
 
 	// asked is noPage if the subject decides. Three pages mean more than their names say:
 	//   - pageTree is the tree of the chosen election, in place of its voters.
 	//   - pageVoters follows the elections until one is won. That one is then chosen.
 	//   - pageLive gives the lists as long as there is no load.
 	asked viewPage
-	since int // see place.Wish
+	since int // see place.ViewRequest
 
 	isCovered bool // by the recap
 }
 
-// isEmpty reports whether nothing is open. View 1 then follows the run: see subjects.follow.
-func (w wish) isEmpty() bool { return w.chosen == 0 && w.asked == noPage }
+// isEmpty reports whether nothing is open. View 1 then follows the run: see subjectTracker.follow.
+func (w viewRequest) isEmpty() bool { return w.chosen == 0 && w.asked == noPage }
 
 // wantsOverview reports whether the user has asked for a page without a subject.
-func (u *subjects) wantsOverview() bool { return u.asked == pageLists || u.asked == pageLive }
+func (u *subjectTracker) wantsOverview() bool { return u.asked == pageLists || u.asked == pageLive }
 
 // wantsTreeOf reports whether the user has left the voters of an election for its tree.
-func (u *subjects) wantsTreeOf(id sm.ID) bool {
+func (u *subjectTracker) wantsTreeOf(id sm.ID) bool {
 	return u.asked == pageTree && id != 0 && id == u.chosen
 }
 
-// ask asks for a page, and keeps the chosen subject.
-func (u *subjects) ask(p viewPage) { u.asked = p }
+// requestPage asks for a page, and keeps the chosen subject.
+func (u *subjectTracker) requestPage(p viewPage) { u.asked = p }
 
-// want replaces the wish, and forgets how the last one came about.
-func (u *subjects) want(w wish) {
-	u.wish = w
+// setRequest replaces the request, and forgets how the last one came about.
+func (u *subjectTracker) setRequest(w viewRequest) {
+	u.viewRequest = w
 	u.parked = 0
 	u.isHit = false
-	u.awaited = awaited{}
+	u.awaited = awaitedSubject{}
 }
 
 // resume chooses the subject that the debugger remembers for a branch, and keeps the page.
-func (u *subjects) resume(id sm.ID) { u.chosen = id }
+func (u *subjectTracker) resume(id sm.ID) { u.chosen = id }
 
 // revisit wishes for nothing but the subject of an earlier slide.
-func (u *subjects) revisit(id sm.ID) { u.wish = wish{chosen: id} }
+func (u *subjectTracker) revisit(id sm.ID) { u.viewRequest = viewRequest{chosen: id} }
 
 // followElectionsSince lets the table of voters ignore the elections that were won before a number of events.
-func (u *subjects) followElectionsSince(events int) { u.since = events }
+func (u *subjectTracker) followElectionsSince(events int) { u.since = events }
 
 // watchLoadSince gives up the subject for the live view. From a number of events on, that stays even without a load.
-func (u *subjects) watchLoadSince(events int) { u.chosen, u.since = 0, events }
+func (u *subjectTracker) watchLoadSince(events int) { u.chosen, u.since = 0, events }
 
 // cover puts the recap over view 1.
-func (u *subjects) cover() { u.isCovered = true }
+func (u *subjectTracker) cover() { u.isCovered = true }
 
-// uncover takes the recap away from view 1.
-func (u *subjects) uncover() { u.isCovered = false }
+// hideRecap takes the recap away from view 1.
+func (u *subjectTracker) hideRecap() { u.isCovered = false }
 
-// keepPage makes what view 1 shows the user's wish, unless something is open. Then time can no longer replace it.
+// keepPage makes what view 1 shows the user's request, unless something is open. Then time can no longer replace it.
 func (m *Model) keepPage() {
 	u, s := m.subjects(), &m.scene
 	if !u.isEmpty() || m.isGuided() || m.display.derived() {
@@ -72,7 +72,7 @@ func (m *Model) keepPage() {
 }
 
 // keepShown wishes for what a page of view 1 shows.
-func (u *subjects) keepShown(s *pane.Scene, shown viewPage) {
+func (u *subjectTracker) keepShown(s *pane.Scene, shown viewPage) {
 	switch {
 	case shown == pageVoters && facts.IsLeaderless(s.View):
 		u.asked, u.since = pageVoters, s.View.Events()
@@ -92,7 +92,7 @@ func (m *Model) keepPresentPage() {
 
 // recoverSubject follows an undo on a branch with some subjects. If the chosen one is undone too, it returns to the last one that
 // the user had during the undone time, and that still exists.
-func (m *Model) recoverSubject(old *subjects) {
+func (m *Model) recoverSubject(old *subjectTracker) {
 	hadPage := old.chosen != 0 || old.asked == pageVoters
 	isUndone := hadPage && m.subjects().isEmpty()
 	if !isUndone || old.wantsOverview() || m.isGuided() {

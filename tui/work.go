@@ -14,16 +14,16 @@ import (
 // whenIdle stops a run, and calls f after the commands that are running or waiting. It does not wait for a slow command,
 // which may run for hours.
 func (m *Model) whenIdle(f func()) {
-	m.pace.stop()
+	m.playback.stop()
 	if m.queue.slow() {
 		m.sayBusy()
 		return
 	}
-	m.do(job{idle: f})
+	m.runJob(queuedJob{idle: f})
 }
 
-// perform is whenIdle for the task that begin returns. j describes it.
-func (m *Model) perform(j job, begin func() (debugger.Task, error), then sequel) {
+// runTaskWhenIdle is whenIdle for the task that begin returns. j describes it.
+func (m *Model) runTaskWhenIdle(j queuedJob, begin func() (debugger.Task, error), then restOfLine) {
 	m.whenIdle(func() {
 		m.noteFocus()
 		task, err := begin()
@@ -31,18 +31,18 @@ func (m *Model) perform(j job, begin func() (debugger.Task, error), then sequel)
 			return
 		}
 		j.task, j.then = task, then
-		m.do(j)
+		m.runJob(j)
 	})
 }
 
-// command is do for a command that the user has not typed.
-func (m *Model) command(c grammar.Command, j job) {
+// runCommand is runJob for a command that the user has not typed.
+func (m *Model) runCommand(c grammar.Command, j queuedJob) {
 	j.Command = c
-	m.do(j)
+	m.runJob(j)
 }
 
-// do runs a job, after the waiting ones.
-func (m *Model) do(j job) {
+// runJob runs a job, after the waiting ones.
+func (m *Model) runJob(j queuedJob) {
 	m.arrive() // what a job changes is no move of the user
 	m.keepPresentPage()
 	m.queue.count()
@@ -61,16 +61,16 @@ func (m *Model) do(j job) {
 	case task == nil:
 		j.By = m.author()
 		var err error
-		if task, err = m.queue.commandTask(m.dbg, j.Request); m.message.fail(err) {
+		if task, err = m.queue.commandTask(m.dbg, j.CommandRequest); m.message.fail(err) {
 			return
 		}
 	}
 	if !j.pace {
-		m.pace.measureAgain() // the command may make the cluster much busier
+		m.playback.measureAgain() // the command may make the cluster much busier
 	}
 	running := m.work.Start(m.ctx, background.Rules{Hold: m.queue.hold, Stopped: m.queue.stop})
 	m.spawn(m.queue.start(running, j, task))
-	m.frames()
+	m.requestFrames()
 }
 
 // onTask finishes a job, and starts the next one.
@@ -78,7 +78,7 @@ func (m *Model) onTask(commit taskMsg) {
 	j := m.queue.finish()
 	m.message.jobEnded()
 	said, err := commit(m.queue.stopped)
-	if isNew := m.branches[m.current()] == nil; isNew && j.from != nil {
+	if isNew := m.branches[m.currentBranch()] == nil; isNew && j.from != nil {
 		m.branch().inherit(j.from)
 	}
 	if j.task == nil {
@@ -87,7 +87,7 @@ func (m *Model) onTask(commit taskMsg) {
 		return
 	}
 
-	m.look()
+	m.updateScene()
 	m.message.say(said)
 	stopped := m.queue.stopped
 	m.queue.forgetStop()
@@ -108,21 +108,21 @@ func (m *Model) onTask(commit taskMsg) {
 }
 
 // onDone is onTask for a command.
-func (m *Model) onDone(j job, r debugger.Result) {
+func (m *Model) onDone(j queuedJob, r debugger.CommandResult) {
 	m.showBreaks()
-	m.look()
-	if m.current().Moment().End && !m.scene.Range.Has(m.scene.View.Now()) { // the run has left it
-		m.display.setRange(pane.Range{})
+	m.updateScene()
+	if m.currentBranch().Moment().End && !m.scene.Range.Has(m.scene.View.Now()) { // the run has left it
+		m.display.setRange(pane.TimeRange{})
 	}
 	if r.Err == nil && r.Miss == nil {
-		m.finished(grammar.Plain(j.Command), r.From)
+		m.afterCommand(grammar.Plain(j.Command), r.From)
 		if m.display.size.H < heightTall && !grammar.AboutBreakpoints(j.Command) { // else the words confirm it
-			m.message.say(m.stage().Confirm(j.Command))
+			m.message.say(m.walkState().Confirm(j.Command))
 		}
 		m.sayUnhealed(j.Command)
 		m.message.say(whyNoSnapshot(m.scene.End, j.Command))
 		if !m.walk().IsLesson() { // a learner cannot change its logs
-			m.message.say(narrate.ForgedTermsWarning(m.current().Run(), r.From))
+			m.message.say(narrate.ForgedTermsWarning(m.currentBranch().Run(), r.From))
 		}
 		if c, ok := j.Command.(grammar.Reload); ok {
 			m.message.say(narrate.ShortenedLeases(m.scene.End, c))
@@ -136,14 +136,14 @@ func (m *Model) onDone(j job, r debugger.Result) {
 	}
 	m.queue.forgetStop()
 	m.checkGoal()
-	for _, k := range m.queue.settle() {
+	for _, k := range m.queue.takeWaitingKeys() {
 		m.press(k)
 	}
 	m.nextJob()
 }
 
 // succeeded says how a command has ended, and reports whether what follows it in its line or page may run.
-func (m *Model) succeeded(j job, r debugger.Result) bool {
+func (m *Model) succeeded(j queuedJob, r debugger.CommandResult) bool {
 	switch {
 	case r.Dead != nil, r.Full:
 		m.clusterEnded()
@@ -151,7 +151,7 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 		m.halt()
 		m.message.say("interrupted")
 	case r.Miss != nil:
-		m.message.say(m.missText(j.Wait, *r.Miss))
+		m.message.say(m.missText(j.KeyWait, *r.Miss))
 		return j.quiet
 	case r.TimedOut && isStep(j.Command): // time has passed, but raft was only waiting
 		if !j.quiet && !j.pace {
@@ -170,7 +170,7 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 	case r.Hit != nil:
 		m.halt()
 		m.tellStop(*r.Hit)
-		if m.current().Moment().End { // do not move a user who is looking at the past
+		if m.currentBranch().Moment().End { // do not move a user who is looking at the past
 			m.showStop(*r.Hit)
 		}
 		return true
@@ -186,22 +186,22 @@ func (m *Model) succeeded(j job, r debugger.Result) bool {
 // nextJob starts the first waiting job.
 func (m *Model) nextJob() {
 	for j, ok := m.queue.next(); ok; j, ok = m.queue.next() {
-		m.look()
-		m.do(j)
+		m.updateScene()
+		m.runJob(j)
 	}
 }
 
 // halt drops the waiting commands and ends a run.
 func (m *Model) halt() {
 	m.queue.dropWaiting()
-	m.pace.stop()
+	m.playback.stop()
 }
 
 // clusterEnded says that the cluster's process has died, or has filled the memory or the disk. For the latter it opens no dialog, in
 // which a key that the user is just typing could discard the run.
 func (m *Model) clusterEnded() {
 	m.halt()
-	report := m.current().Report()
+	report := m.currentBranch().Report()
 	if d := report.Dead; d != nil {
 		m.message.fail(fmt.Errorf("the cluster's process died: %s%s", d.Reason, facts.TamperingAt(m.scene.End).Postscript()))
 		if d.Stacks != "" {
@@ -210,7 +210,7 @@ func (m *Model) clusterEnded() {
 		return
 	}
 	what, next := "paused", "The run is recorded in "+report.Recording
-	if m.current().OnWallClock() {
+	if m.currentBranch().OnWallClock() {
 		what = "the cluster has ended"
 	}
 	if report.DiskFull() { // it says what to do, and saving needs room too

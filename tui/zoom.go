@@ -17,40 +17,40 @@ import (
 const wholeRunWords = "whole run"
 
 // zoomKey zooms to the period or the row of the outcome that the cursor is on. If that is all of the range, it zooms out.
-func zoomKey(m *Model) intent {
+func zoomKey(m *Model) keyIntent {
 	row := m.display.rangeAtCursor()
 	if !row.IsSet() {
-		return intent{do: m.display.toggleZoom}
+		return keyIntent{do: m.display.toggleZoom}
 	}
 
 	all := pane.RangeAround(0, m.scene.End.Now())
 	if m.scene.Range.IsSet() {
 		all = m.scene.Range
 	}
-	row = pane.Range{From: max(row.From, all.From), To: min(row.To, all.To)}
+	row = pane.TimeRange{From: max(row.From, all.From), To: min(row.To, all.To)}
 
 	if isNoPart := row == m.scene.Range || row.From >= row.To; isNoPart {
-		return intent{words: wholeRunWords, refuses: !m.scene.Range.IsSet(), do: func() { m.zoomTo(pane.Range{}, nothing) }}
+		return keyIntent{words: wholeRunWords, refuses: !m.scene.Range.IsSet(), do: func() { m.zoomTo(pane.TimeRange{}, nothing) }}
 	}
-	return intent{do: func() { m.zoomTo(row, nothing) }}
+	return keyIntent{do: func() { m.zoomTo(row, nothing) }}
 }
 
 func (d *display) toggleZoom() { d.zoom = !d.zoom }
 func (d *display) endZoom()    { d.zoom = false }
 
 // rangeAtCursor returns the time of the row that the cursor is on, or the zero value.
-func (d *display) rangeAtCursor() pane.Range {
+func (d *display) rangeAtCursor() pane.TimeRange {
 	switch {
 	case d.page() == pageRecap:
 		return d.panes.recap.RowRange()
 	case d.view == viewTime && d.focus == regionSubject:
 		return d.panes.times.PeriodRange()
 	}
-	return pane.Range{}
+	return pane.TimeRange{}
 }
 
-func zoomCommand(m *Model, z prompt.Zoom, then sequel) {
-	if z == (prompt.Zoom{}) {
+func zoomCommand(m *Model, z prompt.ZoomArgs, then restOfLine) {
+	if z == (prompt.ZoomArgs{}) {
 		m.display.toggleZoom()
 		then()
 		return
@@ -64,12 +64,12 @@ func zoomCommand(m *Model, z prompt.Zoom, then sequel) {
 }
 
 // rangeOf returns the range that the user has typed, up to the end of the run.
-func (m *Model) rangeOf(z prompt.Zoom) (pane.Range, error) {
+func (m *Model) rangeOf(z prompt.ZoomArgs) (pane.TimeRange, error) {
 	if m.display.derived() {
-		return pane.Range{}, errors.New("zoom: server logs have no range. To read only a part, open them with --from and --to")
+		return pane.TimeRange{}, errors.New("zoom: server logs have no range. To read only a part, open them with --from and --to")
 	}
 	if z.IsAll {
-		return pane.Range{}, nil
+		return pane.TimeRange{}, nil
 	}
 
 	from, fromErr := m.timeOf(z.From)
@@ -77,22 +77,22 @@ func (m *Model) rangeOf(z prompt.Zoom) (pane.Range, error) {
 	end := m.scene.End.Now()
 	switch {
 	case fromErr != nil:
-		return pane.Range{}, fromErr
+		return pane.TimeRange{}, fromErr
 	case toErr != nil:
-		return pane.Range{}, toErr
+		return pane.TimeRange{}, toErr
 	case to <= from:
-		return pane.Range{}, errors.New("zoom: the second time must be later than the first, as in: zoom 41s 43s")
+		return pane.TimeRange{}, errors.New("zoom: the second time must be later than the first, as in: zoom 41s 43s")
 	case m.awaitsEnd(): // the rest of the file may have it
-		return pane.Range{From: from, To: to}, nil
+		return pane.TimeRange{From: from, To: to}, nil
 	case from >= end:
-		return pane.Range{}, fmt.Errorf("zoom: the run ends at %s", human.Instant(end))
+		return pane.TimeRange{}, fmt.Errorf("zoom: the run ends at %s", human.Instant(end))
 	}
-	return pane.Range{From: from, To: min(to, pane.RangeAround(0, end).To)}, nil
+	return pane.TimeRange{From: from, To: min(to, pane.RangeAround(0, end).To)}, nil
 }
 
 // timeOf returns a time since the start of the run.
-func (m *Model) timeOf(p prompt.Place) (sm.Time, error) {
-	run := m.current().Run()
+func (m *Model) timeOf(p prompt.MomentArgs) (sm.Time, error) {
+	run := m.currentBranch().Run()
 	if p.Form != prompt.AtDayTime {
 		return p.Time, nil
 	}
@@ -109,28 +109,28 @@ func (m *Model) timeOf(p prompt.Place) (sm.Time, error) {
 }
 
 // zoomTo sets the range, and moves to its nearest end if the moment is outside.
-func (m *Model) zoomTo(r pane.Range, then sequel) {
-	to, now := m.display.here().Within(r), m.scene.View.Now()
+func (m *Model) zoomTo(r pane.TimeRange, then restOfLine) {
+	to, now := m.display.currentPlace().Within(r), m.scene.View.Now()
 	if r.Has(now) {
 		m.goTo(to)
 		then()
 		return
 	}
 
-	wasPlaced := m.current().Moment() == m.placed
+	wasPlaced := m.currentBranch().Moment() == m.placed
 	m.travel(m.cursor().ToTime(min(max(now, r.From), r.To)), func() {
 		if wasPlaced {
-			m.placed = m.current().Moment()
+			m.placed = m.currentBranch().Moment()
 		}
 		m.goTo(to)
 		then()
 	})
 }
 
-func (d *display) setRange(r pane.Range) { d.scene.Range = r }
+func (d *display) setRange(r pane.TimeRange) { d.scene.Range = r }
 
 // openInRange limits a recording to the range of its flags. From there, backspace leads to the outcome of the whole run.
-func (m *Model) openInRange(r pane.Range) {
+func (m *Model) openInRange(r pane.TimeRange) {
 	whole := m.waypoint()
 	whole.Place = whole.Outcome()
 	whole.Shown.Page = place.Page(pageRecap)
@@ -145,16 +145,16 @@ func (m *Model) leaveRange(from place.Waypoint) {
 	s := &m.scene
 	subject := s.View.Machine(s.Subject)
 	opensOwn := s.Subject != from.Shown.Subject && m.subjects().chosen != 0 && subject.Known() && s.Range.Has(subject.Born())
-	hasJumped := from.Moment != m.current().Moment() && from.Range == s.Range
+	hasJumped := from.Moment != m.currentBranch().Moment() && from.Range == s.Range
 	if hasJumped && !opensOwn && !s.Range.Has(s.View.Now()) {
-		m.display.setRange(pane.Range{})
+		m.display.setRange(pane.TimeRange{})
 	}
 }
 
 // isAtEndOfRange reports whether there is a range, and nothing of it is left to play.
 func (m *Model) isAtEndOfRange() bool {
 	s := &m.scene
-	return s.Range.IsSet() && !m.current().AtPresent() && s.View.Now() >= min(s.Range.To, s.End.Now())
+	return s.Range.IsSet() && !m.currentBranch().AtPresent() && s.View.Now() >= min(s.Range.To, s.End.Now())
 }
 
 // playRange plays the range from its start, or the run if there is none.
@@ -165,7 +165,7 @@ func (m *Model) playRange() {
 	}
 
 	m.travel(start, func() {
-		m.look()
+		m.updateScene()
 		m.runOrStop()
 	})
 }

@@ -36,7 +36,7 @@ func onIncidents(t *testing.T, test func(*testing.T, *cockpit)) {
 	})
 }
 
-func (c *cockpit) hasRange(want pane.Range) {
+func (c *cockpit) hasRange(want pane.TimeRange) {
 	c.t.Helper()
 	if got := c.scene().Range; got != want {
 		c.t.Fatalf("the range is %+v, want %+v:\n%s", got, want, c.screen())
@@ -44,7 +44,7 @@ func (c *cockpit) hasRange(want pane.Range) {
 }
 
 // surveyOf adds up a range of a whole run in one part, as the command slow does.
-func surveyOf(t *testing.T, whole *replay.Timeline, r pane.Range) *health.Survey {
+func surveyOf(t *testing.T, whole *replay.Timeline, r pane.TimeRange) *health.Survey {
 	var s health.Survey
 	end := whole.AtTime(r.To + 999).Later(r.To)
 	must(t, s.Add(t.Context(), window.Part{View: end, From: whole.AtTime(r.From - 1).Events(), Last: true, Since: r.From, Cut: true}))
@@ -54,7 +54,7 @@ func surveyOf(t *testing.T, whole *replay.Timeline, r pane.Range) *health.Survey
 func TestRangeLimitsTheOutcomeTheTableAndTheLists(t *testing.T) {
 	tier.Slow(t)
 	onIncidents(t, func(t *testing.T, c *cockpit) {
-		for _, r := range []pane.Range{{From: 1.5e9, To: 2.5e9}, {From: 4.9e9, To: 6.2e9}, {From: 7.5e9, To: 8e9}, {From: 2e9, To: 10.5e9}} {
+		for _, r := range []pane.TimeRange{{From: 1.5e9, To: 2.5e9}, {From: 4.9e9, To: 6.2e9}, {From: 7.5e9, To: 8e9}, {From: 2e9, To: 10.5e9}} {
 			want := surveyOf(t, incidents(t), r)
 			c.command(fmt.Sprintf("zoom %dns %dns", r.From, r.To))
 			c.hasRange(r)
@@ -75,7 +75,7 @@ func TestRangeLimitsTheOutcomeTheTableAndTheLists(t *testing.T) {
 		}
 
 		c.command("zoom all")
-		c.hasRange(pane.Range{})
+		c.hasRange(pane.TimeRange{})
 	})
 }
 
@@ -90,7 +90,7 @@ func TestZoomOnARowAndBack(t *testing.T) {
 		c.hides("Writes were slow")
 
 		c.keys("G").shows("z whole run")
-		c.keys("z").hasRange(pane.Range{})
+		c.keys("z").hasRange(pane.TimeRange{})
 		c.keys("backspace").shows("the end of the range")
 		if c.keys("backspace"); c.screen() != first {
 			t.Errorf("backspace leads to\n%s\nwant\n%s", c.screen(), first)
@@ -109,7 +109,7 @@ func TestZoomElsewhereKeepsItsMeaning(t *testing.T) {
 	c.keys("z").hides("n2   follower")
 	c.command("zoom")
 	c.shows("n2   follower")
-	c.hasRange(pane.Range{})
+	c.hasRange(pane.TimeRange{})
 }
 
 func TestPlayingStopsAtTheEndOfTheRange(t *testing.T) {
@@ -123,17 +123,17 @@ func TestPlayingStopsAtTheEndOfTheRange(t *testing.T) {
 			}
 		}
 
-		c.keys("end").hasRange(pane.Range{})
-		c.keys("backspace").hasRange(pane.Range{From: 2e9, To: 2.2e9})
+		c.keys("end").hasRange(pane.TimeRange{})
+		c.keys("backspace").hasRange(pane.TimeRange{From: 2e9, To: 2.2e9})
 	})
 }
 
 func TestRangeEndsWhenTheClusterLeavesIt(t *testing.T) {
 	c := seven(t, 120, 36).keys("w", "enter", "f")
 	c.command("zoom 1s 1h")
-	c.hasRange(pane.Range{From: 1e9, To: pane.RangeAround(0, c.at().Now()).To})
+	c.hasRange(pane.TimeRange{From: 1e9, To: pane.RangeAround(0, c.at().Now()).To})
 	c.command("advance 1s")
-	c.hasRange(pane.Range{})
+	c.hasRange(pane.TimeRange{})
 }
 
 func TestBadRanges(t *testing.T) {
@@ -156,10 +156,10 @@ func TestFlagsOpenInARange(t *testing.T) {
 	src.OpenAt = new(sm.Time(4e9))
 	src.OpenTo = 6e9
 	c := newCockpit(t, src, 120, 36)
-	c.hasRange(pane.Range{From: 4e9, To: 6e9})
+	c.hasRange(pane.TimeRange{From: 4e9, To: 6e9})
 	c.shows(" 4.000000 s", " 4.000 s ", "6.000 s of 11.0 s")
 
-	c.keys("backspace").hasRange(pane.Range{})
+	c.keys("backspace").hasRange(pane.TimeRange{})
 	c.shows("the end of the run")
 }
 

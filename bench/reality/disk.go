@@ -18,7 +18,7 @@ import (
 // log, the term and the vote are in one bbolt file, which takes one write at a
 // time. Snapshots are files of their own.
 type disk struct {
-	time grammar.Range
+	time grammar.DelayRange
 	rate quantity.Rate
 	bolt sync.Mutex // held during a write
 
@@ -72,7 +72,7 @@ func (d *disk) apply(kind string) (took time.Duration, err error) {
 	return took, err
 }
 
-func draw(r grammar.Range) time.Duration { return r.Lo + rand.N(r.Hi-r.Lo+1) }
+func draw(r grammar.DelayRange) time.Duration { return r.Lo + rand.N(r.Hi-r.Lo+1) }
 
 // begin counts the entries of a write.
 func (d *disk) begin(entries int) {

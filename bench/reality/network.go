@@ -17,7 +17,7 @@ import (
 // listener of the proxy for each node that it wants to reach. The proxy passes on
 // all bytes after a latency, in order, and no faster than the bandwidth.
 type network struct {
-	latency grammar.Range
+	latency grammar.DelayRange
 	links   map[direction]*link
 
 	mu    sync.Mutex
@@ -38,7 +38,7 @@ type link struct {
 	cuts  int // so far
 }
 
-func newNetwork(nodes []string, latency grammar.Range, bandwidth quantity.Rate) (*network, error) {
+func newNetwork(nodes []string, latency grammar.DelayRange, bandwidth quantity.Rate) (*network, error) {
 	n := &network{latency: latency, addrs: map[string]string{}, links: map[direction]*link{}}
 	for _, from := range nodes {
 		for _, to := range nodes {

@@ -9,13 +9,13 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// abort is a way in which a snapshot comes to nothing.
-type abort struct {
+// snapshotAbort is a way in which a snapshot comes to nothing.
+type snapshotAbort struct {
 	when string
 	room func(size int) int // on the disk, for a snapshot of that size. It is nil if Persist is not called
 }
 
-var aborts = []abort{
+var aborts = []snapshotAbort{
 	{"raft releases a snapshot without calling Persist", nil},
 	{"the sink's first Write fails", func(int) int { return 0 }},
 	{"the sink's Close fails", func(int) int { return math.MaxInt }},
@@ -30,7 +30,7 @@ const abortPeriod = 4
 var errSwallowed = errors.New("Persist returns no error")
 
 // testAbort aborts a snapshot of a spare that has the state before a command. The command and the next snapshot must still work.
-func (t *Twin) testAbort(before *image, log *raft.Log, after *image) error {
+func (t *Twin) testAbort(before *snapshotImage, log *raft.Log, after *snapshotImage) error {
 	if before == nil || t.aborted >= len(aborts) && t.tests%abortPeriod != 0 {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (s *Spare) snapshot() (snapshot raft.FSMSnapshot, err error) {
 
 // continues applies a command. That must lead to a state, and to a snapshot that has it.
 func (t *Twin) continues(s *Spare, log *raft.Log, want State) error {
-	got, err := t.perform(s, step{log: log})
+	got, err := t.perform(s, followerStep{log: log})
 	if err != nil {
 		return err
 	}
@@ -117,7 +117,9 @@ func (t *Twin) continues(s *Spare, log *raft.Log, want State) error {
 	if err != nil {
 		return fmt.Errorf("the next snapshot fails: %w", err)
 	}
-	return t.withNew(func(other *Spare) error { return t.restore(other, &image{data: data, state: want}, SnapshotRestores) })
+	return t.withNew(func(other *Spare) error {
+		return t.restore(other, &snapshotImage{data: data, state: want}, SnapshotRestores)
+	})
 }
 
 // onlyFails reports whether a trial always fails while its control passes. Then the cause is what sets them apart.

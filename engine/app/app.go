@@ -68,7 +68,7 @@ func (a *App) Suggest(option string) string {
 	case option == "State" && a.State != nil:
 		return "Your function for the state must not read the clock. " + a.Suggest("Ignore")
 	case option == "State", option == "Ignore":
-		return "If a field may differ, leave it out with " + a.omitters() + "."
+		return "If a field may differ, leave it out with " + a.omittingOptions() + "."
 	case option == "Answer" && a.Answer == nil:
 		return "If a part of the answer may differ, leave it out with App.Answer."
 	case option == "Stale" && a.Stale == nil:
@@ -79,8 +79,8 @@ func (a *App) Suggest(option string) string {
 	return ""
 }
 
-// omitters names the options with which a field can still be left out.
-func (a *App) omitters() string {
+// omittingOptions names the options with which a field can still be left out.
+func (a *App) omittingOptions() string {
 	if a.State != nil {
 		return "App.Ignore"
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // walkContainer adds the elements of a container, but not its shape. That depends on the order of insertions, which Restore changes.
-func (w *walker) walkContainer(v reflect.Value, l *layout) {
+func (w *stateWalker) walkContainer(v reflect.Value, l *typeLayout) {
 	switch l.form {
 	case syncMap:
 		v.Addr().Interface().(*sync.Map).Range(func(key, value any) bool {
@@ -42,7 +42,7 @@ func (w *walker) walkContainer(v reflect.Value, l *layout) {
 	}
 }
 
-func (w *walker) walkRadix(container, tree reflect.Value) {
+func (w *stateWalker) walkRadix(container, tree reflect.Value) {
 	if !tree.IsValid() {
 		w.noteHandle(container)
 	} else if root := tree.MethodByName("Root").Call(nil)[0]; !root.IsNil() {
@@ -51,7 +51,7 @@ func (w *walker) walkRadix(container, tree reflect.Value) {
 }
 
 // iterate calls a library's method, whose callback takes an item, or a key and a value, and returns proceed to get more.
-func (w *walker) iterate(container, each reflect.Value, proceed bool) {
+func (w *stateWalker) iterate(container, each reflect.Value, proceed bool) {
 	if !each.IsValid() || each.Type().NumIn() != 1 {
 		w.noteHandle(container) // an unknown release of the library
 		return
@@ -68,8 +68,8 @@ func (w *walker) iterate(container, each reflect.Value, proceed bool) {
 	})})
 }
 
-func (w *walker) walkList(node reflect.Value, l *layout) {
-	var entered []pointer
+func (w *stateWalker) walkList(node reflect.Value, l *typeLayout) {
+	var entered []typedPointer
 	end := w.pushIndex(0)
 	for {
 		before := len(w.fields) + len(w.aside)
@@ -91,7 +91,7 @@ func (w *walker) walkList(node reflect.Value, l *layout) {
 	}
 }
 
-func (w *walker) walkInOrder(node reflect.Value, l *layout, count *int) {
+func (w *stateWalker) walkInOrder(node reflect.Value, l *typeLayout, count *int) {
 	descend := func(link int) {
 		child := fieldOf(node, link)
 		if _, open := w.open[pointerOf(child)]; !child.IsNil() && !open && !w.full() && w.enter(child) {
@@ -115,13 +115,13 @@ func (w *walker) walkInOrder(node reflect.Value, l *layout, count *int) {
 }
 
 // isGraph reports whether the elements of a collection can point to each other.
-func (w *walker) isGraph(v reflect.Value) bool {
+func (w *stateWalker) isGraph(v reflect.Value) bool {
 	t := v.Type().Elem()
 	return t.Kind() == reflect.Pointer && w.layout(t.Elem()).recursive
 }
 
 // walkGraph opens all elements before it reads one. So each is read once, and not along every path to it.
-func (w *walker) walkGraph(v reflect.Value) {
+func (w *stateWalker) walkGraph(v reflect.Value) {
 	type vertex struct {
 		path    string
 		pointer reflect.Value

@@ -15,8 +15,8 @@ const differencesMax = 12
 func Differences(a, b State) catalog.Changes { return choose(Diff(a, b)) }
 
 // choose prefers the first element of each collection, so that a large one hides no other field.
-func choose(all iter.Seq[Change]) catalog.Changes {
-	var firsts, others []Change
+func choose(all iter.Seq[FieldChange]) catalog.Changes {
+	var firsts, others []FieldChange
 	count, previous := 0, ""
 	for c := range all {
 		list := &others
@@ -28,7 +28,7 @@ func choose(all iter.Seq[Change]) catalog.Changes {
 		}
 	}
 	chosen := append(firsts, others...)[:min(count, differencesMax)]
-	slices.SortFunc(chosen, func(a, b Change) int { return strings.Compare(a.Path, b.Path) })
+	slices.SortFunc(chosen, func(a, b FieldChange) int { return strings.Compare(a.Path, b.Path) })
 	changes := catalog.Changes{More: count - len(chosen)}
 	for _, c := range chosen {
 		changes.List = append(changes.List, catalog.Change(c.focused()))
@@ -46,9 +46,9 @@ func ContrastAnswers(a State, whereA string, b State, whereB string) string {
 	if a.Len() > 1 || b.Len() > 1 {
 		return Contrast(a, whereA, b, whereB) + ", in what Apply returns"
 	}
-	c := Change{Old: a.Answer(), New: b.Answer()}
+	c := FieldChange{Old: a.Answer(), New: b.Answer()}
 	if a.Len() == 1 && b.Len() == 1 && a.path(0) == b.path(0) {
-		c = Change{Old: a.value(0), New: b.value(0)}.focused()
+		c = FieldChange{Old: a.value(0), New: b.value(0)}.focused()
 		if a.path(0) != rootPath {
 			c.Old, c.New = a.path(0)+": "+c.Old, b.path(0)+": "+c.New
 		}

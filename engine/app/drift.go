@@ -6,7 +6,7 @@ import "slices"
 const retiredMax = 4
 
 // retire keeps a follower that is done, or discards it. Only App.State can read the clock.
-func (t *Twin) retire(f *follower) {
+func (t *Twin) retire(f *twinFollower) {
 	if t.app.State == nil || len(t.retired) == retiredMax {
 		f.Discard()
 		return
@@ -25,7 +25,7 @@ func (t *Twin) Drift() string {
 	for _, f := range slices.Concat(t.followers, t.retired) {
 		now, err := t.StateOf(f.FSM)
 		if err == nil && !now.Equal(f.seen) {
-			return t.app.Unsteady(f.seen, "at first", now)
+			return t.app.DescribeDrift(f.seen, "at first", now)
 		}
 	}
 	return ""
@@ -48,8 +48,8 @@ func (t *Twin) giveBack() {
 	t.inbox.busy = false
 }
 
-// Unsteady describes a state that has changed without an entry, and says what to do.
-func (a *App) Unsteady(before State, where string, later State) string {
+// DescribeDrift describes a state that has changed without an entry, and says what to do.
+func (a *App) DescribeDrift(before State, where string, later State) string {
 	text := Contrast(before, where, later, "later") + ", without an entry in between. "
 	if a.State != nil {
 		text += "App.State must not read the clock, so it must return expired data too. "

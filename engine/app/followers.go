@@ -16,45 +16,45 @@ const (
 	follows      = 4
 )
 
-// follower is a spare that has restored a snapshot of the twin, and gets the twin's next entries. It must keep up in state
+// twinFollower is a spare that has restored a snapshot of the twin, and gets the twin's next entries. It must keep up in state
 // and answers, or else Apply uses memory that the snapshot lacks. Then it falls behind, restores a newer snapshot
 // over its data, and follows once more.
-type follower struct {
+type twinFollower struct {
 	*Spare
-	rule    Rule // which its last restore has tested
-	history []step
+	rule    TwinRule // which its last restore has tested
+	history []followerStep
 	seen    State // after its last step
 	entries int   // since that restore, including those that it has missed
 	limit   int   // of the entries that it gets
 }
 
-// step is a restore or an entry.
-type step struct {
-	image *image
+// followerStep is a restore or an entry.
+type followerStep struct {
+	image *snapshotImage
 	log   *raft.Log
 }
 
-// effect is what an entry has led to.
-type effect struct{ state, answer State }
+// entryEffect is what an entry has led to.
+type entryEffect struct{ state, answer State }
 
-func (e effect) equal(other effect) bool {
+func (e entryEffect) equal(other entryEffect) bool {
 	return e.state.Equal(other.state) && e.answer.Equal(other.answer)
 }
 
-func (t *Twin) effectOn(s *Spare, answer any) (e effect, err error) {
+func (t *Twin) effectOn(s *Spare, answer any) (e entryEffect, err error) {
 	if e.answer, err = t.app.AnswerOf(answer); err == nil {
 		e.state, err = t.StateOf(s.FSM)
 	}
 	return e, err
 }
 
-// recruit restores a snapshot into a new follower, and into those that have fallen behind.
-func (t *Twin) recruit(now *image) error {
+// addFollower restores a snapshot into a new follower, and into those that have fallen behind.
+func (t *Twin) addFollower(now *snapshotImage) error {
 	spare, err := t.spares.New(Current)
 	if err != nil {
 		return err
 	}
-	recruit := &follower{Spare: spare, rule: SnapshotRestores, history: []step{{image: now}}, seen: now.state, limit: follows}
+	recruit := &twinFollower{Spare: spare, rule: SnapshotRestores, history: []followerStep{{image: now}}, seen: now.state, limit: follows}
 	if t.recruits++; t.recruits == 1 {
 		recruit.limit = followsFirst
 	}
@@ -64,7 +64,7 @@ func (t *Twin) recruit(now *image) error {
 	}
 	for _, f := range t.followers {
 		if f.entries > f.limit {
-			f.rule, f.history, f.entries, f.limit = RestoreReplaces, append(f.history, step{image: now}), 0, follows
+			f.rule, f.history, f.entries, f.limit = RestoreReplaces, append(f.history, followerStep{image: now}), 0, follows
 			f.seen = now.state
 			if err := f.after(t.restore(f.Spare, now, RestoreReplaces)); err != nil {
 				return err
@@ -76,7 +76,7 @@ func (t *Twin) recruit(now *image) error {
 
 // follow gives the followers an entry that the twin has applied. The newest comes first, since its history is the simplest.
 func (t *Twin) follow(log *raft.Log) error {
-	var want *effect
+	var want *entryEffect
 	for _, f := range slices.Backward(t.followers) {
 		if f.entries++; f.entries > f.limit {
 			continue
@@ -98,7 +98,7 @@ func (t *Twin) follow(log *raft.Log) error {
 
 // dismiss retires the followers that can prove nothing more.
 func (t *Twin) dismiss() {
-	t.followers = slices.DeleteFunc(t.followers, func(f *follower) bool {
+	t.followers = slices.DeleteFunc(t.followers, func(f *twinFollower) bool {
 		done := t.erratic || f.rule == RestoreReplaces && f.entries >= f.limit
 		if done {
 			t.retire(f)
@@ -107,9 +107,9 @@ func (t *Twin) dismiss() {
 	})
 }
 
-func (t *Twin) keepsUp(f *follower, log *raft.Log, want effect) error {
-	f.history = append(f.history, step{log: log})
-	got, err := t.perform(f.Spare, step{log: log})
+func (t *Twin) keepsUp(f *twinFollower, log *raft.Log, want entryEffect) error {
+	f.history = append(f.history, followerStep{log: log})
+	got, err := t.perform(f.Spare, followerStep{log: log})
 	f.seen = got.state
 	if err == nil && (t.erratic || got.equal(want)) {
 		return nil
@@ -128,22 +128,22 @@ func (t *Twin) keepsUp(f *follower, log *raft.Log, want effect) error {
 }
 
 // perform applies an entry and returns its effect, or restores a snapshot.
-func (t *Twin) perform(s *Spare, st step) (effect, error) {
+func (t *Twin) perform(s *Spare, st followerStep) (entryEffect, error) {
 	if st.image != nil {
-		return effect{}, s.Restore(st.image.data)
+		return entryEffect{}, s.Restore(st.image.data)
 	}
 	answer, err := s.Apply(st.log)
 	if err != nil {
-		return effect{}, err
+		return entryEffect{}, err
 	}
 	return t.effectOn(s, answer)
 }
 
 // alwaysEndsIn reports whether a history is deterministic. If it is not, the restore is not to blame.
-func (t *Twin) alwaysEndsIn(history []step, want effect) bool {
+func (t *Twin) alwaysEndsIn(history []followerStep, want entryEffect) bool {
 	const repeats = 32 // the order of a small map can be the same in 7 of 8 tries
 	for range repeats {
-		var got effect
+		var got entryEffect
 		err := t.withNew(func(s *Spare) (err error) {
 			for i := 0; i < len(history) && err == nil; i++ {
 				got, err = t.perform(s, history[i])

@@ -18,7 +18,7 @@ type Panic struct {
 }
 
 // Rule returns the rule that the panic breaks.
-func (p *Panic) Rule() Rule {
+func (p *Panic) Rule() TwinRule {
 	if p.wantsStore {
 		return OwnSnapshots
 	}

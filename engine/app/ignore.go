@@ -19,8 +19,8 @@ const (
 // fieldName matches a struct's field, or the one that stands for a dynamic type.
 var fieldName = regexp.MustCompile(`^([\pL_][\pL\pN_]*|\(type\))`)
 
-// pattern is a path of App.Ignore.
-type pattern struct {
+// ignorePattern is a path of App.Ignore.
+type ignorePattern struct {
 	path    string
 	parts   [][]byte // with any key between two of them
 	matched bool
@@ -32,7 +32,7 @@ func CheckIgnore(paths []string) error {
 	return err
 }
 
-func parsePatterns(paths []string) (all []*pattern, err error) {
+func parsePatterns(paths []string) (all []*ignorePattern, err error) {
 	for _, path := range paths {
 		p, ok := parsePattern(path)
 		if !ok {
@@ -43,8 +43,8 @@ func parsePatterns(paths []string) (all []*pattern, err error) {
 	return all, nil
 }
 
-func parsePattern(path string) (_ *pattern, ok bool) {
-	p := &pattern{path: path}
+func parsePattern(path string) (_ *ignorePattern, ok bool) {
+	p := &ignorePattern{path: path}
 	text := []byte(path)
 	literal := 0 // where the current part begins
 	for at := 0; at < len(text); {
@@ -101,7 +101,7 @@ func keyLen(text []byte) int {
 }
 
 // covers reports whether a path leads to the pattern's field, or into it.
-func (p *pattern) covers(path []byte) bool {
+func (p *ignorePattern) covers(path []byte) bool {
 	for i, part := range p.parts {
 		if i > 0 {
 			n := keyLen(path)
@@ -120,7 +120,7 @@ func (p *pattern) covers(path []byte) bool {
 }
 
 // ignores reports whether App.Ignore leaves out the current path, and notes the patterns that say so.
-func (w *walker) ignores() (ignored bool) {
+func (w *stateWalker) ignores() (ignored bool) {
 	for _, p := range w.ignore {
 		if p.covers(w.path) {
 			p.matched = true
@@ -131,7 +131,7 @@ func (w *walker) ignores() (ignored bool) {
 }
 
 // Matched returns the paths of App.Ignore that have left out a field so far.
-func (r *reader) Matched() (paths []string) {
+func (r *stateReader) Matched() (paths []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, p := range r.walker.ignore {

@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// form says how the values of a type are read.
-type form uint8
+// valueForm says how the values of a type are read.
+type valueForm uint8
 
 const (
-	plain     form = iota // by its kind
-	machinery             // never state: locks, loggers, connections
-	handle                // leads to data outside Go's memory
-	instant               // time.Time
-	stringer              // its String method is canonical, and its fields are not
+	plain     valueForm = iota // by its kind
+	machinery                  // never state: locks, loggers, connections
+	handle                     // leads to data outside Go's memory
+	instant                    // time.Time
+	stringer                   // its String method is canonical, and its fields are not
 	atomicValue
 	syncMap
 	linkedList // container/list
@@ -28,7 +28,7 @@ const (
 
 // Types and packages are listed by name, so that raftscope need not import them.
 var (
-	formOfType = map[string]form{
+	formOfType = map[string]valueForm{
 		"time.Time": instant, "sync.Map": syncMap, "container/list.List": linkedList,
 		"bytes.Buffer": stringer, "strings.Builder": stringer, "math/big.Int": stringer, "math/big.Rat": stringer, "net.IP": stringer,
 		"net/netip.Addr": stringer, "regexp.Regexp": stringer, "time.Location": stringer,
@@ -42,7 +42,7 @@ var (
 		"github.com/hashicorp/go-memdb.MemDB": memDB,
 	}
 	// formOfPackage is for the structs of a package and of those below it. The longest path counts.
-	formOfPackage = map[string]form{
+	formOfPackage = map[string]valueForm{
 		"sync/atomic": atomicValue, "net/url": plain, "net/netip": plain, "net/mail": plain,
 
 		"bufio": machinery, "compress": machinery, "context": machinery, "crypto/tls": machinery, "encoding/gob": machinery,
@@ -60,23 +60,23 @@ var (
 	balancing = []string{"height", "color", "red", "black", "isred", "level"}
 )
 
-// layout is what a walker must know about a type.
-type layout struct {
-	form        form
-	members     []member // the fields of a struct that hold data
-	locks       []int    // its mutexes
-	left, right int      // the links of a node. A list only has right
-	key         int      // the field that names a node, or -1
-	recursive   bool     // a value can lead to others of its type
+// typeLayout is what a walker must know about a type.
+type typeLayout struct {
+	form        valueForm
+	members     []structMember // the fields of a struct that hold data
+	locks       []int          // its mutexes
+	left, right int            // the links of a node. A list only has right
+	key         int            // the field that names a node, or -1
+	recursive   bool           // a value can lead to others of its type
 }
 
-type member struct {
+type structMember struct {
 	index int
 	name  string
 }
 
-func layoutOf(t reflect.Type) *layout {
-	l := &layout{form: formOf(t), key: -1}
+func layoutOf(t reflect.Type) *typeLayout {
+	l := &typeLayout{form: formOf(t), key: -1}
 	if l.form != plain || t.Kind() != reflect.Struct {
 		return l
 	}
@@ -95,13 +95,13 @@ func layoutOf(t reflect.Type) *layout {
 		case l.form == binaryNode && name == "key":
 			l.key = i
 		default:
-			l.members = append(l.members, member{i, f.Name})
+			l.members = append(l.members, structMember{i, f.Name})
 		}
 	}
 	return l
 }
 
-func formOf(t reflect.Type) form {
+func formOf(t reflect.Type) valueForm {
 	name, _, _ := strings.Cut(t.Name(), "[")
 	if f, ok := formOfType[t.PkgPath()+"."+name]; ok {
 		return f
@@ -118,7 +118,7 @@ func formOf(t reflect.Type) form {
 }
 
 // findLinks recognizes the node of a list or tree, and returns the fields that only give it its place.
-func (l *layout) findLinks(t reflect.Type) []int {
+func (l *typeLayout) findLinks(t reflect.Type) []int {
 	if t.PkgPath() == "container/list" {
 		return nil // an element outside its list stands for its value
 	}

@@ -64,7 +64,7 @@ func fullTextOf(value string) (f fullText, ok bool) {
 }
 
 // focused returns c with long values cut around the first byte that differs.
-func (c Change) focused() Change {
+func (c FieldChange) focused() FieldChange {
 	a, okA := fullTextOf(c.Old)
 	b, okB := fullTextOf(c.New)
 	if !okA || !okB || !a.clipped && !b.clipped {
@@ -74,7 +74,7 @@ func (c Change) focused() Change {
 	for at < min(len(a.text), len(b.text)) && a.text[at] == b.text[at] {
 		at++
 	}
-	return Change{c.Path, a.around(at), b.around(at)}
+	return FieldChange{c.Path, a.around(at), b.around(at)}
 }
 
 // around returns the text near an offset, as in `(171 bytes)…"due: 9"…`.

@@ -96,13 +96,13 @@ func (s *SnapshotStore) createNext(term, index uint64) (raft.SnapshotSink, error
 	return s.Create(raft.SnapshotVersionMax, max(index, last.Index, 1), max(term, last.Term+1), members, 1, nodedir.PeerEncoder{})
 }
 
-// lent is a snapshot whose Persist gets the user's own sink.
-type lent struct {
+// lentSnapshot is a snapshot whose Persist gets the user's own sink.
+type lentSnapshot struct {
 	raft.FSMSnapshot
 	store *SnapshotStore
 }
 
-func (l lent) Persist(sink raft.SnapshotSink) error {
+func (l lentSnapshot) Persist(sink raft.SnapshotSink) error {
 	_, err := l.store.Lend(sink, l.FSMSnapshot.Persist)
 	return err
 }
@@ -117,7 +117,7 @@ func (s *SnapshotStore) save(snapshot raft.FSMSnapshot, term, index uint64) ([]b
 		snapshot.Release()
 		return nil, err
 	}
-	if err := persist(lent{snapshot, s}, sink); err != nil {
+	if err := persist(lentSnapshot{snapshot, s}, sink); err != nil {
 		return nil, err
 	}
 	all, err := s.List() // it is not empty: raft needs the new one

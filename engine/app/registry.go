@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// Registered is an app that this program can run. Its Name is unique.
-type Registered struct {
+// RegisteredApp is an app that this program can run. Its Name is unique.
+type RegisteredApp struct {
 	App
 	// ChildArgs are the arguments with which this program registers the app again, as a cluster's process.
 	ChildArgs []string
@@ -26,9 +26,9 @@ type Registered struct {
 
 var registry = struct {
 	sync.Mutex
-	apps        map[string]*Registered
+	apps        map[string]*RegisteredApp
 	defaultName string
-}{apps: map[string]*Registered{}}
+}{apps: map[string]*RegisteredApp{}}
 
 // Register adds an app, and returns its name. A name that is taken gets a suffix.
 func Register(a App, childArgs []string) (name string) {
@@ -39,7 +39,7 @@ func Register(a App, childArgs []string) (name string) {
 	for n := 2; registry.apps[a.Name] != nil || a.Name == "none"; n++ { // app=none is the built-in store
 		a.Name = fmt.Sprintf("%s-%d", base, n)
 	}
-	registry.apps[a.Name] = &Registered{a, childArgs, base}
+	registry.apps[a.Name] = &RegisteredApp{a, childArgs, base}
 	return a.Name
 }
 
@@ -60,7 +60,7 @@ func packageOf(function any) string {
 }
 
 // Lookup returns the app of a name, or an error that says which program can run it.
-func Lookup(name string) (*Registered, error) {
+func Lookup(name string) (*RegisteredApp, error) {
 	registry.Lock()
 	defer registry.Unlock()
 	if r := registry.apps[name]; r != nil {
@@ -86,7 +86,7 @@ func SetDefault(name string) {
 }
 
 // Default returns the app of new clusters, or nil for the built-in store.
-func Default() *Registered {
+func Default() *RegisteredApp {
 	registry.Lock()
 	defer registry.Unlock()
 	return registry.apps[registry.defaultName]

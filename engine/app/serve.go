@@ -28,5 +28,5 @@ func (a *App) IsStale(request []byte) (stale bool) {
 
 // StateOf returns all fields of a state machine, including those that belong to its node.
 func (a *App) StateOf(fsm raft.FSM) (State, error) {
-	return (&reader{app: a, walker: walkerOf(a)}).StateOf(fsm)
+	return (&stateReader{app: a, walker: walkerOf(a)}).StateOf(fsm)
 }

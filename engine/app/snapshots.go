@@ -12,20 +12,20 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// image is a snapshot, and the state that it must bring back. A nil image is one that the state machine has refused.
-type image struct {
+// snapshotImage is a snapshot, and the state that it must bring back. A nil image is one that the state machine has refused.
+type snapshotImage struct {
 	data        []byte
 	state       State
 	term, index uint64
 }
 
 // test applies a command between snapshots, and restores them. It returns the snapshot after the command.
-func (t *Twin) test(log *raft.Log) (now *image, err error) {
+func (t *Twin) test(log *raft.Log) (now *snapshotImage, err error) {
 	before, err := t.read(t.own.FSM)
 	if err != nil {
 		return nil, err
 	}
-	var early, late *image // both are taken before the command, but late is persisted after it
+	var early, late *snapshotImage // both are taken before the command, but late is persisted after it
 	if t.tests++; t.tests == 1 {
 		err = t.apply(log) // raft takes no snapshot of a new state machine
 	} else if early, err = t.save(before.State); err == nil {
@@ -51,7 +51,7 @@ func (t *Twin) test(log *raft.Log) (now *image, err error) {
 	return now, t.ifQuick(func() error { return t.testAbort(early, log, now) })
 }
 
-func (t *Twin) testRestores(early, late *image, log *raft.Log, now *image) error {
+func (t *Twin) testRestores(early, late *snapshotImage, log *raft.Log, now *snapshotImage) error {
 	err := t.withNew(func(fsm *Spare) error {
 		if err := t.restore(fsm, late, SnapshotFrozen); err != nil {
 			return err
@@ -65,7 +65,7 @@ func (t *Twin) testRestores(early, late *image, log *raft.Log, now *image) error
 		return nil
 	}
 	// A snapshot that does not even restore into a new state machine fails the other tests too.
-	for _, im := range []*image{now, early} {
+	for _, im := range []*snapshotImage{now, early} {
 		if simpler := t.withNew(func(fsm *Spare) error { return t.restore(fsm, im, SnapshotRestores) }); simpler != nil {
 			return simpler
 		}
@@ -90,7 +90,7 @@ func (t *Twin) snapshot() (s raft.FSMSnapshot, err error) {
 	return s, nil
 }
 
-func (t *Twin) save(state State) (*image, error) {
+func (t *Twin) save(state State) (*snapshotImage, error) {
 	s, err := t.snapshot()
 	if s == nil {
 		return nil, err
@@ -99,7 +99,7 @@ func (t *Twin) save(state State) (*image, error) {
 }
 
 // insist is save, but Persist must not keep failing. Raft tries again too, and its log grows until it succeeds.
-func (t *Twin) insist(state State) (*image, error) {
+func (t *Twin) insist(state State) (*snapshotImage, error) {
 	const tries = 3
 	for range tries {
 		t.unsaved = nil
@@ -111,12 +111,12 @@ func (t *Twin) insist(state State) (*image, error) {
 }
 
 // imageOf returns an image of the twin's current state, still without data.
-func (t *Twin) imageOf(state State) image {
-	return image{state: state, term: t.own.term, index: t.own.index}
+func (t *Twin) imageOf(state State) snapshotImage {
+	return snapshotImage{state: state, term: t.own.term, index: t.own.index}
 }
 
 // persist returns nil if Persist fails, as it may at times.
-func (t *Twin) persist(s raft.FSMSnapshot, im image, rule Rule) (_ *image, err error) {
+func (t *Twin) persist(s raft.FSMSnapshot, im snapshotImage, rule TwinRule) (_ *snapshotImage, err error) {
 	switch p := Guard("Persist", func() { im.data, err = t.own.store.save(s, im.term, im.index) }, nil); {
 	case p != nil:
 		return nil, p
@@ -132,7 +132,7 @@ func (t *Twin) persist(s raft.FSMSnapshot, im image, rule Rule) (_ *image, err e
 
 // applyDuringSnapshot calls Snapshot, Apply and then Persist. But Apply may wait until the snapshot is released.
 // So a second goroutine persists it if Apply blocks. With one processor, that is the only time at which it can run.
-func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
+func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*snapshotImage, error) {
 	s, err := t.snapshot()
 	if err != nil {
 		return nil, err
@@ -141,7 +141,7 @@ func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
 		return nil, t.apply(log)
 	}
 	var (
-		im                 *image
+		im                 *snapshotImage
 		taken              = t.imageOf(state)
 		claimed            atomic.Bool
 		applied, persisted = make(chan struct{}), make(chan struct{})
@@ -172,18 +172,18 @@ func (t *Twin) applyDuringSnapshot(log *raft.Log, state State) (*image, error) {
 }
 
 // afterRestore says what each rule does with a snapshot.
-var afterRestore = map[Rule]string{
+var afterRestore = map[TwinRule]string{
 	SnapshotRestores: "after Restore into a new state machine",
 	SnapshotFrozen:   "after Restore, if Apply runs between Snapshot and Persist",
 	RestoreReplaces:  "after Restore over older data",
 }
 
-func (s *Spare) restoreImage(im *image) error {
+func (s *Spare) restoreImage(im *snapshotImage) error {
 	s.term, s.index = im.term, im.index
 	return s.Restore(im.data)
 }
 
-func (t *Twin) restore(fsm *Spare, im *image, rule Rule) error {
+func (t *Twin) restore(fsm *Spare, im *snapshotImage, rule TwinRule) error {
 	if im == nil {
 		return nil
 	}
@@ -191,7 +191,7 @@ func (t *Twin) restore(fsm *Spare, im *image, rule Rule) error {
 }
 
 // restoreInPieces restores a snapshot into a new state machine, with short reads.
-func (t *Twin) restoreInPieces(fsm *Spare, im *image) error {
+func (t *Twin) restoreInPieces(fsm *Spare, im *snapshotImage) error {
 	trial := func(s *Spare) error { return t.checkRestored(s, im, SnapshotRestores, s.restore(im.data, true)) }
 	control := func(s *Spare) error { return t.restore(s, im, SnapshotRestores) }
 	err := fsm.after(trial(fsm))
@@ -202,7 +202,7 @@ func (t *Twin) restoreInPieces(fsm *Spare, im *image) error {
 }
 
 // checkRestored checks a state machine whose Restore has returned err.
-func (t *Twin) checkRestored(fsm *Spare, im *image, rule Rule, err error) error {
+func (t *Twin) checkRestored(fsm *Spare, im *snapshotImage, rule TwinRule, err error) error {
 	if _, panicked := errors.AsType[*Panic](err); panicked {
 		return err
 	}
@@ -237,7 +237,7 @@ func (t *Twin) repeat(fsm *Spare, log *raft.Log, once State) error {
 	if err != nil {
 		return err
 	}
-	changed := slices.DeleteFunc(slices.Collect(Diff(once, twice)), func(c Change) bool {
+	changed := slices.DeleteFunc(slices.Collect(Diff(once, twice)), func(c FieldChange) bool {
 		return c.New == strconv.FormatUint(again.Index, 10) // the last applied index may advance
 	})
 	if len(changed) == 0 {

@@ -40,18 +40,18 @@ func (a *App) Constructor(r Release) (create func(node, dir string) (raft.FSM, e
 	return a.New, catalog.ReleaseNew
 }
 
-// Series is the number after which the names of some spares begin. The spares of a cluster's twin and those of its single
+// SpareSeries is the number after which the names of some spares begin. The spares of a cluster's twin and those of its single
 // servers exist at the same time, so they must share neither a name nor a directory.
-type Series int
+type SpareSeries int
 
 // The series of a cluster.
 const (
-	OfTwin          Series = 1000
-	OfSingleServers Series = 1_000_000
+	OfTwin          SpareSeries = 1000
+	OfSingleServers SpareSeries = 1_000_000
 )
 
-// Spares makes state machines that belong to no node. Only one goroutine may use it at a time.
-type Spares struct {
+// SpareFactory makes state machines that belong to no node. Only one goroutine may use it at a time.
+type SpareFactory struct {
 	app  *App
 	dir  string
 	last int // the number in the name of the newest one
@@ -59,9 +59,9 @@ type Spares struct {
 	storeBug error // the last bug of a spare's snapshot store
 }
 
-// NewSpares returns spares that keep their files below dir.
-func NewSpares(a *App, dir string, series Series) *Spares {
-	return &Spares{app: a, dir: dir, last: int(series)}
+// NewSpareFactory returns spares that keep their files below dir.
+func NewSpareFactory(a *App, dir string, series SpareSeries) *SpareFactory {
+	return &SpareFactory{app: a, dir: dir, last: int(series)}
 }
 
 // Spare is a state machine that belongs to no node. If a call panics, its method returns a *Panic.
@@ -76,7 +76,7 @@ type Spare struct {
 }
 
 // New returns an empty state machine. Discard it after use.
-func (s *Spares) New(r Release) (_ *Spare, err error) {
+func (s *SpareFactory) New(r Release) (_ *Spare, err error) {
 	s.last++
 	name := "n" + strconv.Itoa(s.last) // New may parse it, like the name of a node
 	in := &Spare{Name: name, Dir: filepath.Join(s.dir, "twin-"+name)}

@@ -11,12 +11,12 @@ import (
 // State is a value as a list of fields, each with a path and a text. It is immutable. The zero State is empty.
 type State struct {
 	text   string
-	fields []field // sorted by path
+	fields []stateField // sorted by path
 	hash   uint64
 }
 
-// field is one number or string. It has offsets into a text, where the value follows the path.
-type field struct {
+// stateField is one number or string. It has offsets into a text, where the value follows the path.
+type stateField struct {
 	start, middle, end uint32
 	inTree             bool // its path may depend on the order of insertions
 }
@@ -55,27 +55,27 @@ func (s State) String() string {
 // rootPath is the path of a value that has no parts.
 const rootPath = "value"
 
-// Change is a field that differs between two states. An empty value means that the field is missing.
-type Change struct{ Path, Old, New string }
+// FieldChange is a field that differs between two states. An empty value means that the field is missing.
+type FieldChange struct{ Path, Old, New string }
 
 // Diff returns the fields that differ, sorted by path.
-func Diff(from, to State) iter.Seq[Change] {
-	return func(yield func(Change) bool) {
-		diff(from, to, func(c Change, _ field) bool { return yield(c) })
+func Diff(from, to State) iter.Seq[FieldChange] {
+	return func(yield func(FieldChange) bool) {
+		diff(from, to, func(c FieldChange, _ stateField) bool { return yield(c) })
 	}
 }
 
-func diff(a, b State, yield func(Change, field) bool) {
+func diff(a, b State, yield func(FieldChange, stateField) bool) {
 	for i, j, more := 0, 0, !a.Equal(b); more && (i < a.Len() || j < b.Len()); {
 		switch {
 		case j == b.Len() || i < a.Len() && a.path(i) < b.path(j):
-			more = yield(Change{a.path(i), a.value(i), ""}, a.fields[i])
+			more = yield(FieldChange{a.path(i), a.value(i), ""}, a.fields[i])
 			i++
 		case i == a.Len() || b.path(j) < a.path(i):
-			more = yield(Change{b.path(j), "", b.value(j)}, b.fields[j])
+			more = yield(FieldChange{b.path(j), "", b.value(j)}, b.fields[j])
 			j++
 		default:
-			more = a.value(i) == b.value(j) || yield(Change{a.path(i), a.value(i), b.value(j)}, a.fields[i])
+			more = a.value(i) == b.value(j) || yield(FieldChange{a.path(i), a.value(i), b.value(j)}, a.fields[i])
 			i, j = i+1, j+1
 		}
 	}

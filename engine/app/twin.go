@@ -9,31 +9,31 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Rule is something that a twin tests.
-type Rule string
+// TwinRule is something that a twin tests.
+type TwinRule string
 
 // The rules of a twin.
 const (
-	SnapshotRestores Rule = "snapshot-restores"
-	SnapshotFrozen   Rule = "snapshot-frozen"
-	RestoreReplaces  Rule = "restore-replaces"
-	AppliedOnce      Rule = "applied-once"
-	Panics           Rule = "fsm-returns"
-	OwnSnapshots     Rule = "snapshot-store"
-	Unseen           Rule = "state-visible"
+	SnapshotRestores TwinRule = "snapshot-restores"
+	SnapshotFrozen   TwinRule = "snapshot-frozen"
+	RestoreReplaces  TwinRule = "restore-replaces"
+	AppliedOnce      TwinRule = "applied-once"
+	Panics           TwinRule = "fsm-returns"
+	OwnSnapshots     TwinRule = "snapshot-store"
+	Unseen           TwinRule = "state-visible"
 )
 
-// Violation is a test that failed at an entry.
-type Violation struct {
-	Rule  Rule
+// TwinViolation is a test that failed at an entry.
+type TwinViolation struct {
+	Rule  TwinRule
 	Index uint64
 	Text  string // begins with the field, if there is one
 }
 
-func (v *Violation) Error() string { return v.Text }
+func (v *TwinViolation) Error() string { return v.Text }
 
-func violation(rule Rule, format string, args ...any) error {
-	return &Violation{Rule: rule, Text: fmt.Sprintf(format, args...)}
+func violation(rule TwinRule, format string, args ...any) error {
+	return &TwinViolation{Rule: rule, Text: fmt.Sprintf(format, args...)}
 }
 
 // A test costs as much as reading the state many times. So a twin tests every command only while its budget
@@ -50,17 +50,17 @@ const (
 // Twin is a state machine that belongs to no node. It gets each entry once, and its snapshots are tested
 // without faults. So the tests cannot disturb a node, even if Snapshot has side effects.
 type Twin struct {
-	reader
-	spares *Spares
+	stateReader
+	spares *SpareFactory
 	own    *Spare
 
 	answer  any   // of own, to its last entry
 	unsaved error // why its Persist has failed
 
 	slept     time.Duration // in ifQuick
-	followers []*follower
-	retired   []*follower // they get no more entries, see Drift
-	erratic   bool        // equal histories have had different effects, so followers prove nothing. The nodes will differ too
+	followers []*twinFollower
+	retired   []*twinFollower // they get no more entries, see Drift
+	erratic   bool            // equal histories have had different effects, so followers prove nothing. The nodes will differ too
 
 	commands, spent int
 	tests           int  // of commands
@@ -81,7 +81,7 @@ type Twin struct {
 // NewTwin returns a twin that keeps its files below dir. It fails if App.New does.
 // first is the new state machine of the first node. It shows which fields belong to a node.
 func NewTwin(a *App, dir string, first raft.FSM) (*Twin, error) {
-	t := &Twin{app: a, walker: walkerOf(a), spares: NewSpares(a, dir, OfTwin)}
+	t := &Twin{app: a, walker: walkerOf(a), spares: NewSpareFactory(a, dir, OfTwin)}
 	var err error
 	if t.own, err = t.spares.New(Current); err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (s *Spare) after(err error) error {
 
 // Apply applies and tests a command or a configuration, unless its index is old. Only the first violation is returned.
 // If another call is still running, that one takes over the entry.
-func (t *Twin) Apply(log *raft.Log) *Violation {
+func (t *Twin) Apply(log *raft.Log) *TwinViolation {
 	in := &t.inbox
 	in.Lock()
 	if in.done || log.Index <= in.last {
@@ -142,12 +142,12 @@ func (t *Twin) Apply(log *raft.Log) *Violation {
 	if bug := t.spares.storeBug; bug != nil { // the failed test is only its consequence
 		err = violation(OwnSnapshots, "%v", bug)
 	}
-	return &Violation{ruleOf(err, Panics), log.Index, err.Error()}
+	return &TwinViolation{ruleOf(err, Panics), log.Index, err.Error()}
 }
 
 // ruleOf returns the rule that an error of a test breaks.
-func ruleOf(err error, otherwise Rule) Rule {
-	if v, ok := errors.AsType[*Violation](err); ok {
+func ruleOf(err error, otherwise TwinRule) TwinRule {
+	if v, ok := errors.AsType[*TwinViolation](err); ok {
 		return v.Rule
 	}
 	if p, panicked := errors.AsType[*Panic](err); panicked {
@@ -160,7 +160,7 @@ func ruleOf(err error, otherwise Rule) Rule {
 }
 
 func (t *Twin) take(log *raft.Log) (err error) {
-	var now *image
+	var now *snapshotImage
 	if t.isDue(log) {
 		now, err = t.test(log)
 	} else {
@@ -172,7 +172,7 @@ func (t *Twin) take(log *raft.Log) (err error) {
 	if err != nil || now == nil || t.erratic {
 		return err
 	}
-	return t.ifQuick(func() error { return t.recruit(now) })
+	return t.ifQuick(func() error { return t.addFollower(now) })
 }
 
 // ifQuick runs a test of followers or aborts, unless those have used up their virtual time. A node waits for the twin,

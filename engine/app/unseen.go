@@ -7,18 +7,18 @@ import (
 )
 
 // checkVisible looks for signs that a command has effects that raftscope does not compare.
-func (t *Twin) checkVisible(before, after reading) error {
+func (t *Twin) checkVisible(before, after stateReading) error {
 	t.changed = t.changed || !before.Equal(after.State)
 	if after.unseen != "" {
 		return violation(Unseen, "%s has data that raftscope cannot see. Return the data from %s", after.unseen, t.app.StateFunc())
 	}
 	if t.localKey != "" {
-		return violation(Unseen, "%s exists in one new state machine, but not in another. Leave it out with %s", t.localKey, t.app.omitters())
+		return violation(Unseen, "%s exists in one new state machine, but not in another. Leave it out with %s", t.localKey, t.app.omittingOptions())
 	}
 	for i, c := range after.aside {
 		if i >= len(before.aside) || c != before.aside[i] {
 			return violation(Unseen, "%s differs between new state machines, and commands change it. Start it equal, or leave it out with %s",
-				c.Path, t.app.omitters())
+				c.Path, t.app.omittingOptions())
 		}
 	}
 	if t.app.State != nil {
@@ -47,7 +47,7 @@ func filesIn(dir string) (paths []string) {
 }
 
 // checkHidden notices data in closures, globals and goroutines: a command changes the snapshot, but none has changed a field.
-func (t *Twin) checkHidden(before, after *image) error {
+func (t *Twin) checkHidden(before, after *snapshotImage) error {
 	if t.changed || t.app.State != nil || before == nil || sameBytes(before.data, after.data) {
 		return nil
 	}
@@ -59,7 +59,7 @@ func (t *Twin) checkHidden(before, after *image) error {
 }
 
 // mayBeShape reports whether a restored state only differs inside trees, and has the same snapshot.
-func (t *Twin) mayBeShape(restored *Spare, im *image, got State) bool {
+func (t *Twin) mayBeShape(restored *Spare, im *snapshotImage, got State) bool {
 	if !t.differsInTrees(im.state, got) {
 		return false
 	}
@@ -70,7 +70,7 @@ func (t *Twin) mayBeShape(restored *Spare, im *image, got State) bool {
 // differsInTrees reports whether two states differ, but only in fields whose paths may depend on the order of insertions.
 func (t *Twin) differsInTrees(a, b State) bool {
 	inTrees := t.app.State == nil && !a.Equal(b)
-	diff(a, b, func(_ Change, f field) bool {
+	diff(a, b, func(_ FieldChange, f stateField) bool {
 		inTrees = inTrees && f.inTree
 		return inTrees
 	})

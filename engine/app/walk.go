@@ -22,39 +22,39 @@ const (
 	pathMax  = 16 << 10       // bytes. It bounds the depth of the recursion
 )
 
-// walker turns values into fields. It reuses its buffers, since the cluster's process rarely collects garbage.
+// stateWalker turns values into fields. It reuses its buffers, since the cluster's process rarely collects garbage.
 // The hash is a sum, so it needs no sorting, and does not depend on the order of a map.
-type walker struct {
-	layouts map[reflect.Type]*layout
-	local   map[string]bool    // paths to set aside
-	ignore  []*pattern         // paths to leave out
-	open    map[pointer]string // the paths of values that are being read. Other pointers to them become references
+type stateWalker struct {
+	layouts map[reflect.Type]*typeLayout
+	local   map[string]bool         // paths to set aside
+	ignore  []*ignorePattern        // paths to leave out
+	open    map[typedPointer]string // the paths of values that are being read. Other pointers to them become references
 
 	path         []byte
 	text         []byte
-	fields       []field
+	fields       []stateField
 	hash         uint64
-	aside        []Change // the values at local paths, in New
-	unseen       string   // describes a handle
-	trees        int      // how many nodes of trees contain the current value
+	aside        []FieldChange // the values at local paths, in New
+	unseen       string        // describes a handle
+	trees        int           // how many nodes of trees contain the current value
 	steps, bytes int
 }
 
-type pointer struct {
+type typedPointer struct {
 	to unsafe.Pointer
 	as reflect.Type
 }
 
-func pointerOf(v reflect.Value) pointer { return pointer{v.UnsafePointer(), v.Type()} }
+func pointerOf(v reflect.Value) typedPointer { return typedPointer{v.UnsafePointer(), v.Type()} }
 
-func newWalker() *walker {
-	return &walker{layouts: map[reflect.Type]*layout{}, open: map[pointer]string{}}
+func newWalker() *stateWalker {
+	return &stateWalker{layouts: map[reflect.Type]*typeLayout{}, open: map[typedPointer]string{}}
 }
 
 var answers = struct {
 	sync.Mutex
-	*walker
-}{walker: newWalker()}
+	*stateWalker
+}{stateWalker: newWalker()}
 
 // Flatten reads what Apply has returned. An error stands for its text. A value beyond the limits has one field that says so.
 func Flatten(answer any) State {
@@ -70,24 +70,24 @@ func Flatten(answer any) State {
 }
 
 // read replaces the walker's fields with those of a value.
-func (w *walker) read(value any) {
+func (w *stateWalker) read(value any) {
 	clear(w.open)
-	*w = walker{layouts: w.layouts, local: w.local, ignore: w.ignore, open: w.open, path: w.path[:0], text: w.text[:0], fields: w.fields[:0]}
+	*w = stateWalker{layouts: w.layouts, local: w.local, ignore: w.ignore, open: w.open, path: w.path[:0], text: w.text[:0], fields: w.fields[:0]}
 	w.walk(reflect.ValueOf(value))
 }
 
-func (w *walker) full() bool {
+func (w *stateWalker) full() bool {
 	return len(w.fields) > FieldsMax || w.bytes+len(w.text) > bytesMax || w.steps > stepsMax
 }
 
 // state returns a copy of what was read.
-func (w *walker) state() State {
+func (w *stateWalker) state() State {
 	w.sort(w.fields)
 	return State{string(w.text), slices.Clone(w.fields), w.hash}
 }
 
-func (w *walker) sort(fields []field) {
-	slices.SortFunc(fields, func(a, b field) int {
+func (w *stateWalker) sort(fields []stateField) {
+	slices.SortFunc(fields, func(a, b stateField) int {
 		if order := bytes.Compare(w.text[a.start:a.middle], w.text[b.start:b.middle]); order != 0 {
 			return order
 		}
@@ -95,7 +95,7 @@ func (w *walker) sort(fields []field) {
 	})
 }
 
-func (w *walker) layout(t reflect.Type) *layout {
+func (w *stateWalker) layout(t reflect.Type) *typeLayout {
 	l := w.layouts[t]
 	if l == nil {
 		l = layoutOf(t)
@@ -105,12 +105,12 @@ func (w *walker) layout(t reflect.Type) *layout {
 }
 
 // add adds a field at the current path.
-func (w *walker) add(value []byte) {
+func (w *stateWalker) add(value []byte) {
 	if w.ignores() {
 		return
 	}
 	if w.local[string(w.path)] {
-		w.aside = append(w.aside, Change{Path: string(w.path), New: string(value)})
+		w.aside = append(w.aside, FieldChange{Path: string(w.path), New: string(value)})
 		return
 	}
 	start := len(w.text)
@@ -119,14 +119,14 @@ func (w *walker) add(value []byte) {
 	}
 	middle := len(w.text)
 	w.text = append(w.text, value...)
-	w.fields = append(w.fields, field{uint32(start), uint32(middle), uint32(len(w.text)), w.trees > 0})
+	w.fields = append(w.fields, stateField{uint32(start), uint32(middle), uint32(len(w.text)), w.trees > 0})
 	w.hash += hashField(w.text[start:], middle-start)
 }
 
-func (w *walker) addText(text string) { w.walk(reflect.ValueOf(text)) }
+func (w *stateWalker) addText(text string) { w.walk(reflect.ValueOf(text)) }
 
 // walk adds the fields of v. Nil and empty values have none, so they are equal.
-func (w *walker) walk(v reflect.Value) {
+func (w *stateWalker) walk(v reflect.Value) {
 	if len(w.path) > pathMax {
 		w.steps += stepsMax
 	}
@@ -166,7 +166,7 @@ func (w *walker) walk(v reflect.Value) {
 	}
 }
 
-func (w *walker) walkKind(v reflect.Value, l *layout) {
+func (w *stateWalker) walkKind(v reflect.Value, l *typeLayout) {
 	switch v.Kind() {
 	case reflect.Interface:
 		w.walkInterface(v)
@@ -188,7 +188,7 @@ func (w *walker) walkKind(v reflect.Value, l *layout) {
 }
 
 // enter opens a pointer or map. If it is open already, enter adds a reference, and returns false.
-func (w *walker) enter(v reflect.Value) bool {
+func (w *stateWalker) enter(v reflect.Value) bool {
 	if path, ok := w.open[pointerOf(v)]; ok {
 		w.add([]byte("&" + cmp.Or(path, rootPath)))
 		return false
@@ -199,7 +199,7 @@ func (w *walker) enter(v reflect.Value) bool {
 }
 
 // walkInterface adds the dynamic type only where it carries meaning. Decoders change it, from int to float64 for example.
-func (w *walker) walkInterface(v reflect.Value) {
+func (w *stateWalker) walkInterface(v reflect.Value) {
 	if v.IsNil() {
 		return
 	}
@@ -218,7 +218,7 @@ func (w *walker) walkInterface(v reflect.Value) {
 }
 
 // walkStruct holds the struct's locks if they are free, since the state machine may have goroutines. Waiting could stop virtual time.
-func (w *walker) walkStruct(v reflect.Value, l *layout) {
+func (w *stateWalker) walkStruct(v reflect.Value, l *typeLayout) {
 	for _, i := range l.locks {
 		switch lock := fieldOf(v, i).Addr().Interface().(type) {
 		case *sync.Mutex:
@@ -238,7 +238,7 @@ func (w *walker) walkStruct(v reflect.Value, l *layout) {
 	}
 }
 
-func (w *walker) walkSequence(v reflect.Value) {
+func (w *stateWalker) walkSequence(v reflect.Value) {
 	switch {
 	case v.Len() == 0:
 	case v.Type().Elem().Kind() == reflect.Uint8:
@@ -255,13 +255,13 @@ func (w *walker) walkSequence(v reflect.Value) {
 	}
 }
 
-func (w *walker) walkIndexes(v reflect.Value) {
+func (w *stateWalker) walkIndexes(v reflect.Value) {
 	for i := 0; i < v.Len() && !w.full(); i++ {
 		w.element(w.pushIndex(i), v.Index(i))
 	}
 }
 
-func (w *walker) walkMap(v reflect.Value) {
+func (w *stateWalker) walkMap(v reflect.Value) {
 	if v.Len() == 0 {
 		return
 	}
@@ -278,14 +278,14 @@ func (w *walker) walkMap(v reflect.Value) {
 }
 
 // element adds an element of a collection, and cuts the path back to end.
-func (w *walker) element(end int, v reflect.Value) {
+func (w *stateWalker) element(end int, v reflect.Value) {
 	before := len(w.fields) + len(w.aside)
 	w.walk(v)
 	w.endElement(end, before)
 }
 
 // endElement gives an element without fields one, since its presence is state.
-func (w *walker) endElement(end, before int) {
+func (w *stateWalker) endElement(end, before int) {
 	if len(w.fields)+len(w.aside) == before {
 		w.add([]byte("{}"))
 	}
@@ -293,7 +293,7 @@ func (w *walker) endElement(end, before int) {
 }
 
 // pushName extends the path, and returns where it ended before. So do pushIndex and pushKey.
-func (w *walker) pushName(name string) (end int) {
+func (w *stateWalker) pushName(name string) (end int) {
 	if end = len(w.path); end > 0 {
 		w.path = append(w.path, '.')
 	}
@@ -301,13 +301,13 @@ func (w *walker) pushName(name string) (end int) {
 	return end
 }
 
-func (w *walker) pushIndex(i int) (end int) {
+func (w *stateWalker) pushIndex(i int) (end int) {
 	end = len(w.path)
 	w.path = append(strconv.AppendInt(append(w.path, '['), int64(i), 10), ']')
 	return end
 }
 
-func (w *walker) pushKey(key reflect.Value) (end int) {
+func (w *stateWalker) pushKey(key reflect.Value) (end int) {
 	end = len(w.path)
 	w.path = append(w.path, '[')
 	if key.Kind() == reflect.Interface {
@@ -335,7 +335,7 @@ func (w *walker) pushKey(key reflect.Value) (end int) {
 }
 
 // noteHandle keeps the first handle in the order of paths.
-func (w *walker) noteHandle(v reflect.Value) {
+func (w *stateWalker) noteHandle(v reflect.Value) {
 	if v.Kind() != reflect.Struct && v.IsZero() {
 		return
 	}

@@ -148,13 +148,13 @@ func TestEqual(t *testing.T) {
 
 func TestDiff(t *testing.T) {
 	got := slices.Collect(Diff(Flatten(map[int]int{1: 1, 2: 2, 3: 3}), Flatten(map[int]int{2: 2, 3: 4, 5: 5})))
-	if want := []Change{{"[1]", "1", ""}, {"[3]", "3", "4"}, {"[5]", "", "5"}}; !slices.Equal(got, want) {
+	if want := []FieldChange{{"[1]", "1", ""}, {"[3]", "3", "4"}, {"[5]", "", "5"}}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
 
-func readValue(value any) (reading, error) {
-	r := reader{app: &App{State: func(raft.FSM) any { return value }}, walker: newWalker()}
+func readValue(value any) (stateReading, error) {
+	r := stateReader{app: &App{State: func(raft.FSM) any { return value }}, walker: newWalker()}
 	return r.read(nil)
 }
 

@@ -11,9 +11,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// image is the contents of a snapshot. Each pair is encoded as a write set, so that binary data
+// snapshotImage is the contents of a snapshot. Each pair is encoded as a write set, so that binary data
 // survives JSON. The pairs are sorted, so that equal stores have equal snapshots.
-type image struct {
+type snapshotImage struct {
 	Applied  uint64             `json:"applied"`
 	Values   []string           `json:"values"`
 	Config   raft.Configuration `json:"config"`
@@ -25,7 +25,7 @@ type image struct {
 func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	im := &image{Applied: s.applied, Config: s.config.Clone(), ConfigAt: s.configAt}
+	im := &snapshotImage{Applied: s.applied, Config: s.config.Clone(), ConfigAt: s.configAt}
 	for key, value := range s.values {
 		im.Values = append(im.Values, string(WriteSet{Op: OpSet, Key: key, Value: value}.Encode()))
 	}
@@ -34,7 +34,7 @@ func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
 }
 
 // Persist writes the image and closes the sink, or cancels it on an error.
-func (im *image) Persist(sink raft.SnapshotSink) error {
+func (im *snapshotImage) Persist(sink raft.SnapshotSink) error {
 	if err := json.NewEncoder(sink).Encode(im); err != nil {
 		sink.Cancel()
 		return fmt.Errorf("persist snapshot at %d: %w", im.Applied, err)
@@ -52,12 +52,12 @@ func (s *Store) Save(w io.Writer) error {
 }
 
 // Release implements raft.FSMSnapshot.
-func (im *image) Release() {}
+func (im *snapshotImage) Release() {}
 
 // Restore implements raft.FSM. After an error, the contents are unchanged.
 func (s *Store) Restore(r io.ReadCloser) error {
 	defer r.Close()
-	var im image
+	var im snapshotImage
 	if err := json.NewDecoder(r).Decode(&im); err != nil {
 		return fmt.Errorf("restore snapshot: %w", err)
 	}

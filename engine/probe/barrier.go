@@ -11,11 +11,11 @@ import (
 
 // bornBarrier creates the machine of a removal's barrier. Only devices that work in the background
 // have barriers. p.mu is held.
-func (p *Probe) bornBarrier(d *deleting, lane sm.Lane) {
+func (p *Probe) bornBarrier(d *deleteCall, lane sm.Lane) {
 	if p.background() == nil {
 		return
 	}
-	d.barrier = p.opt.Buffer.BornOf(d.machine, catalog.Sets, catalog.DiskBarrier, catalog.DiskBarrierSet, lane, span(d.from, d.to), d.op.Kind)
+	d.barrier = p.opt.Buffer.BornOf(d.machine, catalog.Sets, catalog.DiskBarrier, catalog.DiskBarrierSet, lane, rangeSubject(d.from, d.to), d.op.Kind)
 	blocks := int64(1)
 	if d.op.Passes {
 		blocks = 0
@@ -28,7 +28,7 @@ func (p *Probe) bornBarrier(d *deleting, lane sm.Lane) {
 }
 
 // release records the end of a removal. p.mu is held.
-func (p *Probe) release(d *deleting) {
+func (p *Probe) release(d *deleteCall) {
 	if d.barrier.State() != catalog.DiskBarrierReleased {
 		d.barrier.Move(catalog.DiskBarrierReleased)
 	}
@@ -45,14 +45,14 @@ func (p *Probe) blocker() *sm.Machine {
 
 // deferDelete passes a truncation to a device that works in the background. Until it is done, the
 // log is read as if it were done already.
-func (s *logStore) deferDelete(device BackgroundDevice, d *deleting, ended func(error)) {
+func (s *logStore) deferDelete(device BackgroundDevice, d *deleteCall, ended func(error)) {
 	p := s.probe
 	d.op.Machine = d.machine
 	s.hide(d.from)
 	// Raft's main goroutine continues in the meantime.
 	d.machine.SetLane(laneDisk)
 	d.barrier.SetLane(laneDisk)
-	device.Defer(d.op, mover(d.machine, d.running), timed(d.machine, func() error { return s.LogStore.DeleteRange(d.from, d.to) }), func(err error) {
+	device.Defer(d.op, onBegin(d.machine, d.running), timed(d.machine, func() error { return s.LogStore.DeleteRange(d.from, d.to) }), func(err error) {
 		s.unhide(d.from)
 		// Raft's main goroutine waits for the barrier, so its next events come after these.
 		d.machine.SetLane(laneMain)

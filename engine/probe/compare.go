@@ -17,11 +17,11 @@ const (
 	ruleOfIndexes = "catalogue"
 )
 
-// comparison is what a probe needs to compare derived facts with raft's own variables. p.mu is held throughout this file.
+// variableCheck is what a probe needs to compare derived facts with raft's own variables. p.mu is held throughout this file.
 //
 // A fact is "read" once the probe expects nothing of it anymore, and records raft's value instead. That follows a reported
 // difference. It also follows damage after which a fixed raft would act differently.
-type comparison struct {
+type variableCheck struct {
 	inside *tap.Inside // nil outside of the simulation
 
 	readsMembers bool
@@ -64,12 +64,12 @@ func (p *Probe) report(m *sm.Machine, rule, fact string, has, derived any) {
 	m.AttrText(catalog.AttrBroken, catalog.Broken{Rule: rule, Sentence: sentence}.String())
 }
 
-func (p *Probe) raftsMembers() (latest, committed config) {
+func (p *Probe) raftsMembers() (latest, committed indexedConfig) {
 	l, c := p.inside.Members()
-	return config(l), config(c)
+	return indexedConfig(l), indexedConfig(c)
 }
 
-func (c config) equals(d config) bool {
+func (c indexedConfig) equals(d indexedConfig) bool {
 	return c.Index == d.Index && slices.Equal(c.Servers, d.Servers)
 }
 
@@ -112,7 +112,7 @@ func (p *Probe) compareMembers() {
 	p.setConfigs(latest, committed)
 }
 
-func (p *Probe) membersDiffer(fact string, has, derived config) {
+func (p *Probe) membersDiffer(fact string, has, derived indexedConfig) {
 	if !p.readsMembers {
 		p.report(p.node, ruleOfMembers, fact, "("+has.text()+")", "("+derived.text()+")")
 	}

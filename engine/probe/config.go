@@ -12,18 +12,18 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// config is a configuration with the index of its entry.
-type config tap.Members
+// indexedConfig is a configuration with the index of its entry.
+type indexedConfig tap.Members
 
 // recorded returns the configuration as events have it.
-func (c config) recorded() catalog.Config {
+func (c indexedConfig) recorded() catalog.Config {
 	return catalog.Config{Index: c.Index, Members: ConfigText(c.Configuration)}
 }
 
-func (c config) text() string { return c.recorded().String() }
+func (c indexedConfig) text() string { return c.recorded().String() }
 
 // addresses lists the members whose address is not their name: "n1=10.0.0.9 n3=n2".
-func (c config) addresses() string {
+func (c indexedConfig) addresses() string {
 	var all []string
 	for _, s := range c.Servers {
 		if string(s.Address) != string(s.ID) {
@@ -35,7 +35,7 @@ func (c config) addresses() string {
 
 // is reports whether two configurations are the same. The index alone is not enough: if an entry
 // was never stored, another one gets its index.
-func (c config) is(d config) bool { return c.Index == d.Index && c.text() == d.text() }
+func (c indexedConfig) is(d indexedConfig) bool { return c.Index == d.Index && c.text() == d.text() }
 
 // ConfigText lists the members of a configuration. The voters come first: "n1 n2 n3, n4 nonvoter".
 func ConfigText(c raft.Configuration) string {
@@ -63,25 +63,25 @@ func serverName(s raft.Server) string {
 }
 
 // configOf decodes a configuration entry. It returns nil for other entries and for damaged ones.
-func configOf(log *raft.Log) *config { return (*config)(tap.MembersIn(log, nil)) }
+func configOf(log *raft.Log) *indexedConfig { return (*indexedConfig)(tap.MembersIn(log, nil)) }
 
 // configSent returns the configuration of a snapshot, or nil if it is damaged.
-func configSent(req *raft.InstallSnapshotRequest) *config {
+func configSent(req *raft.InstallSnapshotRequest) *indexedConfig {
 	return configOf(&raft.Log{Type: raft.LogConfiguration, Data: req.Configuration, Index: req.ConfigurationIndex})
 }
 
 // adopt follows raft when a configuration entry enters the log. Raft uses the new configuration at
 // once. It also treats the one before as committed, because only one change can be in progress
 // (raft.go, processConfigurationLogEntry). p.mu is held.
-func (p *Probe) adopt(c *config) {
+func (p *Probe) adopt(c *indexedConfig) {
 	if c == nil {
 		return
 	}
 	p.setConfigs(*c, p.config)
 }
 
-// found adopts a configuration that is in the log at the start. It may be nil. p.mu is held.
-func (p *Probe) found(c *config) {
+// adoptFoundConfig adopts a configuration that is in the log at the start. It may be nil. p.mu is held.
+func (p *Probe) adoptFoundConfig(c *indexedConfig) {
 	if c != nil && p.firstFound == 0 {
 		p.firstFound = c.Index
 	}
@@ -90,7 +90,7 @@ func (p *Probe) found(c *config) {
 
 // storedConfig adopts the configuration of an entry that was stored. A leader uses it even if
 // storing has failed (raft.go, appendConfigurationEntry). p.mu is held.
-func (p *Probe) storedConfig(e *entry, w *appending, err error) {
+func (p *Probe) storedConfig(e *entry, w *appendCall, err error) {
 	if err == nil || w.request == nil {
 		p.adopt(e.config)
 	}
@@ -128,7 +128,7 @@ func (p *Probe) commitConfig(commit uint64) {
 }
 
 // setConfigs sets the newest and the committed configuration, and shows changes. p.mu is held.
-func (p *Probe) setConfigs(newest, committed config) {
+func (p *Probe) setConfigs(newest, committed indexedConfig) {
 	changed := !p.configTold || !newest.is(p.config)
 	changedCommitted := !committed.is(p.configCommitted)
 	moved := newest.addresses() != p.config.addresses()
@@ -158,7 +158,7 @@ func (p *Probe) LoadedSnapshot(c raft.Configuration, index uint64) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.setConfigs(config{c, index}, config{c, index})
+	p.setConfigs(indexedConfig{c, index}, indexedConfig{c, index})
 }
 
 // installed adopts the configuration of an installed snapshot (raft.go, installSnapshot). p.mu is

@@ -2,15 +2,15 @@ package probe
 
 import "raftscope/sm/catalog"
 
-// corruption is what a probe knows once a user has set a variable of its raft. From then on, raft's memory does not follow from
+// corruptionState is what a probe knows once a user has set a variable of its raft. From then on, raft's memory does not follow from
 // its calls, so the probe reads it after each instant. p.mu is held throughout this file.
-type corruption struct {
+type corruptionState struct {
 	corruptions int              // that the probe has followed
 	termOnDisk  uint64           // as last written to the stable store
 	lastTold    catalog.Position // raft's last entry, while it differs from the store's
 }
 
-func (c *corruption) isCorrupted() bool { return c.corruptions > 0 }
+func (c *corruptionState) isCorrupted() bool { return c.corruptions > 0 }
 
 // followCorruption records raft's term and last entry. compareCommit and compareProgress record the other variables.
 func (p *Probe) followCorruption() {

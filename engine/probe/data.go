@@ -28,6 +28,6 @@ func (p *Probe) Skips(first, last uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if !p.stopped.Load() {
-		p.node.AttrText(catalog.AttrSkipped, span(first, last))
+		p.node.AttrText(catalog.AttrSkipped, rangeSubject(first, last))
 	}
 }

@@ -28,8 +28,8 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 	return err
 }
 
-// deleting is one DeleteRange call.
-type deleting struct {
+// deleteCall is one DeleteRange call.
+type deleteCall struct {
 	op         Op
 	machine    *sm.Machine
 	barrier    *sm.Machine // nil if the device has no barriers
@@ -41,7 +41,7 @@ type deleting struct {
 	running    sm.State
 }
 
-func (p *Probe) beginDelete(from, to uint64, caller tap.Function) *deleting {
+func (p *Probe) beginDelete(from, to uint64, caller tap.Function) *deleteCall {
 	p.settle()
 	p.lockAndObserve()
 	defer p.mu.Unlock()
@@ -63,8 +63,8 @@ func (p *Probe) beginDelete(from, to uint64, caller tap.Function) *deleting {
 }
 
 // bornTruncate creates the machine of a truncation. request is its cause, or nil. p.mu is held.
-func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleting {
-	d := &deleting{
+func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleteCall {
+	d := &deleteCall{
 		op:      Op{Kind: catalog.Truncate.Name(), Main: true},
 		request: request, from: from, to: to,
 		running: catalog.TruncateDeleting, done: catalog.TruncateDone, fail: catalog.TruncateFailed, gone: catalog.EntryTruncated,
@@ -74,7 +74,7 @@ func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleting {
 		request.move(catalog.AppendFollowerTruncating)
 		cause = request.born()
 	}
-	d.machine = p.opt.Buffer.BornOf(cause, catalog.TruncatesBy, catalog.Truncate, catalog.TruncateStart, laneMain, span(from, to), entriesLabel(int(to-from+1)))
+	d.machine = p.opt.Buffer.BornOf(cause, catalog.TruncatesBy, catalog.Truncate, catalog.TruncateStart, laneMain, rangeSubject(from, to), entriesLabel(int(to-from+1)))
 	p.between(from, to, func(e *entry) { e.machine.LinkFrom(d.machine, catalog.Removes) })
 	p.bornBarrier(d, laneMain)
 	d.machine.Move(catalog.TruncateAwaitBarrier)
@@ -84,7 +84,7 @@ func (p *Probe) bornTruncate(from, to uint64, request *Request) *deleting {
 
 // beginCompact begins a compaction after a snapshot. install means that the leader
 // sent the snapshot. p.mu is held.
-func (p *Probe) beginCompact(from, to uint64, install bool) *deleting {
+func (p *Probe) beginCompact(from, to uint64, install bool) *deleteCall {
 	if !install {
 		return p.bornCompact(from, to, p.taking, laneSnap)
 	}
@@ -100,19 +100,19 @@ func (p *Probe) beginCompact(from, to uint64, install bool) *deleting {
 }
 
 // bornCompact creates the machine of a compaction on one of raft's goroutines. p.mu is held.
-func (p *Probe) bornCompact(from, to uint64, cause *sm.Machine, lane sm.Lane) *deleting {
-	d := &deleting{
+func (p *Probe) bornCompact(from, to uint64, cause *sm.Machine, lane sm.Lane) *deleteCall {
+	d := &deleteCall{
 		op: Op{Kind: catalog.Compact.Name(), Main: lane == laneMain}, from: from, to: to,
 		running: catalog.CompactDeleting, done: catalog.CompactDone, fail: catalog.CompactFailed, gone: catalog.EntryCompacted,
 	}
-	d.machine = p.opt.Buffer.BornOf(cause, catalog.CompactsBy, catalog.Compact, catalog.CompactStart, lane, span(from, to), entriesLabel(int(to-from+1)))
+	d.machine = p.opt.Buffer.BornOf(cause, catalog.CompactsBy, catalog.Compact, catalog.CompactStart, lane, rangeSubject(from, to), entriesLabel(int(to-from+1)))
 	d.op.Passes = !d.op.Main // raft keeps trailing entries, so the log continues after the removed ones
 	p.bornBarrier(d, lane)
 	d.op.Unreported = p.unreportedDelete(d)
 	return d
 }
 
-func (p *Probe) endDelete(d *deleting, err error) {
+func (p *Probe) endDelete(d *deleteCall, err error) {
 	p.lockAndObserve()
 	defer p.mu.Unlock()
 	d.machine.Done(err, d.done, d.fail)
@@ -129,7 +129,7 @@ func (p *Probe) endDelete(d *deleting, err error) {
 }
 
 // forgetDeleted records that the entries of a removal are gone. p.mu is held.
-func (p *Probe) forgetDeleted(d *deleting) {
+func (p *Probe) forgetDeleted(d *deleteCall) {
 	to := d.to
 	if d.covered > 0 {
 		to = d.covered

@@ -82,7 +82,7 @@ func (p *Probe) do(op Op, m *sm.Machine, running sm.State, call func() error) er
 		m.Move(running)
 		return timed(m, call)()
 	}
-	return p.opt.Device.Do(op, mover(m, running), timed(m, call))
+	return p.opt.Device.Do(op, onBegin(m, running), timed(m, call))
 }
 
 // timed returns call with a measurement of its real duration.
@@ -95,7 +95,7 @@ func timed(m *sm.Machine, call func() error) func() error {
 	}
 }
 
-// mover returns what a Device calls when the operation of a machine begins.
-func mover(m *sm.Machine, running sm.State) func(due sm.Time) {
+// onBegin returns what a Device calls when the operation of a machine begins.
+func onBegin(m *sm.Machine, running sm.State) func(due sm.Time) {
 	return func(due sm.Time) { m.MoveDue(running, due) }
 }

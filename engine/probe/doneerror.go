@@ -35,7 +35,7 @@ func isDone(err error) bool {
 }
 
 // onDisk records which entries of a write are on the disk, even if raft got an error. p.mu is held.
-func (p *Probe) onDisk(w *appending, err error) {
+func (p *Probe) onDisk(w *appendCall, err error) {
 	wrote := wroteOf(err, len(w.entries))
 	if err != nil && wrote > 0 {
 		w.machine.Attr(catalog.AttrWrote, int64(wrote))

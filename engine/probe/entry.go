@@ -11,11 +11,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// subject returns the subject of an entry's machine.
-func subject(term, index uint64) string { return catalog.Position{Term: term, Index: index}.String() }
+// entrySubject returns the subject of an entry's machine.
+func entrySubject(term, index uint64) string {
+	return catalog.Position{Term: term, Index: index}.String()
+}
 
-// span returns the subject of an operation on a range of entries.
-func span(first, last uint64) string { return catalog.Range{First: first, Last: last}.String() }
+// rangeSubject returns the subject of an operation on a range of entries.
+func rangeSubject(first, last uint64) string { return catalog.Range{First: first, Last: last}.String() }
 
 func typeName(t raft.LogType) string {
 	switch t {
@@ -71,10 +73,10 @@ func (p *Probe) bornEntry(log *Log, state sm.State, cause *sm.Machine, role stri
 	label := log.label()
 	e := p.unused.new(log)
 	if log.Members != nil {
-		e.config = &config{*log.Members, log.Index}
+		e.config = &indexedConfig{*log.Members, log.Index}
 		label = catalog.Label{Form: catalog.LabelConfiguration, Text: ConfigText(e.config.Configuration)}.String()
 	}
-	e.machine = p.opt.Buffer.BornOf(cause, role, catalog.Entry, state, laneMain, subject(log.Term, log.Index), label)
+	e.machine = p.opt.Buffer.BornOf(cause, role, catalog.Entry, state, laneMain, entrySubject(log.Term, log.Index), label)
 	log.describe(e.machine)
 	return e
 }
@@ -134,7 +136,7 @@ func (p *Probe) load(log Log) {
 	e.machine.Attr(catalog.AttrLoaded, 1)
 	p.keep(e)
 	if log.Index > p.config.Index && !p.recovering { // otherwise a snapshot has a newer one
-		p.found(e.config)
+		p.adoptFoundConfig(e.config)
 	}
 }
 

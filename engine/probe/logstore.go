@@ -83,7 +83,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	return err
 }
 
-func (s *logStore) appendOp(w *appending, logs []*raft.Log) Op {
+func (s *logStore) appendOp(w *appendCall, logs []*raft.Log) Op {
 	return Op{
 		Kind: catalog.Append.Name(), Machine: w.machine, Bytes: w.bytes, Entries: len(logs),
 		First:      func(n int) error { return s.LogStore.StoreLogs(logs[:n]) },
@@ -91,8 +91,8 @@ func (s *logStore) appendOp(w *appending, logs []*raft.Log) Op {
 	}
 }
 
-// appending is one StoreLogs call.
-type appending struct {
+// appendCall is one StoreLogs call.
+type appendCall struct {
 	machine *sm.Machine
 	entries []*entry
 	request *Request // the AppendEntries that brought the entries; nil on a leader
@@ -100,7 +100,7 @@ type appending struct {
 	bytes, modeled int
 }
 
-func (p *Probe) beginAppend(logs []*raft.Log) *appending {
+func (p *Probe) beginAppend(logs []*raft.Log) *appendCall {
 	p.mu.Lock()
 	p.confirmRollback() // before other goroutines run, so that it directly follows the truncation
 	p.mu.Unlock()
@@ -108,7 +108,7 @@ func (p *Probe) beginAppend(logs []*raft.Log) *appending {
 	p.lockAndObserve()
 	defer p.mu.Unlock()
 	p.mayEndAt(logs[0].Index - 1)
-	w := &appending{request: p.handledAppend()}
+	w := &appendCall{request: p.handledAppend()}
 	for _, log := range logs {
 		l := p.logOf(log)
 		l.Apply = p.claim(log)
@@ -119,7 +119,7 @@ func (p *Probe) beginAppend(logs []*raft.Log) *appending {
 }
 
 // addEntry creates the machine of an entry in a write, and links it to its cause. p.mu is held.
-func (p *Probe) addEntry(w *appending, log *Log) {
+func (p *Probe) addEntry(w *appendCall, log *Log) {
 	var e *entry
 	switch a, change := log.Apply, p.claimChange(log); {
 	case a != nil:
@@ -146,9 +146,9 @@ func (p *Probe) addEntry(w *appending, log *Log) {
 
 // bornAppend creates the machine of the disk write. Its cause is the AppendEntries or, on a leader,
 // each of its entries. p.mu is held.
-func (p *Probe) bornAppend(w *appending) {
+func (p *Probe) bornAppend(w *appendCall) {
 	n := len(w.entries)
-	subject, label := span(w.entries[0].index, w.entries[n-1].index), entriesLabel(n)
+	subject, label := rangeSubject(w.entries[0].index, w.entries[n-1].index), entriesLabel(n)
 	buf := p.opt.Buffer
 	if w.request != nil {
 		w.request.born().Attr(catalog.AttrNewEntries, int64(n))
@@ -165,7 +165,7 @@ func (p *Probe) bornAppend(w *appending) {
 	w.machine.Move(catalog.AppendPending)
 }
 
-func (p *Probe) endAppend(w *appending, err error) {
+func (p *Probe) endAppend(w *appendCall, err error) {
 	p.lockAndObserve()
 	defer p.mu.Unlock()
 	w.machine.Done(err, catalog.AppendDone, catalog.AppendFailed)

@@ -10,9 +10,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// progress follows raft's next and match index of one replication, by the rules with which readers derive them.
+// peerProgress follows raft's next and match index of one replication, by the rules with which readers derive them.
 // p.mu is held throughout this file.
-type progress struct {
+type peerProgress struct {
 	tap.Progress
 	votes   bool
 	cutOff  int           // raft may ignore the answers to pipelined requests up to this number
@@ -38,19 +38,19 @@ func (p *Probe) beginProgress(r *replication) {
 	}
 }
 
-func (c config) hasVoter(name string) bool {
+func (c indexedConfig) hasVoter(name string) bool {
 	return slices.ContainsFunc(c.Servers, func(s raft.Server) bool { return string(s.ID) == name && s.Suffrage == raft.Voter })
 }
 
 // setVote follows a new configuration. Raft resets the match index if the vote changes, before or after an answer of this instant.
-func (g *progress) setVote(votes bool) {
+func (g *peerProgress) setVote(votes bool) {
 	if votes != g.votes {
 		g.votes, g.unsure = votes, true
 	}
 }
 
 // accepted follows raft when a peer has accepted a request (replication.go, updateLastAppended and sendLatestSnapshot).
-func (g *progress) accepted(request any) {
+func (g *peerProgress) accepted(request any) {
 	var last uint64
 	switch q := request.(type) {
 	case *raft.InstallSnapshotRequest:
@@ -68,7 +68,7 @@ func (g *progress) accepted(request any) {
 }
 
 // answered follows raft when a request ends. resp is nil after an error, or if the peer has a newer term.
-func (g *progress) answered(c *Call, resp any, refused bool) {
+func (g *peerProgress) answered(c *Call, resp any, refused bool) {
 	if !c.pipelined { // so the last pipeline is over
 		g.cutOff = c.number
 	}

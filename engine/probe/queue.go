@@ -28,7 +28,7 @@ func (q *Queue) Append(logs []*raft.Log, ended func(error)) {
 	p, store := q.store.probe, q.store.LogStore
 	w := p.beginAppend(logs)
 	op := q.store.appendOp(w, logs)
-	q.device.Defer(op, mover(w.machine, catalog.AppendWriting), timed(w.machine, func() error { return store.StoreLogs(logs) }), func(err error) {
+	q.device.Defer(op, onBegin(w.machine, catalog.AppendWriting), timed(w.machine, func() error { return store.StoreLogs(logs) }), func(err error) {
 		p.endAppend(w, err)
 		ended(err)
 	})
@@ -50,7 +50,7 @@ func (q *Queue) Compact(from, to uint64, ended func(error)) {
 	d := p.beginCompact(from, to, false)
 	p.mu.Unlock()
 	d.op.Machine = d.machine
-	q.device.Defer(d.op, mover(d.machine, d.running), timed(d.machine, func() error { return store.DeleteRange(from, to) }), func(err error) {
+	q.device.Defer(d.op, onBegin(d.machine, d.running), timed(d.machine, func() error { return store.DeleteRange(from, to) }), func(err error) {
 		p.endDelete(d, err)
 		ended(err)
 	})

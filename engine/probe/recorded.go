@@ -59,7 +59,7 @@ func NewRecorded(opt Options, past Past) *Recorded {
 	if past.Leader != "" {
 		r.Follows(past.Leader)
 	}
-	r.setConfigs(config(past.Config), config(past.Committed))
+	r.setConfigs(indexedConfig(past.Config), indexedConfig(past.Committed))
 	r.loadLog(past)
 	r.Attach(&r.commit)
 	r.Commits(past.Commit)
@@ -148,13 +148,13 @@ func (r *Recorded) Follows(leader string) {
 // Finds records a configuration entry that raft reads while it starts.
 func (r *Recorded) Finds(c Configuration) {
 	if c.Index > r.config.Index {
-		r.adopt(&config{c.Configuration, c.Index})
+		r.adopt(&indexedConfig{c.Configuration, c.Index})
 	}
 }
 
 // Stores begins StoreLogs, with at least one entry.
 func (r *Recorded) Stores(logs []Log) (end func(error)) {
-	w := &appending{request: r.handledAppend()}
+	w := &appendCall{request: r.handledAppend()}
 	for i := range logs {
 		r.addEntry(w, &logs[i])
 	}
@@ -173,7 +173,7 @@ func (r *Recorded) Compacts(first, last uint64, install bool) (end func(error)) 
 	return r.deletes(r.beginCompact(first, last, install))
 }
 
-func (r *Recorded) deletes(d *deleting) (end func(error)) {
+func (r *Recorded) deletes(d *deleteCall) (end func(error)) {
 	d.machine.Move(d.running)
 	return func(err error) { r.endDelete(d, err) }
 }
@@ -246,7 +246,7 @@ func (r *Recorded) AppliesLog(log Log, changed bool) (m *sm.Machine, end func())
 	if log.Term == 0 {
 		return nil, func() {}
 	}
-	m = r.opt.Buffer.Born(catalog.FSMApply, catalog.FSMApplyStart, laneFSM, subject(log.Term, log.Index), log.label())
+	m = r.opt.Buffer.Born(catalog.FSMApply, catalog.FSMApplyStart, laneFSM, entrySubject(log.Term, log.Index), log.label())
 	log.describe(m)
 	m.Move(catalog.FSMApplyRunning)
 	return m, func() { m.Move(catalog.FSMApplyDone) }
@@ -266,7 +266,7 @@ const (
 // Captures begins FSM.Snapshot, for a snapshot that is Asked for or over the Threshold. If it fails, raft's log says so.
 func (r *Recorded) Captures(cause SnapshotCause) (end func()) {
 	r.taking, r.due = nil, cause == Threshold
-	m, began := r.takes(""), r.opt.Runtime.Now()
+	m, began := r.snapshotBeingTaken(""), r.opt.Runtime.Now()
 	return func() { m.Attr(catalog.AttrCaptured, int64(r.since(began))) }
 }
 

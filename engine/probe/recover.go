@@ -15,6 +15,6 @@ func (p *Probe) Recovers(members raft.Configuration, term uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.recovering, p.term = true, term
-	p.node.AttrText(catalog.AttrRecovery, config{members, 1}.text())
+	p.node.AttrText(catalog.AttrRecovery, indexedConfig{members, 1}.text())
 	p.node.Attr(catalog.AttrTerm, int64(term))
 }

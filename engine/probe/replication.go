@@ -32,7 +32,7 @@ type replication struct {
 
 	removed bool // the peer was removed, and raft has yet to begin its last try
 
-	progress progress
+	progress peerProgress
 }
 
 // heartbeatPart is the minimum number of heartbeats per HeartbeatTimeout (replication.go,
@@ -43,7 +43,7 @@ const heartbeatPart = 10
 func (p *Probe) replicationBegins(peer string) {
 	r := &replication{peer: peer, term: p.term}
 	r.machine = p.opt.Buffer.Born(catalog.Replication, catalog.ReplicationSequential, p.outLane(peer), p.opt.Node+">"+peer, termLabel(p.term))
-	if c, ok := p.raft.(scheduler); ok {
+	if c, ok := p.raft.(timeoutReader); ok {
 		r.machine.Attr(catalog.AttrHeartbeatEvery, int64(c.ReloadableConfig().HeartbeatTimeout/heartbeatPart))
 	}
 	p.replications = append(p.replications, r)
@@ -222,19 +222,19 @@ func (p *Probe) replicationPauses(r *replication, atOnce bool) {
 		p.replicationDue(r, pause)
 		return
 	}
-	r.due = p.in(pause)
+	r.due = p.timeAfter(pause)
 	r.machine.MoveDue(catalog.ReplicationBackoff, r.due)
 }
 
 // replicationDue records that the next request leaves after a pause.
 func (p *Probe) replicationDue(r *replication, pause time.Duration) {
-	if r.due = p.in(pause); r.due != 0 {
+	if r.due = p.timeAfter(pause); r.due != 0 {
 		r.machine.Attr(catalog.AttrDue, int64(r.due))
 	}
 }
 
-// in returns the time in events after a duration, or zero.
-func (p *Probe) in(d time.Duration) sm.Time {
+// timeAfter returns the time in events after a duration, or zero.
+func (p *Probe) timeAfter(d time.Duration) sm.Time {
 	if p.opt.Clock == nil {
 		return 0
 	}

@@ -93,7 +93,7 @@ func (f *fsm) Restore(r io.ReadCloser) error {
 	return f.restore(w, r)
 }
 
-func (f *fsm) restore(w *restoring, r io.ReadCloser) error {
+func (f *fsm) restore(w *restoreCall, r io.ReadCloser) error {
 	p := f.probe
 	err := p.do(Op{Kind: catalog.Restore.Name(), Bytes: w.bytes, Reads: true, Main: true}, w.machine, catalog.RestoreWriting,
 		func() error { return f.inner.Restore(r) })
@@ -106,26 +106,26 @@ func (f *fsm) restore(w *restoring, r io.ReadCloser) error {
 	return err
 }
 
-// restoring is one Restore call.
-type restoring struct {
+// restoreCall is one Restore call.
+type restoreCall struct {
 	machine *sm.Machine
 	request *Request         // the InstallSnapshot that caused it; nil at the start
 	user    *UserRestore     // or the call of Raft.Restore
 	at      catalog.Position // zero if unknown
 	bytes   int
-	members config
+	members indexedConfig
 }
 
-func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
+func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoreCall {
 	p.settle()
 	p.lockAndObserve()
 	defer p.mu.Unlock()
-	w := &restoring{request: p.handledInstall()}
+	w := &restoreCall{request: p.handledInstall()}
 	var name string
 	if meta != nil {
 		w.at, w.bytes = catalog.Position{Term: meta.Term, Index: meta.Index}, int(snapshotSize(p.sized, meta.Size))
-		name = subject(meta.Term, meta.Index)
-		w.members = config{meta.Configuration, meta.ConfigurationIndex}
+		name = entrySubject(meta.Term, meta.Index)
+		w.members = indexedConfig{meta.Configuration, meta.ConfigurationIndex}
 	}
 	buf := p.opt.Buffer
 	switch {
@@ -148,7 +148,7 @@ func (p *Probe) beginRestore(meta *raft.SnapshotMeta) *restoring {
 	return w
 }
 
-func (p *Probe) endRestore(w *restoring, err error) {
+func (p *Probe) endRestore(w *restoreCall, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.stopped.Load() {

@@ -62,8 +62,8 @@ func (p *Probe) AskedSnapshot(m *sm.Machine) {
 	p.asked = m
 }
 
-// scheduler is the part of *raft.Raft that knows its timeouts.
-type scheduler interface{ ReloadableConfig() raft.ReloadableConfig }
+// timeoutReader is the part of *raft.Raft that knows its timeouts.
+type timeoutReader interface{ ReloadableConfig() raft.ReloadableConfig }
 
 // checksSnapshot is called when raft reads the last index from its store. A running raft does that
 // only every SnapshotInterval, to decide whether it needs a snapshot (snapshot.go, shouldSnapshot).
@@ -71,14 +71,14 @@ type scheduler interface{ ReloadableConfig() raft.ReloadableConfig }
 func (p *Probe) checksSnapshot(last uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if s, ok := p.raft.(scheduler); ok { // not while raft is starting
+	if s, ok := p.raft.(timeoutReader); ok { // not while raft is starting
 		p.due = last-p.covered.Index >= s.ReloadableConfig().SnapshotThreshold
 	}
 }
 
-// takes returns the machine of the snapshot that raft's snapshot goroutine is taking. at is its
+// snapshotBeingTaken returns the machine of the snapshot that raft's snapshot goroutine is taking. at is its
 // last entry, or "". p.mu is held.
-func (p *Probe) takes(at string) *sm.Machine {
+func (p *Probe) snapshotBeingTaken(at string) *sm.Machine {
 	switch {
 	case p.taking != nil:
 	case p.asked != nil && !p.due:
@@ -101,7 +101,7 @@ func (p *Probe) BeginCapture(due sm.Time) (end func()) {
 	if p.stopped.Load() {
 		return func() {}
 	}
-	m, began := p.takes(""), p.opt.Runtime.Now()
+	m, began := p.snapshotBeingTaken(""), p.opt.Runtime.Now()
 	m.Attr(catalog.AttrCaptureDue, int64(due))
 	return func() { m.Attr(catalog.AttrCaptured, int64(p.since(began))) }
 }
@@ -110,7 +110,7 @@ func (p *Probe) BeginCapture(due sm.Time) (end func()) {
 // log. p.mu is held.
 func (p *Probe) tookSnapshot(err error) {
 	if err != nil {
-		if m := p.takes(""); !catalog.Snapshot.Is(m.State(), sm.Final) {
+		if m := p.snapshotBeingTaken(""); !catalog.Snapshot.Is(m.State(), sm.Final) {
 			m.Fail(catalog.SnapshotFailed, sm.CodeError, err.Error())
 		}
 	}
@@ -137,7 +137,7 @@ func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configurati
 	p.settle()
 	p.lockAndObserve()
 	defer p.mu.Unlock()
-	buf, at := p.opt.Buffer, subject(term, index)
+	buf, at := p.opt.Buffer, entrySubject(term, index)
 	switch r := p.handledInstall(); {
 	case r != nil && caller != tap.TakeSnapshot:
 		m, install = buf.BornOf(r.born(), catalog.Writes, catalog.Snapshot, catalog.SnapshotStart, laneMain, at, r.sentBy()), true
@@ -149,7 +149,7 @@ func (p *Probe) beginSnapshot(index, term uint64, configuration raft.Configurati
 		p.taking = p.bornSnapshot(catalog.WhyRecovery, at)
 		m = p.taking
 	default:
-		m = p.takes(at)
+		m = p.snapshotBeingTaken(at)
 	}
 	m.Attr(catalog.AttrIndex, int64(index))
 	m.Attr(catalog.AttrTerm, int64(term))
@@ -245,7 +245,7 @@ func (p *Probe) cover(index, term uint64) {
 		p.mayEndAt(index)
 	}
 	p.covered = catalog.Position{Term: term, Index: index}
-	p.node.AttrText(catalog.AttrSnapshot, subject(term, index))
+	p.node.AttrText(catalog.AttrSnapshot, entrySubject(term, index))
 	if p.opt.OnSnapshot != nil {
 		p.opt.OnSnapshot(index)
 	}

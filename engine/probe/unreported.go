@@ -4,7 +4,7 @@ package probe
 // disk, so they record what the operation changed there. Raft's memory, like its configuration,
 // stays as it was, and the crash abandons the operation's machine.
 
-func (p *Probe) unreportedAppend(w *appending) func() {
+func (p *Probe) unreportedAppend(w *appendCall) func() {
 	return func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -15,7 +15,7 @@ func (p *Probe) unreportedAppend(w *appending) func() {
 	}
 }
 
-func (p *Probe) unreportedDelete(d *deleting) func() {
+func (p *Probe) unreportedDelete(d *deleteCall) func() {
 	return func() {
 		p.lockAndObserve()
 		defer p.mu.Unlock()

@@ -30,7 +30,7 @@ func (p *Probe) LoadedUntracked() {
 	p.showUntracked()
 	for _, log := range p.opt.Untracked.Configs {
 		if p.opt.Untracked.Has(log.Index) && log.Index > p.config.Index { // otherwise a snapshot has a newer one
-			p.found(configOf(log))
+			p.adoptFoundConfig(configOf(log))
 		}
 		if log.Index > p.opt.Untracked.Last { // it is truncated, so raft finds older ones that we do not know
 			p.readsMembers = true

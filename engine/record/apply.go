@@ -16,28 +16,28 @@ const (
 	proposedBytesMax = 64 << 20
 )
 
-// proposals are the calls of Apply that have no entry yet. The zero value is empty.
-type proposals struct {
-	waiting map[*byte]proposed // by the first byte of their data
+// pendingProposals has the calls of Apply that have no entry yet. The zero value is empty.
+type pendingProposals struct {
+	waiting map[*byte]pendingProposal // by the first byte of their data
 	bytes   int
 }
 
-type proposed struct {
+type pendingProposal struct {
 	op   calls.Op
 	size int
 }
 
 // add forgets all others if there is no room. Their entries then count as writes of their own.
-func (p *proposals) add(data []byte, op calls.Op) {
+func (p *pendingProposals) add(data []byte, op calls.Op) {
 	if p.waiting == nil || len(p.waiting) >= proposalsMax || p.bytes >= proposedBytesMax {
-		*p = proposals{waiting: map[*byte]proposed{}}
+		*p = pendingProposals{waiting: map[*byte]pendingProposal{}}
 	}
-	p.waiting[&data[0]] = proposed{op, len(data)}
+	p.waiting[&data[0]] = pendingProposal{op, len(data)}
 	p.bytes += len(data)
 }
 
 // take removes a proposal, and returns it or zero.
-func (p *proposals) take(data *byte) calls.Op {
+func (p *pendingProposals) take(data *byte) calls.Op {
 	found := p.waiting[data]
 	delete(p.waiting, data)
 	p.bytes -= found.size
@@ -112,7 +112,7 @@ func (l *life) claimProposals(logs []*raft.Log, entries []calls.Entry) {
 	}
 	for i := 0; i < len(logs) && len(l.proposals.waiting) > 0; i++ {
 		if data := logs[i].Data; len(data) > 0 && l.state.Role == calls.Leader {
-			if op := l.proposals.take(&data[0]); l.has(op) {
+			if op := l.proposals.take(&data[0]); l.beganInStretch(op) {
 				entries[i].Proposal = op
 			}
 		}
@@ -143,7 +143,7 @@ func (p *proposal) Error() error {
 	if err != nil && l.proposals.waiting[p.data].op == p.op {
 		l.proposals.take(p.data)
 	}
-	if l.has(p.op) {
+	if l.beganInStretch(p.op) {
 		addClient(l, calls.Done{Op: p.op, Err: failure})
 	}
 	return err

@@ -13,8 +13,8 @@ const (
 	batchBytes = 64 << 10 // without its head
 )
 
-// batches is the part of a life that encodes records.
-type batches struct {
+// batchState is the part of a life that encodes records.
+type batchState struct {
 	recording  bool // a batch is open: the life is on, and sampling wants this time
 	encoder    calls.Encoder
 	full       int  // the length at which the batch is cut
@@ -56,12 +56,12 @@ func (l *life) newOp() calls.Op {
 	return l.lastOp
 }
 
-// has reports whether an operation began in this stretch. Only then is its end recorded.
-func (l *life) has(op calls.Op) bool { return l.recording && op > l.earlierOp }
+// beganInStretch reports whether an operation began in this stretch. Only then is its end recorded.
+func (l *life) beganInStretch(op calls.Op) bool { return l.recording && op > l.earlierOp }
 
 // done records the end of an operation. failure is from errorText.
 func (l *life) done(op calls.Op, size int64, failure string) {
-	if l.has(op) {
+	if l.beganInStretch(op) {
 		l.unfinished--
 		add(l, calls.Done{Op: op, Size: size, Err: failure})
 	}

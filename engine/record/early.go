@@ -6,8 +6,8 @@ import "github.com/hashicorp/raft"
 // then. Otherwise the recorder would use up a fault that a store only has once.
 type owedErrors struct{ term, lastIndex, lastEntry, snapshots error }
 
-// pay returns an owed error, and forgets it.
-func pay(owed *error) error {
+// takeOwedError returns an owed error, and forgets it.
+func takeOwedError(owed *error) error {
 	err := *owed
 	*owed = nil
 	return err

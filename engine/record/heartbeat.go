@@ -8,9 +8,9 @@ import (
 	"raftscope/engine/record/calls"
 )
 
-// heartbeat is a request that raft handles on a goroutine of the transport, at the same time as others. A life reuses them.
-type heartbeat struct {
-	exchange
+// heartbeatRequest is a request that raft handles on a goroutine of the transport, at the same time as others. A life reuses them.
+type heartbeatRequest struct {
+	pendingRequest
 	inUse   bool
 	term    uint64 // zero once it has made raft store that term
 	sender  calls.ServerID
@@ -27,7 +27,7 @@ func (l *life) handleHeartbeat(rpc raft.RPC, handle func(raft.RPC)) {
 	h := l.freeHeartbeat()
 	h.sender = l.senderOf(rpc.Command, h.sender)
 	l.lock()
-	h.exchange, h.term = l.beginRequest(request), request.Term
+	h.pendingRequest, h.term = l.beginRequest(request), request.Term
 	addRoutine(l, calls.Receive{Op: h.op, From: h.sender, Request: request, Fast: true})
 	l.unlock()
 
@@ -43,29 +43,29 @@ func (l *life) handleHeartbeat(rpc raft.RPC, handle func(raft.RPC)) {
 	}
 }
 
-func (l *life) freeHeartbeat() *heartbeat {
+func (l *life) freeHeartbeat() *heartbeatRequest {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	i := slices.IndexFunc(l.heartbeats, func(h *heartbeat) bool { return !h.inUse })
+	i := slices.IndexFunc(l.heartbeats, func(h *heartbeatRequest) bool { return !h.inUse })
 	if i < 0 {
-		i, l.heartbeats = len(l.heartbeats), append(l.heartbeats, &heartbeat{answers: make(chan raft.RPCResponse, 1)})
+		i, l.heartbeats = len(l.heartbeats), append(l.heartbeats, &heartbeatRequest{answers: make(chan raft.RPCResponse, 1)})
 	}
 	l.heartbeats[i].inUse = true
 	return l.heartbeats[i]
 }
 
-func (l *life) endHeartbeat(h *heartbeat, answer calls.Answer) {
+func (l *life) endHeartbeat(h *heartbeatRequest, answer calls.Answer) {
 	l.lock()
 	defer l.unlock()
-	l.endRequest(h.exchange, answer)
-	h.exchange, h.inUse = exchange{}, false
+	l.endRequest(h.pendingRequest, answer)
+	h.pendingRequest, h.inUse = pendingRequest{}, false
 }
 
 // heartbeatOf returns the heartbeat that makes raft store a term, or zero. Raft stores the heartbeat's own term (raft.go,
 // appendEntries). Two heartbeats with the same term come from the same leader, so it does not matter which one it is.
 func (l *life) heartbeatOf(term uint64) calls.Op {
 	for _, h := range l.heartbeats {
-		if l.has(h.op) && h.term == term {
+		if l.beganInStretch(h.op) && h.term == term {
 			h.term = 0
 			return h.op
 		}

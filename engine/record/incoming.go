@@ -7,11 +7,11 @@ import (
 	"raftscope/engine/record/calls"
 )
 
-// incoming is the request that is offered to raft's main goroutine, or that it handles. There is only one at a time, see
+// incomingRequest is the request that is offered to raft's main goroutine, or that it handles. There is only one at a time, see
 // tap.Arrivals. So while raft is busy, the next request counts as received only when raft has answered.
-type incoming struct {
+type incomingRequest struct {
 	life *life
-	exchange
+	pendingRequest
 	pending bool      // raft has not taken it, as far as the life knows
 	raises  bool      // if the commit index rises while it is pending, raft has taken it
 	last    *raft.Log // the last of its entries
@@ -36,38 +36,38 @@ func (l *life) received(rpc raft.RPC) tap.Request {
 		in.last = rpc.Command.(*raft.AppendEntriesRequest).Entries[request.Entries-1]
 		l.sample(request.Position.Index+1, request.Position.Index+uint64(request.Entries))
 	}
-	in.exchange, in.pending, in.raises, in.unseen = l.beginRequest(request), true, request.Commit > 0 && !in.unseen, false
+	in.pendingRequest, in.pending, in.raises, in.unseen = l.beginRequest(request), true, request.Commit > 0 && !in.unseen, false
 	l.busy.Store(true)
 	addRoutine(l, calls.Receive{Op: in.op, From: in.sender, Request: request})
 	return in
 }
 
 // Processing implements tap.Request.
-func (in *incoming) Processing() {
+func (in *incomingRequest) Processing() {
 	in.life.lock()
 	defer in.life.unlock()
 	in.taken()
 }
 
 // Answered implements tap.Request.
-func (in *incoming) Answered(response any, err error) {
+func (in *incomingRequest) Answered(response any, err error) {
 	l, answer := in.life, in.life.answerOf(response, err)
 	l.lock()
 	defer l.unlock()
-	l.endRequest(in.exchange, answer)
-	in.exchange, in.pending, in.last = exchange{}, false, nil
+	l.endRequest(in.pendingRequest, answer)
+	in.pendingRequest, in.pending, in.last = pendingRequest{}, false, nil
 	l.busy.Store(false)
 }
 
-func (in *incoming) taken() {
-	if in.pending && in.life.has(in.op) {
+func (in *incomingRequest) taken() {
+	if in.pending && in.life.beganInStretch(in.op) {
 		addRoutine(in.life, calls.Take{Op: in.op})
 	}
 	in.pending = false
 }
 
 // commits is called before a higher commit index is recorded, on any goroutine. Only a leader commits without a request.
-func (in *incoming) commits() {
+func (in *incomingRequest) commits() {
 	if in.raises && in.life.state.Role != calls.Leader {
 		in.taken()
 	}

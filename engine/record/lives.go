@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 )
 
-// lives are the running servers of a Recorder.
-type lives struct {
+// lifeList has the running servers of a Recorder.
+type lifeList struct {
 	running atomic.Pointer[[]*life] // replaced, never changed: Apply reads it without a lock
 	newest  atomic.Pointer[life]    // only in a test; it may have ended
 
@@ -59,16 +59,16 @@ func (r *Recorder) keepOn() (release func()) {
 }
 
 // change calls set, and then switches all lives accordingly.
-func (s *lives) change(set func()) {
+func (s *lifeList) change(set func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	set()
 	for _, l := range s.all() {
-		l.turn(s.on())
+		l.setOn(s.on())
 	}
 }
 
-func (s *lives) on() bool { return !s.off || s.downloads > 0 }
+func (s *lifeList) on() bool { return !s.off || s.downloads > 0 }
 
 // flush gives the spool all that is recorded so far.
 func (r *Recorder) flush() {
@@ -77,7 +77,7 @@ func (r *Recorder) flush() {
 	}
 }
 
-func (s *lives) all() []*life {
+func (s *lifeList) all() []*life {
 	if p := s.running.Load(); p != nil {
 		return *p
 	}
@@ -85,7 +85,7 @@ func (s *lives) all() []*life {
 }
 
 // add begins to record a life. It first ends those whose raft has shut down, because one may be the same server.
-func (s *lives) add(l *life) {
+func (s *lifeList) add(l *life) {
 	for _, old := range s.all() {
 		if old.stopping.Load() {
 			old.end()
@@ -96,7 +96,7 @@ func (s *lives) add(l *life) {
 	if s.closed {
 		return
 	}
-	l.turn(s.on())
+	l.setOn(s.on())
 	if l.server.InTest {
 		l.recordClock()
 		s.newest.Store(l)
@@ -105,7 +105,7 @@ func (s *lives) add(l *life) {
 	s.running.Store(&running)
 }
 
-func (s *lives) remove(l *life) {
+func (s *lifeList) remove(l *life) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	running := slices.DeleteFunc(slices.Clone(s.all()), func(x *life) bool { return x == l })
@@ -113,7 +113,7 @@ func (s *lives) remove(l *life) {
 }
 
 // close ends the recording of all lives. Afterwards, nothing uses the spool.
-func (s *lives) close() {
+func (s *lifeList) close() {
 	s.mu.Lock()
 	s.closed = true
 	s.mu.Unlock()
@@ -122,7 +122,7 @@ func (s *lives) close() {
 	}
 }
 
-func (s *lives) isClosed() bool {
+func (s *lifeList) isClosed() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.closed

@@ -21,7 +21,7 @@ const (
 // Raft before v1.5.0 only requires hclog v0.9.1, which lacks these two.
 const missingKey = "EXTRA_VALUE_AT_END" // hclog.MissingKey
 
-type leveled interface {
+type levelLogger interface {
 	Log(level hclog.Level, msg string, args ...any)
 }
 
@@ -41,16 +41,16 @@ func (l *life) wrapLogger(inner hclog.Logger, implied []any) hclog.Logger {
 // Log implements hclog.Logger.
 func (g *logger) Log(level hclog.Level, msg string, args ...any) {
 	g.record(level, msg, args)
-	call := site{method: "Logger.Log"}
+	call := appCall{method: "Logger.Log"}
 	defer g.life.watch(&call)
-	g.Logger.(leveled).Log(level, msg, args...)
+	g.Logger.(levelLogger).Log(level, msg, args...)
 	call.returned = true
 }
 
 // Debug implements hclog.Logger.
 func (g *logger) Debug(msg string, args ...any) {
 	g.record(hclog.Debug, msg, args)
-	call := site{method: "Logger.Debug"}
+	call := appCall{method: "Logger.Debug"}
 	defer g.life.watch(&call)
 	g.Logger.Debug(msg, args...)
 	call.returned = true
@@ -59,7 +59,7 @@ func (g *logger) Debug(msg string, args ...any) {
 // Info implements hclog.Logger.
 func (g *logger) Info(msg string, args ...any) {
 	g.record(hclog.Info, msg, args)
-	call := site{method: "Logger.Info"}
+	call := appCall{method: "Logger.Info"}
 	defer g.life.watch(&call)
 	g.Logger.Info(msg, args...)
 	call.returned = true
@@ -68,7 +68,7 @@ func (g *logger) Info(msg string, args ...any) {
 // Warn implements hclog.Logger.
 func (g *logger) Warn(msg string, args ...any) {
 	g.record(hclog.Warn, msg, args)
-	call := site{method: "Logger.Warn"}
+	call := appCall{method: "Logger.Warn"}
 	defer g.life.watch(&call)
 	g.Logger.Warn(msg, args...)
 	call.returned = true
@@ -77,7 +77,7 @@ func (g *logger) Warn(msg string, args ...any) {
 // Error implements hclog.Logger.
 func (g *logger) Error(msg string, args ...any) {
 	g.record(hclog.Error, msg, args)
-	call := site{method: "Logger.Error"}
+	call := appCall{method: "Logger.Error"}
 	defer g.life.watch(&call)
 	g.Logger.Error(msg, args...)
 	call.returned = true

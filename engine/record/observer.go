@@ -17,7 +17,7 @@ func (l *life) attach(r *raft.Raft) {
 	l.attached.Do(func() {
 		l.raft.Store(r)
 		if l.server.InTest {
-			plug.Connect(r, witness{l})
+			plug.Connect(r, testWitness{l})
 		}
 		// Raft calls a filter synchronously. A channel would lose the order.
 		r.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {

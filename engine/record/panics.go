@@ -19,8 +19,8 @@ const panicDelayMax = time.Second
 // raftItself is the method of a panic in raft's own code.
 const raftItself = "raft"
 
-// site is a call of the application's code.
-type site struct {
+// appCall is a call of the application's code.
+type appCall struct {
 	method      string
 	first, last uint64 // its entries, or zero
 	returned    bool
@@ -31,7 +31,7 @@ func (l *life) guard(method string, call func()) { l.guardEntries(method, 0, 0, 
 
 // guardEntries makes a call. See watch.
 func (l *life) guardEntries(method string, first, last uint64, call func()) {
-	s := site{method: method, first: first, last: last}
+	s := appCall{method: method, first: first, last: last}
 	defer l.watch(&s)
 	call()
 	s.returned = true
@@ -39,7 +39,7 @@ func (l *life) guardEntries(method string, first, last uint64, call func()) {
 
 // watch is deferred before a call, and records its panic. Only a test recovers that, to read its value. The frames that raised it
 // are still on the stack when it continues.
-func (l *life) watch(s *site) {
+func (l *life) watch(s *appCall) {
 	if s.returned || !plug.Panicking() || l.hasPanicked.Load() {
 		return
 	}
@@ -54,7 +54,7 @@ func (l *life) watch(s *site) {
 }
 
 // panicked records the first panic of a life. The process is about to end, so all its recorders write their files.
-func (l *life) panicked(s site, value any) {
+func (l *life) panicked(s appCall, value any) {
 	record := calls.Panic{Method: s.method, First: s.first, Last: s.last}
 	if l.server.InTest {
 		record.Text = l.wholeOrLength(fmt.Sprint(value))

@@ -16,8 +16,8 @@ const (
 	keepAfterError    = 10 * time.Millisecond
 )
 
-// sampling is the part of a life that knows why it must keep recording.
-type sampling struct {
+// samplingState is the part of a life that knows why it must keep recording.
+type samplingState struct {
 	keepUntil time.Duration
 	inFlight  int // requests that sampling wants, and that have no answer yet
 }
@@ -58,8 +58,8 @@ func (l *life) wants(r calls.Request) bool {
 }
 
 // beginRequest numbers a request that is sent or received.
-func (l *life) beginRequest(r calls.Request) exchange {
-	x := exchange{wanted: l.wants(r), routine: r.RPC == calls.AppendEntries && r.Entries == 0}
+func (l *life) beginRequest(r calls.Request) pendingRequest {
+	x := pendingRequest{wanted: l.wants(r), routine: r.RPC == calls.AppendEntries && r.Entries == 0}
 	if x.wanted {
 		l.inFlight++
 		l.keep(0)

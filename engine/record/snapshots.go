@@ -12,8 +12,8 @@ import (
 	"raftscope/engine/record/calls"
 )
 
-// snapshots is the part of a life that knows which snapshots raft writes and restores.
-type snapshots struct {
+// snapshotTracker is the part of a life that knows which snapshots raft writes and restores.
+type snapshotTracker struct {
 	due       bool    // the next snapshot that raft takes is for its threshold
 	writing   []*sink // at most one for the main goroutine, and one for the snapshot goroutine
 	opened    calls.Restore
@@ -65,7 +65,7 @@ func (f fsmSnapshot) Persist(to raft.SnapshotSink) error {
 // List implements raft.SnapshotStore. It is the last thing that NewRaft asks for before it searches the log.
 func (s *snapshotStore) List() (all []*raft.SnapshotMeta, err error) {
 	if s.life.owed.snapshots != nil {
-		return nil, pay(&s.life.owed.snapshots)
+		return nil, takeOwedError(&s.life.owed.snapshots)
 	}
 
 	if tap.CalledBy(tap.NewRaft) != "" {

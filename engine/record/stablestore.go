@@ -30,7 +30,7 @@ func (l *life) wrapStable(inner raft.StableStore) raft.StableStore {
 // GetUint64 implements raft.StableStore.
 func (s *stableStore) GetUint64(key []byte) (value uint64, err error) {
 	if s.life.owed.term != nil {
-		return 0, pay(&s.life.owed.term)
+		return 0, takeOwedError(&s.life.owed.term)
 	}
 
 	s.life.guard("StableStore.GetUint64", func() { value, err = s.StableStore.GetUint64(key) })

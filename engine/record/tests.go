@@ -15,22 +15,22 @@ import (
 // testBatchTime replaces batchTime. A test can be shorter than that, and a timeout or os.Exit ends it without notice.
 const testBatchTime = 10 * time.Millisecond
 
-// inTest is the part of a life that only a test uses.
-type inTest struct {
+// testState is the part of a life that only a test uses.
+type testState struct {
 	queued map[*raft.Log]calls.Op // the calls of ApplyLog whose entries are not stored yet
 }
 
-// witness is a life as a plug.Witness.
-type witness struct{ *life }
+// testWitness is a life as a plug.Witness.
+type testWitness struct{ *life }
 
 // WantsPanic implements plug.Witness.
-func (w witness) WantsPanic() bool { return !w.hasPanicked.Load() }
+func (w testWitness) WantsPanic() bool { return !w.hasPanicked.Load() }
 
 // Panicked implements plug.Witness.
-func (w witness) Panicked(value any) { w.panicked(site{method: raftItself}, value) }
+func (w testWitness) Panicked(value any) { w.panicked(appCall{method: raftItself}, value) }
 
 // Propose implements plug.Witness. Unlike Recorder.Apply, it also sees the answers that nobody waits for.
-func (w witness) Propose(entry any) plug.Answer {
+func (w testWitness) Propose(entry any) plug.Answer {
 	log := entry.(*raft.Log)
 	op := w.enqueue(log)
 	if op == 0 {
@@ -46,7 +46,7 @@ func (w witness) Propose(entry any) plug.Answer {
 		w.lock()
 		defer w.unlock()
 		delete(w.queued, log)
-		if w.has(op) {
+		if w.beganInStretch(op) {
 			addClient(w.life, calls.Done{Op: op, Err: failure})
 		}
 	}

@@ -11,14 +11,14 @@ import (
 // slowPause is the least time between two reports of a slow write. On a slow disk, all writes are slow.
 const slowPause = time.Second
 
-// writes are the commands that are stored, but not applied yet. Commands that were stored together share a place.
-type writes struct {
-	ring       [256]write
+// pendingWrites are the commands that are stored, but not applied yet. Commands that were stored together share a place.
+type pendingWrites struct {
+	ring       [256]pendingWrite
 	first, n   int
 	quietUntil time.Duration
 }
 
-type write struct {
+type pendingWrite struct {
 	index uint64        // of the last command
 	since time.Duration // when raft began to store it
 }
@@ -29,23 +29,23 @@ type slowWrite struct {
 	age   time.Duration
 }
 
-func (w *writes) at(i int) *write { return &w.ring[(w.first+i)%len(w.ring)] }
+func (w *pendingWrites) at(i int) *pendingWrite { return &w.ring[(w.first+i)%len(w.ring)] }
 
 // push adds a write. If the ring is full, it replaces the newest: the older ones are overdue first.
-func (w *writes) push(x write) {
+func (w *pendingWrites) push(x pendingWrite) {
 	w.n = min(w.n+1, len(w.ring))
 	*w.at(w.n - 1) = x
 }
 
-func (w *writes) forget() { w.n = 0 }
+func (w *pendingWrites) forget() { w.n = 0 }
 
-func (w *writes) forgetUpTo(index uint64) {
+func (w *pendingWrites) forgetUpTo(index uint64) {
 	for w.n > 0 && w.at(0).index <= index {
 		w.first, w.n = (w.first+1)%len(w.ring), w.n-1
 	}
 }
 
-func (w *writes) forgetFrom(index uint64) {
+func (w *pendingWrites) forgetFrom(index uint64) {
 	for w.n > 0 && w.at(w.n-1).index >= index {
 		w.n--
 	}
@@ -58,7 +58,7 @@ func (l *life) watchWrites(entries []calls.Entry) {
 	}
 	for i := len(entries) - 1; i >= 0; i-- {
 		if entries[i].Type == calls.CommandEntry {
-			l.writes.push(write{entries[i].Index, l.now})
+			l.writes.push(pendingWrite{entries[i].Index, l.now})
 			return
 		}
 	}

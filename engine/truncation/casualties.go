@@ -67,7 +67,7 @@ func (p Plan) loses(v replay.View, entry *replay.Machine) bool {
 	keeps := func(node string) bool {
 		has, _ := facts.TermAt(v, node, index)
 		if slices.Contains(p.takeover.Crashed, node) {
-			return has == term && facts.Stored(v, node) >= index
+			return has == term && facts.LastStored(v, node) >= index
 		}
 		return has == term || facts.IsOpen(v.Newest(catalog.AppendFollower, node)) // it may have the entry in its queue
 	}

@@ -11,8 +11,8 @@ import (
 	"raftscope/replay/resolve"
 )
 
-// Cluster is the state of a cluster for which a plan is made.
-type Cluster struct {
+// ClusterState is the state of a cluster for which a plan is made.
+type ClusterState struct {
 	View     replay.View
 	Nodes    []string // all of them, members or not
 	IsCut    func(from, to string) bool
@@ -28,10 +28,10 @@ type Cluster struct {
 var ErrPending = human.Advise(errors.New("another truncation is in progress"), "Let it finish first")
 
 // ClusterAt returns the cluster as the events show it.
-func ClusterAt(v replay.View) Cluster {
+func ClusterAt(v replay.View) ClusterState {
 	earlier, _ := new(Tracker).At(v)
 
-	return Cluster{
+	return ClusterState{
 		View:     v,
 		Nodes:    v.Roster(),
 		IsCut:    v.IsCut,
@@ -44,7 +44,7 @@ func ClusterAt(v replay.View) Cluster {
 }
 
 // hasOwnStore reports whether the cluster's app has its own log store.
-func (c Cluster) hasOwnStore() bool {
+func (c ClusterState) hasOwnStore() bool {
 	name := facts.OptionsOf(c.View).App
 	if name == "" {
 		return false

@@ -171,8 +171,8 @@ func (p Progress) awaitedAfterOK() (next cond.Cond) {
 	return next
 }
 
-// milestones is the situation of such a truncation. It leaves out all messages and most nodes, so its steps are few.
-type milestones struct {
+// forgetMilestones is the situation of such a truncation. It leaves out all messages and most nodes, so its steps are few.
+type forgetMilestones struct {
 	stage  Stage
 	fate   string
 	healer Healer
@@ -186,13 +186,13 @@ type milestones struct {
 	running      int // nodes
 }
 
-func (in Injection) milestones(v replay.View) milestones {
+func (in Injection) milestones(v replay.View) forgetMilestones {
 	lacks := func(node string) bool {
 		return !in.isOn(v, node) || facts.IsIn(v.Entry(node, in.Term, in.Index), catalog.Created)
 	}
 
 	p := in.outline(v)
-	m := milestones{
+	m := forgetMilestones{
 		stage: p.Stage, fate: p.Fate, healer: p.Healer,
 		onLeader:     !lacks(in.Node),
 		onForgetters: !slices.ContainsFunc(in.Forgetters, lacks),
@@ -212,7 +212,7 @@ func (in Injection) milestones(v replay.View) milestones {
 // newestVote returns the newest vote that a node has granted, or 0. A pre-vote does not count.
 func newestVote(v replay.View, node string) sm.ID {
 	for vote := range v.Recent(catalog.Vote, node, keyframe.RareKept) {
-		if facts.IsIn(vote, catalog.Done) && facts.Is(facts.CauseAs(v, vote, catalog.ArrivesAs), catalog.VoteRPC) {
+		if facts.IsIn(vote, catalog.Done) && facts.IsKind(facts.CauseAs(v, vote, catalog.ArrivesAs), catalog.VoteRPC) {
 			return vote.ID()
 		}
 	}
@@ -227,5 +227,5 @@ func (in Injection) hasCampaign(v replay.View) bool {
 
 // isOwnRemoval reports whether an operation removes the entry from the goal's node.
 func (in Injection) isOwnRemoval(v replay.View, op replay.MachineView) bool {
-	return facts.Is(op, catalog.Truncate) && op.Node() == in.Node && in.isOn(v, in.Node)
+	return facts.IsKind(op, catalog.Truncate) && op.Node() == in.Node && in.isOn(v, in.Node)
 }

@@ -194,7 +194,7 @@ func TestStepsThroughTheLossOfAnAcknowledgedWrite(t *testing.T) {
 			t.Logf("%v %s: %s. Next: %s", v.Now(), p.Subject(), p.Words(p.Stage), p.NextStep(v))
 
 			vote := v.Newest(catalog.Vote, p.Forgetters[0])
-			isReal := vote.Known() && facts.Is(facts.CauseAs(v, vote, catalog.ArrivesAs), catalog.VoteRPC)
+			isReal := vote.Known() && facts.IsKind(facts.CauseAs(v, vote, catalog.ArrivesAs), catalog.VoteRPC)
 			sawVote = sawVote || isReal && facts.IsIn(vote, catalog.Done) && vote.Since() == v.Now()
 			sawRemoval = sawRemoval || facts.IsOpen(v.Newest(catalog.Truncate, "n1"))
 		}

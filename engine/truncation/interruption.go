@@ -128,7 +128,7 @@ func (in Injection) isUnreplaced(v replay.View, node string) bool {
 // isReplaced reports whether a node has stored entries or a snapshot after a removal.
 func isReplaced(v replay.View, removal replay.MachineView) bool {
 	first, _, _ := removal.Range()
-	if facts.Stored(v, removal.Node()) >= first {
+	if facts.LastStored(v, removal.Node()) >= first {
 		return true
 	}
 

@@ -91,7 +91,7 @@ func (c *cluster) isStoppedBy(k interruption, from replay.View) {
 	if got != k.want {
 		c.Errorf("got %+v, want %+v", got, k.want)
 	}
-	if !p.IsFinished(from, v) || p.IsFinished(from, facts.At(v, hit-1)) {
+	if !p.IsFinished(from, v) || p.IsFinished(from, facts.ViewAt(v, hit-1)) {
 		c.Error("a replay stops elsewhere")
 	}
 }

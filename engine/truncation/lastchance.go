@@ -16,8 +16,8 @@ var (
 	errWasPending  = errors.New("another truncation was in progress at its last step at risk")
 )
 
-// Chance is a moment at which an entry can be lost, and how.
-type Chance struct {
+// LossChance is a moment at which an entry can be lost, and how.
+type LossChance struct {
 	At      replay.View
 	Command grammar.Truncate
 	Plan    Plan
@@ -34,7 +34,7 @@ type Chance struct {
 //
 // Without such a step, it is the last one with any plan. Without that, the error is the planner's at the last step at which the
 // entry was at risk. In a long run, LastChance reads that part from the disk.
-func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chance, error) {
+func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (LossChance, error) {
 	first := facts.FirstCopy(v, entry) // a follower's copy may not exist yet
 	from, to := facts.RiskSpan(v, entry)
 	if commit, ok := v.Decided(replay.Outcome{Entry: entry, Fate: replay.FateCommitted}); ok {
@@ -42,20 +42,20 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 	}
 	loaded, err := window.LoadBetween(ctx, v, from-1, min(to, from+window.LifetimeMax))
 	if err != nil {
-		return Chance{}, err
+		return LossChance{}, err
 	}
 
 	t := loaded.Timeline()
 	entry = t.Machine(first.ID())
 	if entry == nil {
-		return Chance{}, window.ErrStale
+		return LossChance{}, window.ErrStale
 	}
 	if point, _ := facts.PointOfNoReturn(loaded, entry); point.Timeline() != nil {
 		to = min(to, point.Events())
 	}
 
 	var refusal error
-	var fallback *Chance
+	var fallback *LossChance
 	cmd := grammar.Truncate{Machine: entry.Ref(), NoWait: true, AtOnce: true} // a wait would lead to the later steps again
 	tries := 0
 	for step, ok := t.NextVisible(to, -1); ok && step >= from && tries < triesMax; step, ok = t.NextVisible(step, -1) {
@@ -72,9 +72,9 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 		case err != nil:
 			refusal = cmp.Or(refusal, err)
 		case plan.OnlyCutsLeader():
-			return Chance{then, cmd, plan}, nil
+			return LossChance{then, cmd, plan}, nil
 		case fallback == nil:
-			fallback = &Chance{then, cmd, plan}
+			fallback = &LossChance{then, cmd, plan}
 		}
 		tries++
 	}
@@ -82,7 +82,7 @@ func LastChance(ctx context.Context, v replay.View, entry *replay.Machine) (Chan
 	if fallback != nil {
 		return *fallback, nil
 	}
-	return Chance{}, cmp.Or(refusal, errNeverAtRisk)
+	return LossChance{}, cmp.Or(refusal, errNeverAtRisk)
 }
 
 // triesMax bounds the plans of LastChance. A voter can have been down for thousands of steps.

@@ -10,9 +10,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Loss has the requests that are lost with the entry of a truncation. Their fates decide that, so no node needs to have removed
+// LostRequests has the requests that are lost with the entry of a truncation. Their fates decide that, so no node needs to have removed
 // them. It is zero if a long run has forgotten some, because a part would be taken for all.
-type Loss struct {
+type LostRequests struct {
 	Labels []string // in the order of their entries
 	ToldOK int      // how many had succeeded, which takes a bug, or nodes that forget
 }
@@ -39,9 +39,9 @@ func isGone(fate string) bool { return replay.Outcome{Fate: fate}.IsGone() }
 
 // lossOf returns the requests of some entries of the goal's term. It adds those of other terms that a disk operation has
 // removed. That may be the zero view.
-func (p *Progress) lossOf(v replay.View, entries catalog.Range, removal replay.MachineView) (loss Loss) {
+func (p *Progress) lossOf(v replay.View, entries catalog.Range, removal replay.MachineView) (loss LostRequests) {
 	if !p.remembersAll(v, entries, removal) {
-		return Loss{}
+		return LostRequests{}
 	}
 
 	var older, own, newer []replay.MachineView

@@ -14,7 +14,7 @@ import (
 // This file says in words why an entry cannot be truncated. The cluster refuses with these words, and the cockpit's menu shows them.
 
 // obstacleError returns the refusal to truncate the entry at an index.
-func obstacleError(o *facts.Obstacle, index uint64) error {
+func obstacleError(o *facts.TakeoverObstacle, index uint64) error {
 	switch o.Kind {
 	case facts.ElectorUnable:
 		return fmt.Errorf("a new leader needs %s, but %w", human.Pick(len(o.Nodes), "another vote", "more votes"), unable(o.Nodes...))
@@ -25,7 +25,7 @@ func obstacleError(o *facts.Obstacle, index uint64) error {
 }
 
 // obstacleText words an obstacle that the user cannot remove.
-func obstacleText(o *facts.Obstacle, index uint64) string {
+func obstacleText(o *facts.TakeoverObstacle, index uint64) string {
 	switch o.Kind {
 	case facts.EntryCommitted:
 		if o.Safety.Risk == facts.AtRisk {
@@ -53,7 +53,7 @@ func obstacleText(o *facts.Obstacle, index uint64) string {
 }
 
 // obstacleBlockers continues a sentence about an entry. It is empty if the disks do not protect that, as after a wipe.
-func obstacleBlockers(s facts.Safety) string {
+func obstacleBlockers(s facts.EntrySafety) string {
 	if s.Risk != facts.Safe || len(s.Blockers) == 0 {
 		return ""
 	}
@@ -66,7 +66,7 @@ func obstacleBlockers(s facts.Safety) string {
 }
 
 // unable returns the error for nodes that a plan needs. It advises the line that makes them all able again.
-func unable(nodes ...facts.Unable) error {
+func unable(nodes ...facts.UnavailableNode) error {
 	var faults []string
 	var ends []grammar.Command
 	for _, n := range nodes {

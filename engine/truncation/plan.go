@@ -34,7 +34,7 @@ type Plan struct {
 	Rest       func(replay.View) (Plan, error)
 	Later      []grammar.Command // what Rest is expected to begin with; may be empty
 
-	forgetting forgetting // its way is empty unless the plan loses an acknowledged write
+	forgetting forgetRoles // its way is empty unless the plan loses an acknowledged write
 
 	injects   bool           // it does not wait for its goal
 	endsHolds bool           // of the user
@@ -82,7 +82,7 @@ func (p Plan) shorter(other Plan) bool {
 }
 
 // PlanFor plans how to carry out a command. The error says why there is no plan.
-func PlanFor(c Cluster, cmd grammar.Truncate) (Plan, error) {
+func PlanFor(c ClusterState, cmd grammar.Truncate) (Plan, error) {
 	if cmd.NoWait && c.pending {
 		return Plan{}, ErrPending
 	}
@@ -99,7 +99,7 @@ func PlanFor(c Cluster, cmd grammar.Truncate) (Plan, error) {
 }
 
 // choosePlan is PlanFor without the ends of holds.
-func choosePlan(c Cluster, cmd grammar.Truncate) (Plan, error) {
+func choosePlan(c ClusterState, cmd grammar.Truncate) (Plan, error) {
 	if cmd.Acknowledged != "" {
 		return planForgetting(c, cmd)
 	}
@@ -128,7 +128,7 @@ func choosePlan(c Cluster, cmd grammar.Truncate) (Plan, error) {
 }
 
 // planForNode plans for the node of a command, or else for the one with the shortest plan.
-func planForNode(c Cluster, cmd grammar.Truncate) (Plan, error) {
+func planForNode(c ClusterState, cmd grammar.Truncate) (Plan, error) {
 	node, from := cmd.Node, cmd.From
 	p := newPlanner(c, cmd)
 	if node != "" {
@@ -153,7 +153,7 @@ func planForNode(c Cluster, cmd grammar.Truncate) (Plan, error) {
 
 // planBehindChange plans for new entries of a leader that alone has a change of members. A cut loses that too, so the old
 // members elect the next leader. It returns the refusal if there is no such plan.
-func planBehindChange(c Cluster, cmd grammar.Truncate, refusal error) (Plan, error) {
+func planBehindChange(c ClusterState, cmd grammar.Truncate, refusal error) (Plan, error) {
 	leader := c.View.Leader()
 	p, ok := newPlanner(c, cmd).beforeChange()
 	if !ok || cmd.From != 0 || cmp.Or(cmd.Node, leader) != leader {

@@ -24,8 +24,8 @@ import (
 //	disk n2 nosync ; cut n3 | n1 n2 ; write n1 ... ; run until the ok      the first stage
 //	crash n2 power ; heal ; cut n1 | n2 n3 until=... ; restart n2          the second stage
 
-// forgetting is the part that each node has in such a plan. The other nodes never get the entry.
-type forgetting struct {
+// forgetRoles is the part that each node has in such a plan. The other nodes never get the entry.
+type forgetRoles struct {
 	way        grammar.LossWay
 	leader     string
 	term       uint64
@@ -41,7 +41,7 @@ type forgetting struct {
 var faultNames = map[grammar.LossWay]string{grammar.ByPower: "power-cut", grammar.ByWipe: "wipe"}
 
 // note returns what a tracker must know.
-func (f forgetting) note() catalog.Forgetting {
+func (f forgetRoles) note() catalog.Forgetting {
 	if len(f.writes) == 0 {
 		return catalog.Forgetting{}
 	}
@@ -51,10 +51,10 @@ func (f forgetting) note() catalog.Forgetting {
 }
 
 // awaited returns the write that is answered last.
-func (f forgetting) awaited() cond.Ref { return f.writes[len(f.writes)-1] }
+func (f forgetRoles) awaited() cond.Ref { return f.writes[len(f.writes)-1] }
 
 // planForgetting plans for a command with acknowledged=.
-func planForgetting(c Cluster, cmd grammar.Truncate) (Plan, error) {
+func planForgetting(c ClusterState, cmd grammar.Truncate) (Plan, error) {
 	switch {
 	case c.View.Timeline().WallClock():
 		return Plan{}, grammar.NotOnWallClock(cmd)
@@ -101,7 +101,7 @@ func (p *planner) forgetSent(named cond.Ref) (Plan, error) {
 	switch {
 	case !m.Known():
 		return Plan{}, fmt.Errorf("there is no %s", named)
-	case !facts.Is(call, catalog.Exec):
+	case !facts.IsKind(call, catalog.Exec):
 		return Plan{}, fmt.Errorf("%s is no client's write, expected one like exec@1", named)
 	case stake.Entry != nil && !facts.IsIn(p.View.Of(stake.Entry), catalog.Created) && stake.InLogs():
 		return Plan{}, human.Advise(fmt.Errorf("%s has stored the entry of %s, and the plan must begin before that", call.Node(), named),
@@ -132,7 +132,7 @@ func (p *planner) canForget(leader string) error {
 }
 
 // cast chooses the nodes. Those with the longest logs never get the entry. So one of them can win, and few older entries are lost.
-func (p *planner) cast(leader string) forgetting {
+func (p *planner) cast(leader string) forgetRoles {
 	rank := func(node string) uint64 {
 		if !p.healthy([]string{leader, node}) { // it may take long to answer, so the ok should not depend on it
 			return math.MaxUint64
@@ -144,7 +144,7 @@ func (p *planner) cast(leader string) forgetting {
 
 	storing := followers[:p.majority()-1]
 	missingVotes := p.majority() - (len(followers) - len(storing))
-	f := forgetting{
+	f := forgetRoles{
 		way: p.way, leader: leader, term: p.View.Node(leader).Term, rules: p.Rules,
 		forgetters: p.inOrder(storing[:missingVotes]),
 		keepers:    p.inOrder(append([]string{leader}, storing[missingVotes:]...)),
@@ -159,7 +159,7 @@ func (p *planner) cast(leader string) forgetting {
 func (p *planner) inOrder(nodes []string) []string { return p.rest(p.rest(nodes...)...) }
 
 // acknowledge returns the first stage, which ends at the ok. sends are the commands that make the writes, if these are new.
-func (p *planner) acknowledge(f forgetting, sends []grammar.Command) Plan {
+func (p *planner) acknowledge(f forgetRoles, sends []grammar.Command) Plan {
 	var faults []grammar.Command
 	for _, node := range f.unsynced {
 		faults = append(faults, grammar.Disk{Node: node, State: grammar.DiskNoSync})
@@ -176,13 +176,13 @@ func (p *planner) acknowledge(f forgetting, sends []grammar.Command) Plan {
 
 // stopSnapshots returns the rules that keep the entry out of the nodes' own snapshots, if these are near. A snapshot outlasts a
 // power cut. And a node that has compacted the entry cannot truncate it, while an idle leader has no snapshot to replace it.
-func (p *planner) stopSnapshots(f forgetting) (rules []grammar.Command) {
+func (p *planner) stopSnapshots(f forgetRoles) (rules []grammar.Command) {
 	stop := func(node string, until cond.Cond) {
 		if !snapshotIsNear(p.View, node) {
 			return
 		}
 		rules = append(rules, grammar.Timed{
-			Command: grammar.Fault{Verb: grammar.Fail, Ops: grammar.Ops{Kind: catalog.Snapshot.Name(), Node: node}, With: "EIO", Chance: 1},
+			Command: grammar.Fault{Verb: grammar.Fail, Ops: grammar.OpSelector{Kind: catalog.Snapshot.Name(), Node: node}, With: "EIO", Chance: 1},
 			For:     deadlineRounds * electionRound(p.View),
 			Until:   either(until, oneMore(p.View, catalog.Install, node, "")), // the rule would also hit a snapshot from the leader
 		})
@@ -202,7 +202,7 @@ func (p *planner) stopSnapshots(f forgetting) (rules []grammar.Command) {
 }
 
 // awaitOK returns a stage that runs some commands, and then waits for the answer to a write.
-func (p *planner) awaitOK(f forgetting, first []grammar.Command) Plan {
+func (p *planner) awaitOK(f forgetRoles, first []grammar.Command) Plan {
 	answered := either(hasEnded(f.awaited()), cond.Not{C: cond.Leader{Node: f.leader}})
 
 	pl := p.forgettingPlan(f)
@@ -227,7 +227,7 @@ func (p *planner) at(v replay.View) *planner {
 }
 
 // forgettingPlan returns a stage without commands.
-func (p *planner) forgettingPlan(f forgetting) Plan {
+func (p *planner) forgettingPlan(f forgetRoles) Plan {
 	return Plan{
 		injects:    p.injects,
 		forgetting: f,
@@ -236,14 +236,14 @@ func (p *planner) forgettingPlan(f forgetting) Plan {
 }
 
 // bypassed returns the able voters that never get the entry.
-func (p *planner) bypassed(f forgetting) []string {
+func (p *planner) bypassed(f forgetRoles) []string {
 	return slices.DeleteFunc(p.others(f.leader), func(node string) bool {
 		return slices.Contains(f.keepers, node) || slices.Contains(f.forgetters, node)
 	})
 }
 
 // forget returns the stage that follows the answer to a write.
-func (p *planner) forget(f forgetting) (Plan, error) {
+func (p *planner) forget(f forgetRoles) (Plan, error) {
 	v := p.View
 	for i, write := range slices.Backward(f.writes) {
 		switch call := v.Find(write); {
@@ -275,7 +275,7 @@ func (p *planner) forget(f forgetting) (Plan, error) {
 }
 
 // checkCopies returns an error if an acknowledged entry has a copy that the plan cannot take.
-func (p *planner) checkCopies(f forgetting, index uint64) error {
+func (p *planner) checkCopies(f forgetRoles, index uint64) error {
 	for _, node := range p.bypassed(f) {
 		if p.View.Entry(node, f.term, index).Known() {
 			return fmt.Errorf("entry %d has reached %s despite the partition", index, node)
@@ -299,7 +299,7 @@ func (p *planner) durableEnd(node string) uint64 {
 }
 
 // forgetCommands returns the faults that follow the ok. A plan that waits also waits for the rival entry.
-func (p *planner) forgetCommands(f forgetting) (all []grammar.Command) {
+func (p *planner) forgetCommands(f forgetRoles) (all []grammar.Command) {
 	for _, node := range f.forgetters {
 		switch {
 		case f.way == grammar.ByPower:
@@ -332,7 +332,7 @@ func (p *planner) forgetCommands(f forgetting) (all []grammar.Command) {
 
 // mustOnlyVote reports whether the plan keeps the forgetters from winning, so that they cast the vote which loses the write.
 // A wiped node never campaigns, because it knows no members. And one with the longest log must win, because it votes for no other.
-func (p *planner) mustOnlyVote(f forgetting) bool {
+func (p *planner) mustOnlyVote(f forgetRoles) bool {
 	getsVotes := func(candidate string) bool {
 		return !slices.ContainsFunc(f.forgetters, func(node string) bool { return p.durableEnd(node) > p.View.Node(candidate).Last })
 	}

@@ -136,5 +136,5 @@ func (p *planner) silence(node string) grammar.Fault {
 	if !p.PreVote {
 		kind = "vote-rpc"
 	}
-	return grammar.Fault{Verb: grammar.Drop, Ops: grammar.Ops{Kind: kind, From: node, To: cond.AllNodes}, Chance: 1}
+	return grammar.Fault{Verb: grammar.Drop, Ops: grammar.OpSelector{Kind: kind, From: node, To: cond.AllNodes}, Chance: 1}
 }

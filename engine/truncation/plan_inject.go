@@ -51,7 +51,7 @@ func (p *planner) isolate(nodes []string, term uint64) grammar.Timed {
 }
 
 // injectLoss adds the commands to the plan for an entry that exists.
-func (p *planner) injectLoss(pl Plan, stake facts.Stake) (Plan, error) {
+func (p *planner) injectLoss(pl Plan, stake facts.EntryAtRisk) (Plan, error) {
 	t := pl.takeover
 	pl.injects = true
 	if stake.Fate == replay.FateLost { // another entry is committed in its place already

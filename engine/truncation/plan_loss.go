@@ -14,7 +14,7 @@ import (
 // This file plans the loss of an entry that exists already. The other plans write the entries that they lose.
 
 // planLoss plans for the write or the entry that a command names.
-func planLoss(c Cluster, cmd grammar.Truncate, named cond.Ref) (Plan, error) {
+func planLoss(c ClusterState, cmd grammar.Truncate, named cond.Ref) (Plan, error) {
 	p := newPlanner(c, cmd)
 	m := p.View.Find(named)
 	if !m.Known() {
@@ -40,7 +40,7 @@ func planLoss(c Cluster, cmd grammar.Truncate, named cond.Ref) (Plan, error) {
 // awaitEntry takes a call one step toward its entry. A leader that is cut off before that could step down without storing it.
 func (p *planner) awaitEntry(call replay.MachineView) grammar.Command {
 	for l := range call.EffectsBack {
-		if proposal := p.View.Of(l.Machine); facts.Is(proposal, catalog.Apply) && proposal.Open() {
+		if proposal := p.View.Of(l.Machine); facts.IsKind(proposal, catalog.Apply) && proposal.Open() {
 			return grammar.Step{Machine: proposal.Ref()}
 		}
 	}
@@ -48,7 +48,7 @@ func (p *planner) awaitEntry(call replay.MachineView) grammar.Command {
 }
 
 // lose lets a node without an entry take over.
-func (p *planner) lose(stake facts.Stake) (pl Plan, err error) {
+func (p *planner) lose(stake facts.EntryAtRisk) (pl Plan, err error) {
 	t, blocked := facts.TakeoverOf(p.View, stake.Entry)
 	if blocked != nil {
 		_, index, _ := stake.Entry.Position()
@@ -130,7 +130,7 @@ func both(a, b cond.Cond) cond.Cond {
 }
 
 // entryFrom returns the entry that from= names, if a log has it already, with as many after it as entries= asks for.
-func entryFrom(c Cluster, cmd grammar.Truncate) (entry cond.Ref, ok bool) {
+func entryFrom(c ClusterState, cmd grammar.Truncate) (entry cond.Ref, ok bool) {
 	nodes := []string{cmd.Node}
 	if cmd.Node == "" {
 		nodes = slices.Concat([]string{c.View.NewestLeader()}, c.Nodes)

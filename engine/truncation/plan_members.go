@@ -37,7 +37,7 @@ func (p *planner) electable(node string) error {
 }
 
 // missingVoters returns as many unable voters as an election without a node still needs.
-func (p *planner) missingVoters(node string) (missing []facts.Unable) {
+func (p *planner) missingVoters(node string) (missing []facts.UnavailableNode) {
 	able := p.others(node)
 	for _, name := range p.voters() {
 		isNeeded := len(able)+len(missing) < p.majority()
@@ -54,8 +54,8 @@ func (p *planner) isAble(node string) bool {
 }
 
 // whyUnable is for a node that is not able.
-func (p *planner) whyUnable(node string) facts.Unable {
-	return facts.Unable{Node: node, Down: !p.runs(node), Frozen: p.IsFrozen(node), Full: p.IsFull(node)}
+func (p *planner) whyUnable(node string) facts.UnavailableNode {
+	return facts.UnavailableNode{Node: node, Down: !p.runs(node), Frozen: p.IsFrozen(node), Full: p.IsFull(node)}
 }
 
 // beforeChange returns a planner with the members from before a change that only the leader has. ok is false without one.
@@ -83,7 +83,7 @@ func (p *planner) members() []string { return append(p.voters(), p.with(replay.N
 func (p *planner) majority() int { return election.Majority(len(p.voters())) }
 
 // runs reports whether raft runs on the node.
-func (c Cluster) runs(node string) bool {
+func (c ClusterState) runs(node string) bool {
 	n := c.View.Node(node)
 	return n.Up && !n.Stopping && n.Role != catalog.Alone
 }

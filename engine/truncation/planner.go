@@ -16,7 +16,7 @@ import (
 
 // planner makes one plan.
 type planner struct {
-	Cluster
+	ClusterState
 	config   replay.Configuration // the one that the leader uses
 	entries  uint64               // the fewest to truncate
 	busy     bool                 // background clients keep writing
@@ -28,17 +28,17 @@ type planner struct {
 	way      grammar.LossWay      // see plan_forget.go
 }
 
-func newPlanner(c Cluster, cmd grammar.Truncate) *planner {
+func newPlanner(c ClusterState, cmd grammar.Truncate) *planner {
 	p := &planner{
-		Cluster:  c,
-		config:   c.View.Configuration(),
-		entries:  uint64(max(1, cmd.Entries)),
-		busy:     c.View.RunningClients() > 0,
-		distinct: cmd.Distinct,
-		injects:  cmd.NoWait,
-		atOnce:   cmd.AtOnce,
-		way:      cmd.Acknowledged,
-		blocked:  slices.ContainsFunc(injected.ActiveForPlans(c.View), blocks),
+		ClusterState: c,
+		config:       c.View.Configuration(),
+		entries:      uint64(max(1, cmd.Entries)),
+		busy:         c.View.RunningClients() > 0,
+		distinct:     cmd.Distinct,
+		injects:      cmd.NoWait,
+		atOnce:       cmd.AtOnce,
+		way:          cmd.Acknowledged,
+		blocked:      slices.ContainsFunc(injected.ActiveForPlans(c.View), blocks),
 	}
 
 	// With from=, only equal logs tell which entry gets that index.
@@ -183,7 +183,7 @@ func (p *planner) isolated(node string) bool {
 }
 
 // healthy reports whether nothing is cut between the nodes.
-func (p Cluster) healthy(names []string) bool {
+func (p ClusterState) healthy(names []string) bool {
 	for _, a := range names {
 		for _, b := range names {
 			if a != b && p.IsCut(a, b) {
@@ -227,7 +227,7 @@ func someLeader(names []string) (c cond.Cond) {
 
 // conflicting plans for a log that already conflicts with the leader's. The two nodes only
 // need a connection.
-func (p *planner) conflicting(node, leader string, from uint64, split replay.Divergence) (Plan, error) {
+func (p *planner) conflicting(node, leader string, from uint64, split replay.LogDivergence) (Plan, error) {
 	if from != 0 && from != split.Index {
 		return Plan{}, human.Advise(fmt.Errorf("the log of %s differs from that of %s, the leader, from entry %d on, so everything from there is truncated", node, leader, split.Index),
 			"Use from=%d", split.Index)

@@ -61,7 +61,7 @@ type Progress struct {
 	End     int // the position of the deciding event
 	EndAt   sm.Time
 	Removal Removal
-	Loss    Loss
+	Loss    LostRequests
 }
 
 // InProgress reports whether the truncation still waits for something.
@@ -125,7 +125,7 @@ func (in Injection) Progress(v replay.View) Progress {
 	default:
 		p.Entries = in.atStake(v)
 	}
-	if held := p.Held(v); facts.Is(held, catalog.Truncate) && p.Stage == Removing {
+	if held := p.Held(v); facts.IsKind(held, catalog.Truncate) && p.Stage == Removing {
 		p.HeldOn = held.Node()
 	}
 	p.Hindrance = p.hindrance(v)

@@ -64,7 +64,7 @@ func removalEnd(v replay.View, op replay.MachineView) int {
 	if !isReplaced(v, op) {
 		return crash
 	}
-	return facts.First(v, crash, func(then replay.View) bool { return isReplaced(then, then.Of(op.Machine)) }).Events() - 1
+	return facts.FirstView(v, crash, func(then replay.View) bool { return isReplaced(then, then.Of(op.Machine)) }).Events() - 1
 }
 
 // conclude adds the result to the progress of a truncation that has ended.
@@ -104,7 +104,7 @@ func (p *Progress) decidedAt(v replay.View) int {
 	if p.Fate == replay.FateTruncated { // the entry is forgotten, but its removal is not
 		return p.Event
 	}
-	return facts.First(v, p.Event, func(then replay.View) bool { return p.fate(then) == p.Fate }).Events() - 1
+	return facts.FirstView(v, p.Event, func(then replay.View) bool { return p.fate(then) == p.Fate }).Events() - 1
 }
 
 func removalBy(v replay.View, op replay.MachineView) (r Removal) {
@@ -114,7 +114,7 @@ func removalBy(v replay.View, op replay.MachineView) (r Removal) {
 	}
 
 	for _, w := range facts.RemovedWrites(v, op) {
-		if facts.Is(w.Write, catalog.ConfigChange) {
+		if facts.IsKind(w.Write, catalog.ConfigChange) {
 			r.Voters = facts.AfterInstant(v, facts.LastMove(op)).Voters(op.Node())
 		}
 	}

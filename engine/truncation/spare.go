@@ -44,7 +44,7 @@ func (p *planner) spare(entry *replay.Machine) (older uint64, wait cond.Cond) {
 
 	wait = cond.Not{C: cond.Leader{Node: leader}}
 	for _, name := range followers {
-		if facts.Stored(v, name) < older {
+		if facts.LastStored(v, name) < older {
 			wait = either(wait, cond.MachineIs{Machine: Goal{name, catalog.Position{Term: term, Index: older}}.Ref(), State: catalog.Stored})
 		}
 	}
@@ -56,7 +56,7 @@ func (p *planner) spare(entry *replay.Machine) (older uint64, wait cond.Cond) {
 
 // storesFirst returns the last index before an entry that a follower will have on its disk without that entry.
 func storesFirst(v replay.View, leader, follower string, entry uint64) uint64 {
-	last := min(facts.Stored(v, follower), entry-1)
+	last := min(facts.LastStored(v, follower), entry-1)
 	isIdle := true
 	for _, request := range v.Unfinished(catalog.AppendRPC) {
 		if from, to, _ := request.Ends(); from != leader || to != follower {
@@ -74,7 +74,7 @@ func storesFirst(v replay.View, leader, follower string, entry uint64) uint64 {
 	}
 
 	// Otherwise it sends the entries of each disk write as soon as that has ended.
-	if stored := facts.Stored(v, leader); last < stored && stored < entry {
+	if stored := facts.LastStored(v, leader); last < stored && stored < entry {
 		return stored
 	}
 	for _, write := range v.Unfinished(catalog.Append) {

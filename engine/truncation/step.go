@@ -58,12 +58,12 @@ func (in Injection) touchesSituation(v replay.View, e *sm.Event) bool {
 	switch m := v.Machine(e.Machine); {
 	case !m.Known(): // a command, or a machine that a long run has forgotten
 		return true
-	case in.forgets() && (facts.Is(m, catalog.Vote) || facts.Is(m, catalog.Install) || facts.Is(m, catalog.Truncate)):
+	case in.forgets() && (facts.IsKind(m, catalog.Vote) || facts.IsKind(m, catalog.Install) || facts.IsKind(m, catalog.Truncate)):
 		return true
 	case facts.IsMessage(m):
 		return e.Type == sm.Born && e.Node == in.Node
 	default:
-		return facts.Is(m, catalog.Node) || facts.Is(m, catalog.Entry) || facts.Is(m, catalog.Election) || catalog.IsCall(m.Kind().Model())
+		return facts.IsKind(m, catalog.Node) || facts.IsKind(m, catalog.Entry) || facts.IsKind(m, catalog.Election) || catalog.IsCall(m.Kind().Model())
 	}
 }
 
@@ -76,8 +76,8 @@ func (in Injection) timesOverdue(v replay.View) int {
 	return int(waited / (overdueRounds * electionRound(v)))
 }
 
-// situation has nothing that each write of a load changes.
-type situation struct {
+// stepSituation has nothing that each write of a load changes.
+type stepSituation struct {
 	fate     string
 	healer   Healer
 	answered bool // the client
@@ -91,8 +91,8 @@ type situation struct {
 	campaign sm.ID
 }
 
-func (in Injection) situation(v replay.View) situation {
-	s := situation{
+func (in Injection) situation(v replay.View) stepSituation {
+	s := stepSituation{
 		fate:    in.fate(v),
 		healer:  in.healer(v),
 		sent:    in.isSent(v),
@@ -149,18 +149,18 @@ func (in Injection) Watches(v replay.View, op replay.MachineView) bool {
 		return in.isRepair(v, op)
 	case isEmptyRequest(op) && facts.IsIn(op, catalog.Sent) && op.Due() == 0 && !op.IsHeld(): // it is lost, and will time out
 		return false
-	case facts.Is(op, catalog.Append):
+	case facts.IsKind(op, catalog.Append):
 		first, last, _ := op.Range()
 		storesEntry := first <= in.Index && in.Index <= last && in.isOn(v, op.Node())
 		return storesEntry || in.storesRival(v, op) || in.isUnreplaced(v, op.Node())
-	case facts.Is(op, catalog.AppendRPC) && (in.carriesRival(v, op) || in.reachesHolder(v, op)):
+	case facts.IsKind(op, catalog.AppendRPC) && (in.carriesRival(v, op) || in.reachesHolder(v, op)):
 		return true
 	}
 	return in.isRepair(v, op)
 }
 
 func isEmptyRequest(op replay.MachineView) bool {
-	return facts.Is(op, catalog.AppendRPC) && op.Number(catalog.AttrEntries) == 0
+	return facts.IsKind(op, catalog.AppendRPC) && op.Number(catalog.AttrEntries) == 0
 }
 
 // isRepair reports whether an operation removes a copy of the entry, or is a request of the new leader to the goal's node.
@@ -169,7 +169,7 @@ func (in Injection) isRepair(v replay.View, op replay.MachineView) bool {
 		return in.isOwnRemoval(v, op)
 	}
 	if !facts.IsReplication(op) {
-		return facts.Is(op, catalog.Truncate) && in.isOn(v, op.Node())
+		return facts.IsKind(op, catalog.Truncate) && in.isOn(v, op.Node())
 	}
 	from, to, _ := op.Ends()
 	return to == in.Node && in.canRepair(v, from, to)
@@ -209,7 +209,7 @@ func (in Injection) storesRival(v replay.View, write replay.MachineView) bool {
 
 	term := v.Node(leader).Term
 	hasStored := func(node string) bool {
-		stored, _ := facts.TermAt(v, node, facts.Stored(v, node))
+		stored, _ := facts.TermAt(v, node, facts.LastStored(v, node))
 		return stored == term
 	}
 	if write.Node() == leader {

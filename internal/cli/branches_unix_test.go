@@ -27,7 +27,7 @@ import (
 )
 
 // tell runs a command that must succeed.
-func tell(t *testing.T, c debugger.Process, line string) debugger.Report {
+func tell(t *testing.T, c debugger.Process, line string) debugger.ClusterReport {
 	t.Helper()
 	r := c.Do(t.Context(), grammar.Recorded(line))
 	if r.Err != nil {

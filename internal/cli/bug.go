@@ -69,50 +69,50 @@ func (f *bugFlags) run(c *cobra.Command, s streams, args []string) error {
 		if err != nil {
 			return err
 		}
-		return cleanly(c, s, func() error { return checkBugs(c.Context(), s, chosen) })
+		return withCleanup(c, s, func() error { return checkBugs(c.Context(), s, chosen) })
 	}
 	if len(args) == 0 {
-		return listBugs(s.out, columns(s.out), all)
+		return listBugs(s.out, helpWidth(s.out), all)
 	}
 	query := strings.Join(args, " ")
-	i := slices.IndexFunc(all, func(b bug) bool { return b.Name == query })
+	i := slices.IndexFunc(all, func(b galleryBug) bool { return b.Name == query })
 	if i < 0 {
 		warnUnused(c, "in a search", "source")
-		return searchBugs(s.out, columns(s.out), all, query)
+		return searchBugs(s.out, helpWidth(s.out), all, query)
 	}
 	b := all[i]
 	if f.source {
-		return cleanly(c, s, func() error { return b.writeSource(c.Context(), s, f.text) })
+		return withCleanup(c, s, func() error { return b.writeSource(c.Context(), s, f.text) })
 	}
 	p, err := s.newCockpit(f.look, "")
 	if err != nil || f.text {
-		return emit(s.out, b.text(columns(s.out)))
+		return emit(s.out, b.text(helpWidth(s.out)))
 	}
-	if err := cleanly(c, s, func() error { return b.show(c.Context(), p) }); err != nil {
+	if err := withCleanup(c, s, func() error { return b.show(c.Context(), p) }); err != nil {
 		return err
 	}
-	return emit(s.out, notesText(columns(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them
+	return emit(s.out, notesText(helpWidth(s.out), b.Links()...)) // the cockpit takes the mouse, so nobody could click them
 }
 
-// bug is a finding in the gallery.
-type bug struct {
-	knownbugs.Finding
-	knownbugs.Exhibit
+// galleryBug is a finding in the gallery.
+type galleryBug struct {
+	knownbugs.RaftBug
+	knownbugs.GalleryEntry
 }
 
 // bugs returns the gallery, with the worst harm first.
-func bugs() (all []bug) {
+func bugs() (all []galleryBug) {
 	for _, f := range knownbugs.All() {
 		if e, ok := f.Exhibit(); ok {
-			all = append(all, bug{f, e})
+			all = append(all, galleryBug{f, e})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b bug) int { return cmp.Compare(a.Harm, b.Harm) })
+	slices.SortStableFunc(all, func(a, b galleryBug) int { return cmp.Compare(a.Harm, b.Harm) })
 	return all
 }
 
 // bugsNamed returns the bugs with these names, or all if there are none.
-func bugsNamed(all []bug, names []string) ([]bug, error) {
+func bugsNamed(all []galleryBug, names []string) ([]galleryBug, error) {
 	var known []string
 	for _, b := range all {
 		known = append(known, b.Name)
@@ -122,13 +122,13 @@ func bugsNamed(all []bug, names []string) ([]bug, error) {
 			return nil, human.Unknown("bug", name, known)
 		}
 	}
-	return slices.DeleteFunc(all, func(b bug) bool { return len(names) > 0 && !slices.Contains(names, b.Name) }), nil
+	return slices.DeleteFunc(all, func(b galleryBug) bool { return len(names) > 0 && !slices.Contains(names, b.Name) }), nil
 }
 
 // searchBugs lists the bugs that match a query. It fails if there are none.
-func searchBugs(w io.Writer, width int, all []bug, query string) error {
+func searchBugs(w io.Writer, width int, all []galleryBug, query string) error {
 	var names []string
-	var found []bug
+	var found []galleryBug
 	for _, b := range all {
 		if names = append(names, b.Name); b.matches(query) {
 			found = append(found, b)
@@ -145,7 +145,7 @@ func searchBugs(w io.Writer, width int, all []bug, query string) error {
 
 // matches reports whether a query describes the bug, or has one of the log lines that Notice quotes.
 // Words like "my" and "a" do not count.
-func (b bug) matches(query string) bool {
+func (b galleryBug) matches(query string) bool {
 	query = strings.ToLower(query)
 	for i, line := range strings.Split(strings.ToLower(b.Notice), `"`) {
 		if i%2 == 1 && strings.Contains(query, line) {
@@ -161,19 +161,19 @@ func (b bug) matches(query string) bool {
 }
 
 // show opens the cockpit one step before the damage.
-func (b bug) show(ctx context.Context, p *cockpit) error {
+func (b galleryBug) show(ctx context.Context, p *cockpit) error {
 	own, err := b.scenario()
 	if err == nil && source.RaftRelease() != source.PinnedRelease {
-		own.File, _, err = b.stage(ctx, p.s.err)
+		own.File, _, err = b.findSeed(ctx, p.s.err)
 	}
 	if err != nil {
 		return err
 	}
-	return p.showLive(ctx, liveRun{cluster: own.File.Cluster, lesson: lesson.Of(own.File), name: b.Name, bug: &b.Exhibit})
+	return p.showLive(ctx, liveRun{cluster: own.File.Cluster, lesson: lesson.Of(own.File), name: b.Name, bug: &b.GalleryEntry})
 }
 
 // listBugs prints bugs by their harm. width is the largest length of a line.
-func listBugs(w io.Writer, width int, all []bug) error {
+func listBugs(w io.Writer, width int, all []galleryBug) error {
 	column := 0
 	for _, b := range all {
 		column = max(column, len(b.Name)+4)
@@ -186,7 +186,7 @@ func listBugs(w io.Writer, width int, all []bug) error {
 			}
 			out.WriteString(b.Harm.String() + "\n")
 		}
-		out.WriteString(hanging(width, column, "  "+b.Name, b.Title))
+		out.WriteString(hangingIndent(width, column, "  "+b.Name, b.Title))
 	}
 	advise(&out, "\nThese are bugs in hashicorp/raft v1.7.3. To see one happen, type:\n  raftscope bug %s\n", all[0].Name)
 	if raft := source.RaftRelease(); raft != source.PinnedRelease {
@@ -196,27 +196,27 @@ func listBugs(w io.Writer, width int, all []bug) error {
 }
 
 // text returns what the cockpit says about the bug, and its cause.
-func (b bug) text(width int) string {
+func (b galleryBug) text(width int) string {
 	return strings.Join([]string{
-		hanging(width, 0, "", b.Name+": "+b.Title),
-		notesText(width, knownbugs.Note{Label: "Harm", Text: b.Harm.String()}, knownbugs.Note{Label: "Cause", Text: b.Cause}),
+		hangingIndent(width, 0, "", b.Name+": "+b.Title),
+		notesText(width, knownbugs.LabeledText{Label: "Harm", Text: b.Harm.String()}, knownbugs.LabeledText{Label: "Cause", Text: b.Cause}),
 		notesText(width, append(b.Advice(), b.Details...)...),
-		notesText(width, knownbugs.Note{Label: "Before", Text: b.Look}, knownbugs.Note{Label: "Damage", Text: b.After},
-			knownbugs.Note{Label: "See it", Text: human.Advice("raftscope run ") + b.Name}),
+		notesText(width, knownbugs.LabeledText{Label: "Before", Text: b.Look}, knownbugs.LabeledText{Label: "Damage", Text: b.After},
+			knownbugs.LabeledText{Label: "See it", Text: human.Advice("raftscope run ") + b.Name}),
 		notesText(width, b.Links()...),
 	}, "\n")
 }
 
 // notesText returns notes as plain text, with their labels in a column.
-func notesText(width int, notes ...knownbugs.Note) (text string) {
+func notesText(width int, notes ...knownbugs.LabeledText) (text string) {
 	for _, n := range notes {
-		text += hanging(max(width, plainColumns), knownbugs.LabelWidth, n.Label, strings.ReplaceAll(n.Text, "`", "")) // a link stays in one line
+		text += hangingIndent(max(width, plainColumns), knownbugs.LabelWidth, n.Label, strings.ReplaceAll(n.Text, "`", "")) // a link stays in one line
 	}
 	return text
 }
 
-// hanging wraps a text to the right of a label, from a column on.
-func hanging(width, column int, label, text string) string {
+// hangingIndent wraps a text to the right of a label, from a column on.
+func hangingIndent(width, column int, label, text string) string {
 	return human.Hang(fmt.Sprintf("%-*s", column, label), text, max(width, 2*column))
 }
 

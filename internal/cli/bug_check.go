@@ -19,24 +19,24 @@ import (
 )
 
 // scenario returns the bug with its scenario. A file of the same name in the working folder must not replace that.
-func (b bug) scenario() (scenario.Bug, error) {
+func (b galleryBug) scenario() (scenario.KnownBug, error) {
 	file, err := input.ShippedScenario(b.Name)
-	return scenario.Bug{Finding: b.Finding, File: file}, err
+	return scenario.KnownBug{RaftBug: b.RaftBug, File: file}, err
 }
 
 // checkBugs says which bugs this program's raft still has. It prints what is done, even if the rest is not.
-func checkBugs(ctx context.Context, s streams, all []bug) (stopped error) {
+func checkBugs(ctx context.Context, s streams, all []galleryBug) (stopped error) {
 	if err := engine.Reproducible(); err != nil {
 		return err
 	}
-	bugs := make([]scenario.Bug, len(all))
+	bugs := make([]scenario.KnownBug, len(all))
 	for i, b := range all {
 		var err error
 		if bugs[i], err = b.scenario(); err != nil {
 			return err
 		}
 	}
-	var done []scenario.Sighting
+	var done []scenario.BugResult
 	var finished, runs atomic.Int64
 	erase := showStatus(s.err, func() string {
 		return fmt.Sprintf("%d of %s, %s", finished.Load(), human.Plural(len(all), "bug"), human.Plural(int(runs.Load()), "run"))
@@ -56,7 +56,7 @@ func checkBugs(ctx context.Context, s streams, all []bug) (stopped error) {
 }
 
 // sightingsText words the results so far. asKnown means that each bug is still there, and that nothing else has shown.
-func sightingsText(all []scenario.Sighting, planned int) (text string, asKnown bool) {
+func sightingsText(all []scenario.BugResult, planned int) (text string, asKnown bool) {
 	var table human.Table
 	var b strings.Builder
 	seen, fresh := 0, 0
@@ -93,17 +93,17 @@ func sightingsText(all []scenario.Sighting, planned int) (text string, asKnown b
 }
 
 func repeatLine(bug string, seed uint64) string {
-	return "raftscope run " + bug + variant{seed: &seed}.flags()
+	return "raftscope run " + bug + clusterVariant{seed: &seed}.flags()
 }
 
-// stage returns the bug's scenario with a seed that shows its damage with this program's raft, and the step that does it.
-func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, knownbugs.Step, error) {
+// findSeed returns the bug's scenario with a seed that shows its damage with this program's raft, and the step that does it.
+func (b galleryBug) findSeed(ctx context.Context, progress io.Writer) (*grammar.File, knownbugs.CockpitStep, error) {
 	own, err := b.scenario()
 	if err != nil {
-		return nil, knownbugs.Step{}, err
+		return nil, knownbugs.CockpitStep{}, err
 	}
 	done := sayIfSlow(progress, "looking for a seed that shows "+b.Name)
-	s, step, err := own.Stage(ctx, b.Exhibit)
+	s, step, err := own.Stage(ctx, b.GalleryEntry)
 	if done(); err != nil {
 		return nil, step, err
 	}
@@ -111,7 +111,7 @@ func (b bug) stage(ctx context.Context, progress io.Writer) (*grammar.File, know
 		return nil, step, fmt.Errorf("with raft %s, none of %d seeds runs the scenario up to its damage. To see if the bug shows in another way, type: raftscope bug --check %s",
 			source.RaftRelease(), s.Tried, b.Name)
 	}
-	file, err := variant{seed: &s.Seed}.of(own.File)
+	file, err := clusterVariant{seed: &s.Seed}.applyTo(own.File)
 	return file, step, err
 }
 
@@ -125,7 +125,7 @@ func blameOtherRaft(w io.Writer, file *grammar.File, v scenario.Verdict) {
 		say(w, "%s", knownbugs.Advice(raft))
 	}
 	f, known := knownbugs.Named(strings.TrimSuffix(filepath.Base(file.Name), input.ScenarioEnd))
-	if known && !(scenario.Bug{Finding: f}).ShownBy(v) {
+	if known && !(scenario.KnownBug{RaftBug: f}).ShownBy(v) {
 		advise(w, "raftscope: with raft %s, the bug may need another seed. To try them, type: raftscope bug --check %s\n", raft, f.Name)
 	}
 }

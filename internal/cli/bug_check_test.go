@@ -48,16 +48,16 @@ func TestBugCheckTriesOtherSeeds(t *testing.T) {
 	named, _ := bugsNamed(bugs(), []string{"long-lease"})
 	moved, _ := named[0].scenario()
 	moved.File.Cluster.Seed = 7 // n1 wins, so the first command times out
-	gone := scenario.Bug{Finding: knownbugs.All()[0]}
+	gone := scenario.KnownBug{RaftBug: knownbugs.All()[0]}
 	gone.File, _ = grammar.ParseFile("gone", strings.NewReader("cluster nodes=1 seed=5 start=off\n"))
-	var all []scenario.Sighting
-	for s, err := range scenario.Check(t.Context(), []scenario.Bug{moved, gone}, func() {}) {
+	var all []scenario.BugResult
+	for s, err := range scenario.Check(t.Context(), []scenario.KnownBug{moved, gone}, func() {}) {
 		if err != nil {
 			t.Fatal(err)
 		}
 		all = append(all, s)
 	}
-	all[1].New = []scenario.Unexplained{{Class: knownbugs.Class{Rule: "log-matching"}, Seed: 3}}
+	all[1].New = []scenario.UnexplainedClass{{Class: knownbugs.ViolationClass{Rule: "log-matching"}, Seed: 3}}
 	text, asKnown := sightingsText(all, 2)
 	for _, want := range []string{"still there, with seed 2 ", "not seen in 100 seeds\n", "NEW  log-matching\n     raftscope run wrong-commit --seed 3\n", "1 of 2 still there, 1 not seen, 1 new violation\n"} {
 		if asKnown || !strings.Contains(text, want) || strings.Contains(text, "fixed") {
@@ -68,9 +68,9 @@ func TestBugCheckTriesOtherSeeds(t *testing.T) {
 
 // The advice depends on the raft that has made the results, and not on this program's.
 func TestAdviceForALocalRaft(t *testing.T) {
-	class := knownbugs.Class{Rule: "log-matching"}
+	class := knownbugs.ViolationClass{Rule: "log-matching"}
 	var out strings.Builder
-	sum := explore.Summary{Versions: map[string]string{source.RaftModule: source.LocalCopy}, New: []explore.Bug{{Classes: []explore.Class{{Class: class}}}}}
+	sum := explore.Summary{Versions: map[string]string{source.RaftModule: source.LocalCopy}, New: []explore.Bug{{Classes: []explore.Class{{ViolationClass: class}}}}}
 	new(exploreFlags).print(&out, sum, false)
 	(&checkJSON{raft: source.LocalCopy, diagnoses: []knownbugs.Diagnosis{{Class: class}}}).write(&out)
 	text := strings.Join(strings.Fields(out.String()), " ")

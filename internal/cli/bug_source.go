@@ -16,8 +16,8 @@ import (
 const excerptLines = 5
 
 // writeSource runs the bug's scenario, and prints the line at fault with the stacks that lead there.
-func (b bug) writeSource(ctx context.Context, s streams, withText bool) error {
-	_, step, err := b.stage(ctx, s.err)
+func (b galleryBug) writeSource(ctx context.Context, s streams, withText bool) error {
+	_, step, err := b.findSeed(ctx, s.err)
 	if err != nil {
 		return err
 	}
@@ -31,12 +31,12 @@ func (b bug) writeSource(ctx context.Context, s streams, withText bool) error {
 	if err != nil {
 		return err
 	}
-	width, heading := columns(s.out), "The line at fault"
+	width, heading := helpWidth(s.out), "The line at fault"
 	if !trace.Exact {
 		heading = "The nearest call to the fault"
 	}
 	parts := []string{
-		hanging(width, 0, "", b.Name+": "+culprit.Says),
+		hangingIndent(width, 0, "", b.Name+": "+culprit.Says),
 		fmt.Sprintf("%s is %s, in raft %s:\n%s", heading, trace.Line, source.RaftRelease(), excerpt(trace.Line)),
 		stacksText(culprit, trace),
 	}
@@ -62,7 +62,7 @@ func excerpt(f source.Frame) (text string) {
 	return text
 }
 
-func stacksText(c knownbugs.Culprit, t knownbugs.Trace) string {
+func stacksText(c knownbugs.FaultyCode, t knownbugs.FaultyCodeTrace) string {
 	var out strings.Builder
 	frames := func(indent string, stack source.Stack) {
 		for _, f := range stack {

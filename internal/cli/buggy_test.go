@@ -29,7 +29,7 @@ type buggyProcess struct {
 	armed atomic.Bool
 }
 
-func (p *buggyProcess) Do(ctx context.Context, cmd grammar.Command) debugger.Report {
+func (p *buggyProcess) Do(ctx context.Context, cmd grammar.Command) debugger.ClusterReport {
 	if cmd.String() != "heal" {
 		return p.Process.Do(ctx, cmd)
 	}

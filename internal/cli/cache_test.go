@@ -17,7 +17,7 @@ import (
 func wantCached(t *testing.T, when string, want int) {
 	t.Helper()
 	succeeds(t, "version")
-	if all, _ := os.ReadDir(filepath.Dir(window.Cached())); len(all) != want {
+	if all, _ := os.ReadDir(filepath.Dir(window.CachePath())); len(all) != want {
 		t.Errorf("%s, the cache has %d files, want %d", when, len(all), want)
 	}
 }
@@ -34,7 +34,7 @@ func TestIndexGoesWithItsRecording(t *testing.T) {
 		"grown":       {func() error { return os.Truncate(file, 1<<20) }, 1},
 		"deleted":     {func() error { return os.Remove(file) }, 0},
 		"overwritten": {func() error { return os.WriteFile(file, []byte("something else"), 0o600) }, 0},
-		"unlisted":    {func() error { return os.RemoveAll(filepath.Join(window.Cached(), "../../sources")) }, 0}, // as in 1.1.0
+		"unlisted":    {func() error { return os.RemoveAll(filepath.Join(window.CachePath(), "../../sources")) }, 0}, // as in 1.1.0
 	} {
 		t.Run(name, func(t *testing.T) {
 			path := windowtest.Save(t, run)

@@ -55,7 +55,7 @@ type checkJSON struct {
 
 	dir       string // of that cluster
 	diagnoses []knownbugs.Diagnosis
-	answers   knownbugs.Answers
+	answers   knownbugs.CheckedAnswers
 	raft      string  // the version that has made the recording
 	overdue   int     // writes
 	rules     int     // how many apply to the run

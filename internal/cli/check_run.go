@@ -32,11 +32,11 @@ import (
 // all the rest. If the run has an index, that has already paid for them. Otherwise the events go through one window after the other.
 func check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
 	return window.Retry(verified.Options, func(opt window.Options) (*checkJSON, error) {
-		return (&checker{watcher: rules.NewWatcher(), ignoresIndex: opt.Fresh}).check(ctx, in, warn)
+		return (&checkSink{watcher: rules.NewWatcher(), ignoresIndex: opt.Fresh}).check(ctx, in, warn)
 	})
 }
 
-func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
+func (c *checkSink) check(ctx context.Context, in *runFiles, warn io.Writer) (*checkJSON, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer c.loading.Wait()
 	defer cancel()
@@ -50,7 +50,7 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 	}
 	file, err := in.stream(ctx, shown, warn)
 	if erase(); errors.Is(err, errNoRoles) {
-		err = in.unfit(errNoRoles)
+		err = in.unsupportedError(errNoRoles)
 	}
 	if err != nil {
 		return nil, err
@@ -87,17 +87,17 @@ func (c *checker) check(ctx context.Context, in *runFiles, warn io.Writer) (*che
 	return got, nil
 }
 
-// checker is the load.Sink that checks the rules. It has either a watcher or an appender.
-type checker struct {
-	unwatched
+// checkSink is the load.Sink that checks the rules. It has either a watcher or an appender.
+type checkSink struct {
+	headlessSink
 	facts replay.JoinReader
 	bugs  knownbugs.Explainer
 	guard memory.Guard
 	got   checkJSON
 
 	unread  omission.List
-	calls   history.Long    // gets the parts of the appender
-	history history.Verdict // of the part to check
+	calls   history.LongChecker  // gets the parts of the appender
+	history history.CheckVerdict // of the part to check
 
 	watcher  *rules.Watcher
 	appender *window.Appender
@@ -113,7 +113,7 @@ type checker struct {
 }
 
 // useIndex begins to load c.end if the run has an index, or needs one to find the part that --from and --to keep.
-func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) error {
+func (c *checkSink) useIndex(ctx context.Context, in *runFiles, warn io.Writer) error {
 	if in.cutsLater() {
 		r, err := in.open(ctx, "", verified, warn)
 		if err != nil {
@@ -127,7 +127,7 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 
 		before, err := r.run.At(ctx, r.from)
 		c.isIndexed = true
-		c.end, c.first, c.got.part = r.view, before.Seq()+1, in.cut.words()
+		c.end, c.first, c.got.part = r.view, before.Seq()+1, in.cut.shellFlags()
 		if c.bugs.From = c.first; r.view.Events() < r.run.Last().Events {
 			c.last = max(1, r.view.Seq())
 		}
@@ -154,7 +154,7 @@ func (c *checker) useIndex(ctx context.Context, in *runFiles, warn io.Writer) er
 }
 
 // AddKinds implements load.Sink. It fails with errNoRoles.
-func (c *checker) AddKinds(kinds []sm.KindSpec) error {
+func (c *checkSink) AddKinds(kinds []sm.KindSpec) error {
 	traced := false
 	switch {
 	case len(kinds) == 0: // their frame is damaged
@@ -182,7 +182,7 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 			return nil
 		}
 		c.unfollowed = err.Error()
-		c.history = history.Verdict{Result: history.NotChecked, Reason: c.unfollowed}
+		c.history = history.CheckVerdict{Result: history.NotChecked, Reason: c.unfollowed}
 	}
 	if traced {
 		c.history = history.Untraced
@@ -192,7 +192,7 @@ func (c *checker) AddKinds(kinds []sm.KindSpec) error {
 }
 
 // Take implements load.Sink.
-func (c *checker) Take(events []sm.Event) error {
+func (c *checkSink) Take(events []sm.Event) error {
 	for i := range events {
 		e := &events[i]
 		if c.last > 0 && e.Seq > c.last {
@@ -218,7 +218,7 @@ func (c *checker) Take(events []sm.Event) error {
 
 // finish completes the result, after the last event. ended is when the recording says that the run ended, or 0. It fails
 // like again.
-func (c *checker) finish(ctx context.Context, ended sm.Time, again history.Scan) (err error) {
+func (c *checkSink) finish(ctx context.Context, ended sm.Time, again history.RunScanner) (err error) {
 	got, w := &c.got, c.watcher
 	var overdue []rules.Violation // that w does not have
 	if c.appender != nil {
@@ -229,7 +229,7 @@ func (c *checker) finish(ctx context.Context, ended sm.Time, again history.Scan)
 		}
 		c.end, w = t.View(), t.Watcher()
 
-		c.calls.Take(window.Part{View: c.end, From: window.Own(t), Last: true})
+		c.calls.Take(window.Part{View: c.end, From: window.ExactFrom(t), Last: true})
 		if c.history, err = c.calls.Check(again); err != nil {
 			return err
 		}
@@ -275,7 +275,7 @@ func (c *checker) finish(ctx context.Context, ended sm.Time, again history.Scan)
 }
 
 // lacksEnd reports whether the last events of the checked part may be lost. A view only knows of those before its own last one.
-func (c *checker) lacksEnd() bool { return c.got.Lost > 0 && c.last == 0 }
+func (c *checkSink) lacksEnd() bool { return c.got.Lost > 0 && c.last == 0 }
 
 // whyNoPatience says why the liveness rules cannot be decided at the end of a run. It returns "" if they can.
 func whyNoPatience(v replay.View) string {
@@ -284,7 +284,7 @@ func whyNoPatience(v replay.View) string {
 		return "the faults of real servers are unknown, so nothing counts as too slow"
 	case v.Timeline().WallClock():
 		return "on the wall clock, a busy computer can delay anything"
-	case len(v.Commands()) == 0 || v.Patience() > 0:
+	case len(v.Commands()) == 0 || v.LivenessDeadline() > 0:
 		return ""
 	case v.Missing() > 0:
 		return "the missing events may have had faults"

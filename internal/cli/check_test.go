@@ -210,7 +210,7 @@ func TestCockpitRecordsLastViolation(t *testing.T) {
 		t.Fatal(err)
 	}
 	commands := file.Commands()
-	all := debugger.NewPool(debugger.Options{Seed: 1, Record: debugger.Target{Path: recorded}})
+	all := debugger.NewPool(debugger.PoolOptions{Seed: 1, Record: debugger.RecordTarget{Path: recorded}})
 	defer all.Close()
 	session, err := engine.Start(commands[0].(grammar.Cluster), all.SessionOptions())
 	if err != nil {

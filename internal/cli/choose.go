@@ -47,15 +47,15 @@ func (in *runFiles) withClusters(ctx context.Context) (*runFiles, error) {
 		return nil, fmt.Errorf("--cluster: got %d, but found only %s in %s", number, human.Plural(len(all), "cluster"), in)
 	case len(all) <= 1:
 	case number > 0:
-		return in.only(all[number-1]), nil
+		return in.forCluster(all[number-1]), nil
 	default:
 		in.clusters = all
 	}
 	return in, ctx.Err()
 }
 
-// only returns the input for one of its clusters.
-func (in *runFiles) only(c *join.Cluster) *runFiles {
+// forCluster returns the input for one of its clusters.
+func (in *runFiles) forCluster(c *join.Cluster) *runFiles {
 	one := *in
 	one.clusters = nil
 	one.cluster = c
@@ -75,7 +75,7 @@ func (in *runFiles) eachCluster() (all []*runFiles) {
 		return []*runFiles{in}
 	}
 	for _, c := range in.clusters {
-		all = append(all, in.only(c))
+		all = append(all, in.forCluster(c))
 	}
 	return all
 }
@@ -88,7 +88,7 @@ func (in *runFiles) warnIfReplaced(w io.Writer) {
 }
 
 func (in *runFiles) mustChoose() error {
-	return fmt.Errorf("there are %d clusters in %s. To choose one, add --cluster N. To list them, type: raftscope check %s", len(in.clusters), in, in.words())
+	return fmt.Errorf("there are %d clusters in %s. To choose one, add --cluster N. To list them, type: raftscope check %s", len(in.clusters), in, in.shellArgs())
 }
 
 // failedSource is a load.Source that cannot be read.
@@ -108,7 +108,7 @@ func (in *runFiles) needsList(follow bool) bool {
 // replayClusters shows the list of clusters and the chosen one in turn, until the user quits the list. The list of followed
 // servers also ends once there is nothing left to choose.
 func replayClusters(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, follow bool) error {
-	p, err := s.newCockpit(look, "raftscope check "+in.words())
+	p, err := s.newCockpit(look, "raftscope check "+in.shellArgs())
 	if err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func replayClusters(c *cobra.Command, s streams, look cockpitFlags, in *runFiles
 	ctx := c.Context() // cleanly leaves the command with one that has ended
 	for {
 		var isChosen bool
-		err := cleanly(c, s, func() (err error) {
+		err := withCleanup(c, s, func() (err error) {
 			at, isChosen, err = p.showClusters(c.Context(), in, at)
 			return err
 		})
@@ -129,7 +129,7 @@ func replayClusters(c *cobra.Command, s streams, look cockpitFlags, in *runFiles
 		}
 
 		if isChosen {
-			if err := replayFiles(c, s, look, in.only(in.clusters[at]), follow); err != nil {
+			if err := replayFiles(c, s, look, in.forCluster(in.clusters[at]), follow); err != nil {
 				return err
 			}
 			c.SetContext(ctx)

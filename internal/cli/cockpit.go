@@ -78,7 +78,7 @@ func (p *cockpit) show(ctx context.Context, src tui.Source) error {
 	}
 	var stats bytes.Buffer // standard error is redirected while the cockpit is open
 	defer stats.WriteTo(p.s.err)
-	return p.term.guarded(src.Saver, func(release func()) error { return p.run(ctx, src, &stats, release) })
+	return p.term.showGuarded(src.Saver, func(release func()) error { return p.run(ctx, src, &stats, release) })
 }
 
 // run is show without the care for crashes.
@@ -143,17 +143,17 @@ func sentences(all ...string) (text string) {
 // liveRun is a cluster to show in the cockpit.
 type liveRun struct {
 	cluster   grammar.Cluster
-	lesson    *lesson.Lesson     // the scenario to walk through, or nil
-	bug       *knownbugs.Exhibit // see tui.Source
+	lesson    *lesson.Lesson          // the scenario to walk through, or nil
+	bug       *knownbugs.GalleryEntry // see tui.Source
 	course    tui.Course
 	name      string            // of the scenario
 	first     []grammar.Command // run before the cockpit opens
 	record    recordFlags
-	reach     *reach // of a resumed recording
-	fromFiles bool   // see tui.Source
-	notice    string // the first message, before that of start
-	warning   string // see tui.Source
-	input     string // see debugger.Options.Resume
+	outside   *outsideFiles // of a resumed recording
+	fromFiles bool          // see tui.Source
+	notice    string        // the first message, before that of start
+	warning   string        // see tui.Source
+	input     string        // see debugger.PoolOptions.Resume
 
 	// start returns a session that is not at its beginning, and the cockpit's first message. nil starts the cluster.
 	start   func(context.Context, engine.SessionOptions) (s *engine.Session, notice string, err error)
@@ -178,7 +178,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 		return err
 	}
 
-	all := debugger.NewPool(debugger.Options{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.Target, Origin: debugger.Origin{Versions: engine.Versions()}, Resume: run.input})
+	all := debugger.NewPool(debugger.PoolOptions{Base: run.base(), Seed: run.cluster.Seed, Record: run.record.RecordTarget, Origin: debugger.RunOrigin{Versions: engine.Versions()}, Resume: run.input})
 	defer p.closeBranches(all, &err)
 	all.Opened.File = run.file
 	defer all.SecureOpened()()
@@ -189,7 +189,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	}
 
 	session, notice, err := run.begin(ctx, all.SessionOptions())
-	if isOtherRun := session != nil && errors.Is(err, engine.ErrDiverged); isOtherRun { // see shared
+	if isOtherRun := session != nil && errors.Is(err, engine.ErrDiverged); isOtherRun { // see sharedRun
 		if err = p.s.forCockpit().allowOtherRun(ctx); err != nil {
 			return errors.Join(err, session.Close())
 		}
@@ -219,7 +219,7 @@ func (p *cockpit) showLive(ctx context.Context, run liveRun) (err error) {
 	})
 }
 
-// showUnstarted shows a resumed run while its cluster resumes. If that fails, the cockpit stays open, and the error is a notResumed.
+// showUnstarted shows a resumed run while its cluster resumes. If that fails, the cockpit stays open, and the error is a notResumedError.
 func (p *cockpit) showUnstarted(ctx context.Context, all *debugger.Pool, process debugger.Process, run liveRun) error {
 	shown, done := showStages(ctx, p.s.err, "running the commands of the other branches again")
 	run.saved.Continue(shown, all)
@@ -234,7 +234,7 @@ func (p *cockpit) showUnstarted(ctx context.Context, all *debugger.Pool, process
 		Name:   run.name, Warning: run.warning, Seed: run.cluster.Seed, Diff: source.RaftChanges(),
 	})
 	if why := all.ResumeError(); err == nil && why != nil {
-		return notResumed{why}
+		return notResumedError{why}
 	}
 	return err
 }

@@ -47,8 +47,8 @@ func (s streams) sayReading(arg string) (done func()) {
 	return func() {}
 }
 
-// keys returns what the user types. If an input came through a pipe, that is the terminal and not standard input.
-func (s streams) keys() io.Reader {
+// keyInput returns what the user types. If an input came through a pipe, that is the terminal and not standard input.
+func (s streams) keyInput() io.Reader {
 	if s.files != nil && s.files.Piped() && !isTerminal(s.in) && isTerminal(s.out) && s.keyboard() != nil {
 		return s.keyboard()
 	}
@@ -71,8 +71,8 @@ var notFiles = map[string]string{
 	"completion": "a shell", "help": "a command", "version": "no argument",
 }
 
-// misdirected returns an error that names the right command if args are inputs. Otherwise, it returns the error that they have caused.
-func (s streams) misdirected(ctx context.Context, args []string, expected string, err error) error {
+// wrongCommandError returns an error that names the right command if args are inputs. Otherwise, it returns the error that they have caused.
+func (s streams) wrongCommandError(ctx context.Context, args []string, expected string, err error) error {
 	if err == nil || len(args) == 0 || errors.Is(err, errFailed) {
 		return err
 	}

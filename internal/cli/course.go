@@ -25,7 +25,7 @@ import (
 const noLesson = -1
 
 // findCourse is readCourse, but also reads a packed or piped lesson, and says what to do with other inputs.
-func (s streams) findCourse(ctx context.Context, args []string, allow func(*reach) error) (*lesson.Course, int, error) {
+func (s streams) findCourse(ctx context.Context, args []string, allow func(*outsideFiles) error) (*lesson.Course, int, error) {
 	all, at, err := readCourse(args, allow)
 	if err == nil || len(args) == 0 {
 		return all, at, err
@@ -50,7 +50,7 @@ func (s streams) findCourse(ctx context.Context, args []string, allow func(*reac
 
 // readCourse returns the course that the first argument names or belongs to, and the position of the lesson that it
 // names. Any other scenario is a course of one lesson. Before it reads the lessons of a course, it calls allow.
-func readCourse(args []string, allow func(*reach) error) (all *lesson.Course, at int, err error) {
+func readCourse(args []string, allow func(*outsideFiles) error) (all *lesson.Course, at int, err error) {
 	if len(args) == 0 {
 		all, err = shippedCourse()
 		return all, noLesson, err
@@ -92,8 +92,8 @@ func shippedCourse() (*lesson.Course, error) {
 }
 
 // parseCourse reads the lessons of a course. The course may be a link to any file, so an error only quotes it if it names a lesson.
-func parseCourse(name, text string, allow func(*reach) error) (*lesson.Course, error) {
-	folder, r := filepath.Dir(name), newReach(name)
+func parseCourse(name, text string, allow func(*outsideFiles) error) (*lesson.Course, error) {
+	folder, r := filepath.Dir(name), newOutsideFiles(name)
 	isCourse := false
 	for _, entry := range lesson.CourseEntries(text) {
 		path, isFile := lessonPath(folder, entry)

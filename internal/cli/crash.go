@@ -81,15 +81,15 @@ func crashReason(details string) string {
 	return ""
 }
 
-// guarded shows a screen, and keeps its run. If raftscope crashes meanwhile, the terminal works again, and one line says how to
+// showGuarded shows a screen, and keeps its run. If raftscope crashes meanwhile, the terminal works again, and one line says how to
 // continue. run may be nil. show must call release before it exits the program.
-func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error) (err error) {
+func (t *terminal) showGuarded(run *debugger.Saver, show func(release func()) error) (err error) {
 	if !t.watched {
 		return show(func() {})
 	}
 
 	files, details, noDetails := newCrashFiles()
-	stopAutosave := func(kept.Exit) (none debugger.Remains) { return none }
+	stopAutosave := func(kept.Exit) (none debugger.AutosaveResult) { return none }
 	if run != nil {
 		autosaver := run.Autosave(keptRuns().NewSlot)
 		stopAutosave = autosaver.Stop
@@ -102,7 +102,7 @@ func (t *terminal) guarded(run *debugger.Saver, show func(release func()) error)
 	}
 
 	var keeping, once sync.Once
-	var left debugger.Remains
+	var left debugger.AutosaveResult
 	keep := func(exit kept.Exit) { keeping.Do(func() { left = stopAutosave(exit) }) }
 	defer crash.OnPanic(func() { keep(kept.Crashed) })() // the watchdog does the rest
 	end := func(exit kept.Exit) {

@@ -18,7 +18,7 @@ import (
 
 // cutFlags are the flags that keep only a part of a run.
 type cutFlags struct {
-	from, to bound
+	from, to cutBound
 	cluster  int // see join.Cluster.Number; 0 if the flag is not given
 }
 
@@ -34,8 +34,8 @@ func (f *cutFlags) addFrom(c *cobra.Command) {
 
 func (f cutFlags) given() bool { return f.from.text != "" || f.to.text != "" }
 
-// words returns the flags as you type them, each after a space.
-func (f cutFlags) words() (text string) {
+// shellFlags returns the flags as you type them, each after a space.
+func (f cutFlags) shellFlags() (text string) {
 	text = clusterWords(f.cluster)
 	if f.from.text != "" {
 		text += " --from " + f.from.text
@@ -73,7 +73,7 @@ func (f cutFlags) within(first, last time.Time, span string) (from, to time.Time
 func (in *runFiles) cutsLater() bool { return in.cut.given() && in.servers == nil }
 
 // part returns the position of the first event that --from keeps, and the moment of --to. That is zero without the flag.
-func (r *recording) part(ctx context.Context) (from int, to replay.View, err error) {
+func (r *loadedRun) part(ctx context.Context) (from int, to replay.View, err error) {
 	if !r.in.cutsLater() {
 		return 0, to, nil
 	}
@@ -91,7 +91,7 @@ func (r *recording) part(ctx context.Context) (from int, to replay.View, err err
 }
 
 // isCut reports whether the run continues after the moment that was asked for.
-func (r *recording) isCut() bool { return r.view.Now() < r.run.Last().At }
+func (r *loadedRun) isCut() bool { return r.view.Now() < r.run.Last().At }
 
 // offsets is times for a whole run, since its start.
 func (f cutFlags) offsets(ctx context.Context, run *window.Run) (from, to time.Duration, err error) {
@@ -113,29 +113,29 @@ func (f cutFlags) offsets(ctx context.Context, run *window.Run) (from, to time.D
 	return begin.Sub(start), end.Sub(start), err
 }
 
-// bound is the value of --from or --to.
-type bound struct {
+// cutBound is the value of --from or --to.
+type cutBound struct {
 	text   string // empty if the flag is not given
 	day    *replay.DayTime
 	offset time.Duration // if day is nil
 }
 
 // Set parses the value of the flag.
-func (b *bound) Set(text string) error {
+func (b *cutBound) Set(text string) error {
 	if day, ok := replay.ParseDayTime(text); ok {
-		*b = bound{text: text, day: &day}
+		*b = cutBound{text: text, day: &day}
 		return nil
 	}
 	offset, err := time.ParseDuration(text)
 	if err != nil {
 		return fmt.Errorf("got %q, expected a time in UTC like 16:39 or 2026-03-01T16:39:53, or a duration like 90s or -5m", text)
 	}
-	*b = bound{text: text, offset: offset}
+	*b = cutBound{text: text, offset: offset}
 	return nil
 }
 
 // time returns the bound in recordings that go from first to last. It is zero if the flag is not given.
-func (b bound) time(first, last time.Time) time.Time {
+func (b cutBound) time(first, last time.Time) time.Time {
 	switch {
 	case b.text == "":
 		return time.Time{}

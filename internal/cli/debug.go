@@ -35,12 +35,12 @@ func newDebug(s streams) *cobra.Command {
 			"-gcflags='github.com/hashicorp/raft=-N -l'. Your recordings still work.",
 		Example: "  raftscope debug run.rsc --at 412\n" +
 			"  echo bt | raftscope debug run.rsc --at 412",
-		Args: arguments(1, -1, "one FILE"),
+		Args: argCount(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if at == "" {
 				return misusef("missing flag: expected --at EVENT, like --at 412")
 			}
-			return cleanly(c, s, func() error { return debugAt(c.Context(), s, args, at) })
+			return withCleanup(c, s, func() error { return debugAt(c.Context(), s, args, at) })
 		},
 		ValidArgsFunction: completeUpTo(1, completeScenario),
 	}
@@ -60,16 +60,16 @@ func debugAt(ctx context.Context, s streams, paths []string, at string) error {
 	if v.Events() == 0 {
 		return fmt.Errorf("--at: there is no event at %s or before it", at)
 	}
-	all := debugger.NewPool(debugger.Options{Base: base, Origin: debugger.Origin(r.header)})
+	all := debugger.NewPool(debugger.PoolOptions{Base: base, Origin: debugger.RunOrigin(r.header)})
 	delve, err := all.Debug(ctx, v.Timeline(), v.Events()-1)
 	if err := cmp.Or(err, all.Close()); err != nil {
 		return fmt.Errorf("%s: %w", input.NameOf(paths[0]), err)
 	}
-	return delve(ctx, s.keys(), s.out)
+	return delve(ctx, s.keyInput(), s.out)
 }
 
 // debugged returns the run of a recording or a scenario, and the folder for the relative paths in its commands.
-func debugged(ctx context.Context, s streams, paths []string) (r *recording, base string, err error) {
+func debugged(ctx context.Context, s streams, paths []string) (r *loadedRun, base string, err error) {
 	all, err := s.files.All(ctx, paths, append(slices.Clip(input.Runs), input.Scenario)...)
 	if err != nil {
 		return nil, "", err
@@ -82,13 +82,13 @@ func debugged(ctx context.Context, s streams, paths []string) (r *recording, bas
 	if r, err = s.openRun(ctx, paths, readFlags{}, repeatable); err != nil {
 		return nil, "", err
 	}
-	reach := r.in.reach()
+	reach := r.in.outsideFiles()
 	reach.addRecorded(ctx, r.view, 0)
-	return r, "", s.allow(ctx, term, reach)
+	return r, "", s.askAboutOutside(ctx, term, reach)
 }
 
 // runSilently returns the run of a scenario, even if that fails: the failure may be what the user is debugging.
-func runSilently(ctx context.Context, s streams, term *terminal, name string) (*recording, error) {
+func runSilently(ctx context.Context, s streams, term *terminal, name string) (*loadedRun, error) {
 	file, err := s.files.Scenario(ctx, name)
 	if err != nil {
 		return nil, err
@@ -96,7 +96,7 @@ func runSilently(ctx context.Context, s streams, term *terminal, name string) (*
 	if file.Cluster.Wall {
 		return nil, fmt.Errorf("%s: %w", name, engine.ErrWallClock)
 	}
-	if err := s.allow(ctx, term, reachOf(ctx, file)); err != nil {
+	if err := s.askAboutOutside(ctx, term, outsideFilesOf(ctx, file)); err != nil {
 		return nil, err
 	}
 	verdict, err := scenario.Judge(ctx, file, scenario.Options{})
@@ -106,5 +106,5 @@ func runSilently(ctx context.Context, s streams, term *terminal, name string) (*
 	if err != nil {
 		say(s.err, "warning: the run ends early: %s", human.OneLine(err))
 	}
-	return &recording{header: recorder.Header{Versions: engine.Versions()}, run: window.RunOf(verdict.Kept), timeline: verdict.Kept, warn: s.err}, nil
+	return &loadedRun{header: recorder.Header{Versions: engine.Versions()}, run: window.RunOf(verdict.Kept), timeline: verdict.Kept, warn: s.err}, nil
 }

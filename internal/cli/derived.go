@@ -29,11 +29,11 @@ func (p *cockpit) showLogs(ctx context.Context, src tui.Source) error {
 var errDerived = errors.New("this recording is derived from server logs, which do not show entries, messages and responses to clients")
 
 // noRoles returns the error for a question that a recording without roles cannot answer.
-func (r *recording) noRoles() error {
+func (r *loadedRun) noRoles() error {
 	if r.timeline.Derived() {
-		return r.in.unfit(errDerived)
+		return r.in.unsupportedError(errDerived)
 	}
-	return r.in.unfit(errNoRoles)
+	return r.in.unsupportedError(errNoRoles)
 }
 
 // viewAtDayTime returns the state of a run with a calendar at a time of day. t has its end. An error names the flag.

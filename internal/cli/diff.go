@@ -26,15 +26,15 @@ func newDiff(s streams) *cobra.Command {
 			"off, and what can be read does not differ, it is \"not decided\", with status 2.",
 		Example: "  raftscope diff before.rsc after.rsc\n" +
 			"  raftscope diff --json before.rsc after.rsc",
-		Args: arguments(2, 2, "two recordings, A and B"),
+		Args: argCount(2, 2, "two recordings, A and B"),
 		RunE: func(c *cobra.Command, args []string) error {
-			var runs [2]rundiff.Run
+			var runs [2]rundiff.NamedRun
 			for i, path := range args {
-				r, err := s.openRun(c.Context(), []string{path}, readFlags{}, needs{Verify: true, noServers: errRealDiff})
+				r, err := s.openRun(c.Context(), []string{path}, readFlags{}, runRequirements{Verify: true, noServers: errRealDiff})
 				if err != nil {
 					return sayingUndecided(err)
 				}
-				runs[i] = rundiff.Run{Name: shortPath(input.NameOf(path), input.NameOf(args[1-i])), View: r.view, Omissions: r.omissions()}
+				runs[i] = rundiff.NamedRun{Name: shortPath(input.NameOf(path), input.NameOf(args[1-i])), View: r.view, Omissions: r.omissions()}
 			}
 			d, err := rundiff.Of(c.Context(), runs[0], runs[1])
 			if err != nil {
@@ -43,7 +43,7 @@ func newDiff(s streams) *cobra.Command {
 			if asJSON {
 				err = writeJSON(s.out, d.JSON())
 			} else {
-				err = emit(s.out, d.Text(columns(s.out), "To list all differences, add --json."))
+				err = emit(s.out, d.Text(helpWidth(s.out), "To list all differences, add --json."))
 			}
 			switch {
 			case err != nil:

@@ -60,7 +60,7 @@ func newDraw(s streams) *cobra.Command {
 				return errors.New("a terminal cannot show the picture. To write it to a file, add: -o picture.svg")
 			}
 			var picture *draw.Scene
-			r, err := s.openRun(c.Context(), paths, f.read, needs{load: func(r *recording) (err error) {
+			r, err := s.openRun(c.Context(), paths, f.read, runRequirements{load: func(r *loadedRun) (err error) {
 				picture, err = f.draw(c.Context(), r, root)
 				return err
 			}})
@@ -135,7 +135,7 @@ func (f *drawFlags) check(given *pflag.FlagSet, root string) error {
 }
 
 // draw makes the picture.
-func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*draw.Scene, error) {
+func (f *drawFlags) draw(ctx context.Context, r *loadedRun, root string) (*draw.Scene, error) {
 	if err := r.seek(ctx); err != nil {
 		return nil, err
 	}
@@ -173,7 +173,7 @@ func (f *drawFlags) draw(ctx context.Context, r *recording, root string) (*draw.
 }
 
 // moments returns the run at each --at, or else at its end.
-func (f *drawFlags) moments(ctx context.Context, r *recording) ([]replay.View, error) {
+func (f *drawFlags) moments(ctx context.Context, r *loadedRun) ([]replay.View, error) {
 	if f.at == nil {
 		return []replay.View{r.view}, nil
 	}
@@ -205,7 +205,7 @@ func (f *drawFlags) checkNodes(known []string) error {
 }
 
 // part returns the times of --from and --to. Both are 0 if neither is given.
-func (f *drawFlags) part(ctx context.Context, r *recording) (from, to sm.Time, err error) {
+func (f *drawFlags) part(ctx context.Context, r *loadedRun) (from, to sm.Time, err error) {
 	if f.from == "" && f.to == "" {
 		return 0, 0, nil
 	}

@@ -52,7 +52,7 @@ func newEvents(s streams) *cobra.Command {
 			}
 			r.sayOmissions(r.omissions())
 			out, notable := bufio.NewWriter(s.out), false
-			err = r.run.Scan(c.Context(), r.from, r.leave(), func(p window.Part) error {
+			err = r.run.Scan(c.Context(), r.from, r.releaseMoment(), func(p window.Part) error {
 				if f.explain {
 					return writeExplained(out, p)
 				}
@@ -82,7 +82,7 @@ func newEvents(s streams) *cobra.Command {
 func writeExplained(out *bufio.Writer, v window.Part) error {
 	t := v.Timeline()
 	for i := v.From; i < v.Events(); {
-		_, to := narrate.Bounds(t, i)
+		_, to := narrate.StepBounds(t, i)
 		to = max(i+1, min(to, v.Events()))
 		for part := range narrate.InstantParts(t, i, to) {
 			at := t.Stamp(t.Event(part.From).At)

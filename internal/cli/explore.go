@@ -55,12 +55,12 @@ func newExplore(s streams) *cobra.Command {
 			"  raftscope explore --merge shard-* --out all",
 		Args: func(c *cobra.Command, args []string) error {
 			if f.merge {
-				return arguments(1, -1, "the directories to merge")(c, args)
+				return argCount(1, -1, "the directories to merge")(c, args)
 			}
 			if err := misplaced(args); err != nil {
 				return misuse(err)
 			}
-			return arguments(0, 1, "at most one DURATION")(c, args)
+			return argCount(0, 1, "at most one DURATION")(c, args)
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			if f.merge {
@@ -84,7 +84,7 @@ func newExplore(s streams) *cobra.Command {
 			if search.SetAside != "" {
 				say(s.err, "this is another build, so the search starts again. The earlier results are now in %s", human.ShellWord(search.SetAside))
 			}
-			return cleanly(c, s, func() error { return f.search(c.Context(), s, search, opt.Length) })
+			return withCleanup(c, s, func() error { return f.search(c.Context(), s, search, opt.Length) })
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if f.merge {

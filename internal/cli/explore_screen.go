@@ -12,7 +12,7 @@ func (s streams) watchSearch(parent context.Context, term *terminal, look cockpi
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
 	go term.watch(ctx, cancel)
-	err := term.guarded(nil, func(func()) error {
+	err := term.showGuarded(nil, func(func()) error {
 		return tui.WatchSearch(ctx, progress, done, tui.Options{Theme: look.theme, ASCII: look.ascii, In: term.in, Out: term.out})
 	})
 	if term.isGone() {

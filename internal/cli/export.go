@@ -38,7 +38,7 @@ type exportFunc func(context.Context, *exportJob) (next string, err error)
 func onlyEvents(run exportFunc) exportFunc {
 	return func(ctx context.Context, j *exportJob) (next string, err error) {
 		if next, err = run(ctx, j); err == nil {
-			_, saved := j.in.saved(j.s.err)
+			_, saved := j.in.readInvestigation(j.s.err)
 			sayLeftOut(j.s.err, saved.Beyond(nil), "To keep everything, export with --to recording.")
 		}
 		return next, err
@@ -77,7 +77,7 @@ type exportJob struct {
 	s       streams
 	events  uint64     // how many were exported
 	early   int        // see export.Exporter.Early
-	part    *recording // see readPart
+	part    *loadedRun // see readPart
 }
 
 // toAddress reports whether the output is a URL.
@@ -120,7 +120,7 @@ func newExport(s streams) *cobra.Command {
 			if job.output == input.Stdin || job.toAddress() {
 				warnUnused(c, "without a file to overwrite", "force")
 			}
-			return cleanly(c, s, func() error {
+			return withCleanup(c, s, func() error {
 				if job.in, err = s.findInput(c.Context(), args, cut); err != nil {
 					return err
 				}
@@ -194,13 +194,13 @@ func (j *exportJob) stream(ctx context.Context, to export.Writer) error {
 	}
 	unread := j.in.omissions(got.input(sink.events), sink.facts.Join())
 	for _, text := range unread.Without(omission.Branches).Texts() { // each format says itself which branches it keeps
-		advise(j.s.err, "raftscope: %s: %s For details, type: raftscope info %s\n", j.in, text, j.in.words())
+		advise(j.s.err, "raftscope: %s: %s For details, type: raftscope info %s\n", j.in, text, j.in.shellArgs())
 	}
 	return nil
 }
 
 // read gives the input to the sink and ends it. It shows the progress on a terminal.
-func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, err error) {
+func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamedFiles, err error) {
 	if bytes, limited := limitOf(j.payload); limited {
 		sink.payload, sink.strip = j.payload, strip.New(clip.Limit(bytes))
 	}
@@ -211,7 +211,7 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	case j.in.servers != nil:
 		got, err = j.in.stream(ctx, shown, nil)
 	case j.in.cutsLater():
-		var r *recording
+		var r *loadedRun
 		if r, err = j.readPart(ctx); err == nil {
 			sink.run.Header, got.complete, got.end = r.header, r.progress.Complete, r.view.Now()
 			read := r.input()
@@ -244,14 +244,14 @@ func (j *exportJob) read(ctx context.Context, sink *exportSink) (got streamed, e
 	}
 	isDamaged = isDamaged || len(got.damage) > 0 || j.in.isPartial || j.in.isAltered || j.in.hasDamagedTrace
 	if err := sink.exporter.End(export.Ending{Complete: got.complete, Digest: got.digest, Lost: got.lost, Damaged: isDamaged, At: got.end}); err != nil {
-		return got, writing(err)
+		return got, asWriteError(err)
 	}
 	return got, ctx.Err() // an interrupt during the end must not leave a file either
 }
 
 func (j *exportJob) noEvents(damaged bool) error {
 	if damaged {
-		return fmt.Errorf("%s is damaged, and has no intact events to export. For details, type: raftscope info %s", j.in, j.in.words())
+		return fmt.Errorf("%s is damaged, and has no intact events to export. For details, type: raftscope info %s", j.in, j.in.shellArgs())
 	}
 	return fmt.Errorf("%s has no events to export", j.in)
 }
@@ -260,7 +260,7 @@ func (j *exportJob) noEvents(damaged bool) error {
 type exportSink struct {
 	warnings []string // about traces
 
-	unwatched
+	headlessSink
 	run      export.Run
 	to       export.Writer
 	payload  recorder.Payload
@@ -303,7 +303,7 @@ func (s *exportSink) take(events []sm.Event) error {
 	if err := s.begin(); err != nil {
 		return err
 	}
-	return writing(s.exporter.Take(events))
+	return asWriteError(s.exporter.Take(events))
 }
 
 // loggedStart returns the date of a run that is derived from server logs, if an event has it. The header only says when it was saved.

@@ -21,8 +21,8 @@ type writeError struct{ error }
 
 func (e *writeError) Unwrap() error { return e.error }
 
-// writing marks an error of the output. It returns nil for nil.
-func writing(err error) error {
+// asWriteError marks an error of the output. It returns nil for nil.
+func asWriteError(err error) error {
 	if err == nil {
 		return nil
 	}
@@ -41,9 +41,9 @@ func (j *exportJob) toFile(ctx context.Context, fill func(w io.Writer) error) er
 	return j.toPath(ctx, func(name string) error {
 		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, fsutil.FileMode)
 		if err != nil {
-			return writing(err)
+			return asWriteError(err)
 		}
-		return cmp.Or(buffered(file, fill), writing(file.Close()))
+		return cmp.Or(buffered(file, fill), asWriteError(file.Close()))
 	})
 }
 
@@ -81,7 +81,7 @@ func buffered(w io.Writer, fill func(io.Writer) error) error {
 	if err := fill(buffer); err != nil {
 		return err
 	}
-	return writing(buffer.Flush())
+	return asWriteError(buffer.Flush())
 }
 
 // checkOutput refuses to overwrite a file that is being exported, even with --force.

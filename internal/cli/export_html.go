@@ -18,27 +18,27 @@ import (
 func exportHTML(ctx context.Context, j *exportJob) (next string, err error) {
 	var page *html.Page
 	err = j.toFile(ctx, func(w io.Writer) error {
-		err := j.withStrippedRun(ctx, func(r *recording) (err error) {
+		err := j.withStrippedRun(ctx, func(r *loadedRun) (err error) {
 			page, err = j.makePage(ctx, r)
 			return err
 		})
 		if err != nil {
 			return err
 		}
-		return writing(page.Write(w))
+		return asWriteError(page.Write(w))
 	})
 	if err != nil {
 		return "", err
 	}
 	if left := page.LeftOut(); len(left) > 0 {
 		advise(j.s.err, "raftscope: to stay within about %d MB, the page leaves out %s. To see everything, type: raftscope replay %s\n",
-			html.Budget/1_000_000, human.JoinAnd(left), j.in.words())
+			html.Budget/1_000_000, human.JoinAnd(left), j.in.shellArgs())
 	}
 	return "Open " + human.Clean(j.output) + " in a browser, or send it to somebody.", nil
 }
 
 // withStrippedRun calls use with the run, and the job's payload. A page asks timelines, so those must be loaded from a stripped copy.
-func (j *exportJob) withStrippedRun(ctx context.Context, use func(*recording) error) error {
+func (j *exportJob) withStrippedRun(ctx context.Context, use func(*loadedRun) error) error {
 	if _, limited := limitOf(j.payload); !limited {
 		r, err := j.in.openByIndex(ctx, j.s.err)
 		if err != nil {
@@ -74,11 +74,11 @@ func (j *exportJob) withStrippedRun(ctx context.Context, use func(*recording) er
 }
 
 // forPage is frugal, because a page keeps more during its scan than a summary does.
-var forPage = needs{Verify: true, Frugal: true}
+var forPage = runRequirements{Verify: true, Frugal: true}
 
 // openByIndex opens a run that will be read again. A long one that had no index keeps its last windows in memory. But it has one
 // in the cache now, and needs less if it is opened by that.
-func (in *runFiles) openByIndex(ctx context.Context, warn io.Writer) (*recording, error) {
+func (in *runFiles) openByIndex(ctx context.Context, warn io.Writer) (*loadedRun, error) {
 	r, err := in.open(ctx, "", forPage, warn)
 	if err != nil || !r.run.Long() || r.run.Newest() == nil {
 		return r, err
@@ -95,7 +95,7 @@ func (in *runFiles) openByIndex(ctx context.Context, warn io.Writer) (*recording
 }
 
 // makePage leaves r without its moment.
-func (j *exportJob) makePage(ctx context.Context, r *recording) (*html.Page, error) {
+func (j *exportJob) makePage(ctx context.Context, r *loadedRun) (*html.Page, error) {
 	if j.events = uint64(r.view.Events() - r.from); j.events == 0 {
 		return nil, j.noEvents(len(r.progress.Damage.Reasons()) > 0)
 	}
@@ -109,7 +109,7 @@ func (j *exportJob) makePage(ctx context.Context, r *recording) (*html.Page, err
 	return html.New(ctx, end, src)
 }
 
-func pageSource(ctx context.Context, r *recording) (html.Source, error) {
+func pageSource(ctx context.Context, r *loadedRun) (html.Source, error) {
 	src := html.Source{Name: r.in.title(), Files: input.Words(r.in.names()...), Header: r.header, Copies: markdown.CopiedFiles(r.timeline), Warnings: r.progress.Damage.Reasons(), Notes: r.notes()}
 	src.Omissions = r.omissions()
 	src.From = r.from

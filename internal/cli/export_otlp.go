@@ -78,7 +78,7 @@ func (j *exportJob) sendSpans(ctx context.Context) (next string, err error) {
 	case got.Message != "":
 		say(j.s.err, "the collector warns: %s", got.Message)
 	}
-	return fmt.Sprintf("Sent %s to %s.\nSearch for raftscope.run=%s. %s", human.Plural(got.Delivered, "span"), to, w.RunID(), run.when(time.Now())), nil
+	return fmt.Sprintf("Sent %s to %s.\nSearch for raftscope.run=%s. %s", human.Plural(got.Delivered, "span"), to, w.RunID(), run.timeRangeHint(time.Now())), nil
 }
 
 // runOutline is what OTLP must know about a run before the first span. It is an export.Writer.
@@ -116,8 +116,8 @@ func (r *runOutline) Event(e export.Event) error {
 func (*runOutline) Machine(*export.Machine) error { return nil }
 func (*runOutline) End(export.Ending) error       { return nil }
 
-// when says where on the time axis to look for the spans. Jaeger and Grafana search the last hour by default.
-func (r *runOutline) when(now time.Time) string {
+// timeRangeHint says where on the time axis to look for the spans. Jaeger and Grafana search the last hour by default.
+func (r *runOutline) timeRangeHint(now time.Time) string {
 	const advice = "To move them to the present, add --end-now."
 	end := r.start.Add(time.Duration(r.last))
 	switch {

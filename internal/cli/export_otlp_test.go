@@ -70,10 +70,10 @@ func TestExportOTLPToACollector(t *testing.T) {
 func TestExportOTLPWarnsOfTheFuture(t *testing.T) {
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	run := runOutline{start: now, last: sm.Time(3 * time.Hour)}
-	if got := run.when(now); !strings.Contains(got, "future, until 2026-01-01 03:00:00") {
+	if got := run.timeRangeHint(now); !strings.Contains(got, "future, until 2026-01-01 03:00:00") {
 		t.Errorf("got %q", got)
 	}
-	if got := run.when(now.Add(3 * time.Hour)); strings.Contains(got, "--end-now") {
+	if got := run.timeRangeHint(now.Add(3 * time.Hour)); strings.Contains(got, "--end-now") {
 		t.Errorf("a run that ends now needs no advice, got %q", got)
 	}
 }
@@ -81,7 +81,7 @@ func TestExportOTLPWarnsOfTheFuture(t *testing.T) {
 func TestExportOTLPWithoutADate(t *testing.T) {
 	var run runOutline
 	run.Begin(export.Run{})
-	if got := run.when(time.Now()); !strings.Contains(got, "begin at 1970-01-01") {
+	if got := run.timeRangeHint(time.Now()); !strings.Contains(got, "begin at 1970-01-01") {
 		t.Errorf("got %q", got)
 	}
 }

@@ -15,7 +15,7 @@ import (
 // formatOrEnd is the value of export's --to. That named the format before it named a time in other commands, so it takes both.
 type formatOrEnd struct {
 	format string
-	end    *bound
+	end    *cutBound
 }
 
 func isTime(text string) bool { return text != "" && strings.ContainsAny(text[:1], "+-0123456789") }
@@ -36,7 +36,7 @@ func (f *formatOrEnd) String() string { return f.format }
 func (f *formatOrEnd) Type() string { return "string" }
 
 // readPart finds the part of a whole run that --from and --to keep. It does that only once.
-func (j *exportJob) readPart(ctx context.Context) (r *recording, err error) {
+func (j *exportJob) readPart(ctx context.Context) (r *loadedRun, err error) {
 	if j.part == nil {
 		j.part, err = j.in.open(ctx, "", verified, j.s.err)
 	}
@@ -45,7 +45,7 @@ func (j *exportJob) readPart(ctx context.Context) (r *recording, err error) {
 
 // streamPart gives a sink the events of the part that r keeps. Before them come the earlier events of the machines that are still
 // running at its start, so that the export has the nodes and all of each operation.
-func (r *recording) streamPart(ctx context.Context, to load.Sink) error {
+func (r *loadedRun) streamPart(ctx context.Context, to load.Sink) error {
 	start, err := r.run.At(ctx, r.from)
 	if err != nil {
 		return err

@@ -53,7 +53,7 @@ func (j *exportJob) copyRun(ctx context.Context, path string) error {
 
 // investigation returns what a copy gets besides its events. The other branches need all of the payload and all of the run.
 func (j *exportJob) investigation(ctx context.Context) (save.Investigation, error) {
-	file, work := j.in.saved(j.s.err)
+	file, work := j.in.readInvestigation(j.s.err)
 	_, limited := limitOf(j.payload)
 	if file != nil && !limited && !j.in.cutsLater() {
 		return j.allBranches(file)
@@ -112,7 +112,7 @@ func copyFile(w io.Writer, path string) error {
 	}
 	defer file.Close()
 	_, err = io.Copy(w, file)
-	return writing(err)
+	return asWriteError(err)
 }
 
 // stripServer strips the recording of one server without joining it.
@@ -125,7 +125,7 @@ func (j *exportJob) stripServer(ctx context.Context, w io.Writer) error {
 	case records == 0:
 		return j.noEvents(damaged)
 	case damaged:
-		advise(j.s.err, "raftscope: %s: the recording is damaged, so calls are missing. For details, type: raftscope info %s\n", j.in, j.in.words())
+		advise(j.s.err, "raftscope: %s: the recording is damaged, so calls are missing. For details, type: raftscope info %s\n", j.in, j.in.shellArgs())
 	}
 	return nil
 }
@@ -135,5 +135,5 @@ type markedWriter struct{ io.Writer }
 
 func (w markedWriter) Write(b []byte) (int, error) {
 	n, err := w.Writer.Write(b)
-	return n, writing(err)
+	return n, asWriteError(err)
 }

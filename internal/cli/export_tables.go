@@ -65,16 +65,16 @@ func (f tableFormat) fill(ctx context.Context, j *exportJob, folder string, name
 	files, buffers := make([]*os.File, len(names)), make([]*bufio.Writer, len(names))
 	for i, name := range names {
 		if files[i], err = os.OpenFile(filepath.Join(folder, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, fsutil.FileMode); err != nil {
-			return writing(err)
+			return asWriteError(err)
 		}
-		defer func() { err = cmp.Or(err, writing(files[i].Close())) }()
+		defer func() { err = cmp.Or(err, asWriteError(files[i].Close())) }()
 		buffers[i] = bufio.NewWriterSize(files[i], 256<<10)
 	}
 	err = j.stream(ctx, table.New(func(t table.Table) table.Encoder {
 		return f.encoder(buffers[slices.Index(names, t.Name+f.extension)], t)
 	}))
 	for i := 0; err == nil && i < len(files); i++ {
-		err = writing(buffers[i].Flush())
+		err = asWriteError(buffers[i].Flush())
 	}
 	return err
 }

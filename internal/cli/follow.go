@@ -42,29 +42,29 @@ func (s streams) findFollowed(ctx context.Context, args []string, cut cutFlags) 
 	return in, nil
 }
 
-// followedServers connects the join of running servers with one cockpit. It implements tui.Servers.
+// followedServers connects the join of running servers with one cockpit. It implements tui.RunningServers.
 type followedServers struct {
-	watched []string       // see join.Options.Watch
-	after   *join.Outdated // see join.Options.After
+	watched []string            // see join.Options.Watch
+	after   *join.OutdatedError // see join.Options.After
 	newest  func() *replay.Timeline
 
 	present  atomic.Pointer[join.Present]
-	outdated atomic.Pointer[join.Outdated]
+	outdated atomic.Pointer[join.OutdatedError]
 	late     atomic.Int64 // only the join writes it
 
 	reopens     bool
 	breakpoints []breaks.Break // for the next cockpit
 }
 
-// reach lets time pass in the run. What hangs makes no events, but it gets older.
-func (f *followedServers) reach(p join.Present) {
+// advanceTo lets time pass in the run. What hangs makes no events, but it gets older.
+func (f *followedServers) advanceTo(p join.Present) {
 	f.newest().SetEnd(p.At)
 	f.present.Store(&p)
 }
 
 // failure returns the error of the join, or nil if it only asks to open the files again. f may be nil.
 func (f *followedServers) failure(err error) error {
-	o, ok := errors.AsType[*join.Outdated](err)
+	o, ok := errors.AsType[*join.OutdatedError](err)
 	if !ok || f == nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (f *followedServers) failure(err error) error {
 	return nil
 }
 
-// Silent implements tui.Servers.
+// Silent implements tui.RunningServers.
 func (f *followedServers) Silent() map[string]sm.Time {
 	if p := f.present.Load(); p != nil {
 		return p.Silent
@@ -82,10 +82,10 @@ func (f *followedServers) Silent() map[string]sm.Time {
 
 func (f *followedServers) noteLate(by time.Duration) { f.late.Store(int64(max(by, f.Late()))) }
 
-// Late implements tui.Servers.
+// Late implements tui.RunningServers.
 func (f *followedServers) Late() time.Duration { return time.Duration(f.late.Load()) }
 
-// Outdated implements tui.Servers.
+// Outdated implements tui.RunningServers.
 func (f *followedServers) Outdated() string {
 	if o := f.outdated.Load(); o != nil {
 		return o.Error()
@@ -93,7 +93,7 @@ func (f *followedServers) Outdated() string {
 	return ""
 }
 
-// Reopen implements tui.Servers.
+// Reopen implements tui.RunningServers.
 func (f *followedServers) Reopen(breakpoints []breaks.Break) {
 	f.reopens = true
 	f.breakpoints = breakpoints
@@ -114,7 +114,7 @@ func (in *runFiles) prepareFollowing() {
 			in.clusters = nil
 		}
 		if o.Merged != nil {
-			*in = *in.only(o.Merged)
+			*in = *in.forCluster(o.Merged)
 		}
 	}
 	in.followed = next

@@ -51,10 +51,10 @@ func newHelp(s streams) *cobra.Command {
 			case args[0] == keysTopic || args[0] == "keys":
 				return tui.KeysText(s.out)
 			case args[0] == paper.Topic:
-				return emit(s.out, paperHelp(columns(s.out)))
+				return emit(s.out, paperHelp(helpWidth(s.out)))
 			case args[0] == clusterTopic:
 				var b strings.Builder
-				writeFlags(&b, root, clusterSection, columns(s.out))
+				writeFlags(&b, root, clusterSection, helpWidth(s.out))
 				return emit(s.out, human.Advice(clusterHelp)+b.String())
 			}
 			for _, sub := range root.Commands() {
@@ -104,7 +104,7 @@ func newCompletion(s streams) *cobra.Command {
 			"  fish        raftscope completion fish | source\n" +
 			"  powershell  raftscope completion powershell | Out-String | Invoke-Expression\n\n" +
 			"bash needs the package bash-completion. In zsh, the line goes after compinit.",
-		Args:      arguments(1, 1, "a SHELL: "+human.OneOf(shells)),
+		Args:      argCount(1, 1, "a SHELL: "+human.OneOf(shells)),
 		ValidArgs: shells,
 		RunE: func(c *cobra.Command, args []string) error {
 			root := c.Root()

@@ -31,7 +31,7 @@ func newHistory(s streams) *cobra.Command {
 				return sayingUndecided(err)
 			}
 			unread := r.omissions()
-			to := r.leave()
+			to := r.releaseMoment()
 			calls, err := history.List(c.Context(), func(do func(window.Part) error) error { return r.run.Scan(c.Context(), 0, to, do) })
 			if err != nil {
 				return err

@@ -158,7 +158,7 @@ func TestHistoryCommand(t *testing.T) {
 		t.Errorf("status %d\n%s", status, out)
 	}
 	status, out, _ = command(t, "history", "--json", path)
-	var j history.JSON
+	var j history.HistoryJSON
 	if err := json.Unmarshal([]byte(out), &j); err != nil || status != statusFailed {
 		t.Fatalf("status %d, %v", status, err)
 	}

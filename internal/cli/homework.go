@@ -69,8 +69,8 @@ func checkHomework(ctx context.Context, s streams, l *lesson.Lesson, path string
 	say := func(format string, args ...any) {
 		fmt.Fprintln(s.out, human.Clean(path+": "+fmt.Sprintf(format, args...)))
 	}
-	origin := debugger.Origin(r.header)
-	excuse := origin.Excuse()
+	origin := debugger.RunOrigin(r.header)
+	excuse := origin.WhyMayDiverge()
 	switch err := rerun(ctx, l, r.view); {
 	case err == nil && excuse != "":
 		say("notice: %s. Its commands still give the same events.", excuse)

@@ -67,7 +67,7 @@ func newImport(s streams) *cobra.Command {
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
-			return cleanly(c, s, func() error {
+			return withCleanup(c, s, func() error {
 				if args[0] == ndjsonFormat {
 					got, err := importNDJSON(c.Context(), s, args[1], to, force)
 					if err != nil {
@@ -166,7 +166,7 @@ func previewOf(r io.Reader) io.Reader {
 // findImported finds the files to import. It refuses the file that the recording would overwrite.
 func findImported(ctx context.Context, s streams, path string, want input.Kind, expected, to string) (input.Input, error) {
 	in, err := s.files.Text(ctx, path, want, expected)
-	if err == nil && fsutil.Overwrites(to, append(s.real(in.Files), path)...) {
+	if err == nil && fsutil.Overwrites(to, append(s.realPaths(in.Files), path)...) {
 		err = fmt.Errorf("--output: %s is the %s, expected another file", to, map[input.Kind]string{input.Trace: "trace", input.NDJSON: "input"}[want])
 	}
 	return in, cmp.Or(err, s.checkNotOriginal("output", to))

@@ -88,7 +88,7 @@ func newInfo(s streams) *cobra.Command {
 // readInfo reads a run as a stream. It counts the events itself and does not trust
 // the numbers in the recording.
 func readInfo(ctx context.Context, in *runFiles, warn io.Writer) (*infoJSON, error) {
-	c := &counter{nodes: map[string]bool{}}
+	c := &countingSink{nodes: map[string]bool{}}
 	file, err := in.stream(ctx, c, warn)
 	if err != nil {
 		return nil, err
@@ -107,9 +107,9 @@ func readInfo(ctx context.Context, in *runFiles, warn io.Writer) (*infoJSON, err
 	return info, nil
 }
 
-// counter is the load.Sink that counts events.
-type counter struct {
-	unwatched
+// countingSink is the load.Sink that counts events.
+type countingSink struct {
+	headlessSink
 	info   infoJSON
 	digest sm.Digest
 	nodes  map[string]bool
@@ -117,17 +117,17 @@ type counter struct {
 }
 
 // AddKinds implements load.Sink.
-func (c *counter) AddKinds([]sm.KindSpec) error { return nil }
+func (c *countingSink) AddKinds([]sm.KindSpec) error { return nil }
 
 // Take implements load.Sink.
-func (c *counter) Take(events []sm.Event) error {
+func (c *countingSink) Take(events []sm.Event) error {
 	for i := range events {
 		c.count(&events[i])
 	}
 	return nil
 }
 
-func (c *counter) count(e *sm.Event) {
+func (c *countingSink) count(e *sm.Event) {
 	c.digest.Add(e)
 	c.facts.Take(e)
 	info := &c.info

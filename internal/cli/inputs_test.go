@@ -49,8 +49,8 @@ s2  | 2026-03-01T10:00:31.221Z [INFO]  raft: entering leader state: leader="Node
 )
 
 // readRecording reads a run as a command does.
-func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*recording, error) {
-	return streams{err: warn, files: &input.Resolver{Err: warn}}.openRun(ctx, paths, f, needs{})
+func readRecording(ctx context.Context, paths []string, f readFlags, warn io.Writer) (*loadedRun, error) {
+	return streams{err: warn, files: &input.Resolver{Err: warn}}.openRun(ctx, paths, f, runRequirements{})
 }
 
 func inUTF16(text string) string {

@@ -63,11 +63,11 @@ func (in *runFiles) joinedBefore() string {
 
 // hasJoin reports whether the cache has a usable run at a path, and keeps it there.
 func (in *runFiles) hasJoin(path string, opt window.Options) bool {
-	window.Used(path, in.serverSources())
+	window.MarkUsed(path, in.serverSources())
 	return window.HasIndex(path, opt)
 }
 
-func (in *runFiles) serverSources() (all []window.Source) {
+func (in *runFiles) serverSources() (all []window.CacheSource) {
 	for _, path := range in.servers {
 		all = append(all, window.SourceAt(path))
 	}
@@ -78,7 +78,7 @@ func (in *runFiles) serverSources() (all []window.Source) {
 // them differently.
 func (in *runFiles) cachedJoin(shortened bool, opt window.Options) string {
 	var total int64
-	facts := []any{engine.Versions(), in.cut.words(), in.ignored, shortened}
+	facts := []any{engine.Versions(), in.cut.shellFlags(), in.ignored, shortened}
 	if c := in.cluster; c != nil { // these depend on the files of other clusters
 		facts = append(facts, c.From.UnixNano(), c.Unjoined.String())
 	}
@@ -92,5 +92,5 @@ func (in *runFiles) cachedJoin(shortened bool, opt window.Options) string {
 		calls, _ := window.Fingerprint(path, opt.Verify || total <= window.VerifiedMax)
 		facts = append(facts, path, full, info.Size(), info.ModTime().UnixNano(), calls)
 	}
-	return window.Cached(facts...)
+	return window.CachePath(facts...)
 }

@@ -28,15 +28,15 @@ func TestJSONIsDocumented(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, v := range []any{infoJSON{}, dqlite.Counts{}, damageJSON{}, replay.EventJSON{}, replay.NodeJSON{}, replay.MembersJSON{}, replay.EntryJSON{}, replay.ViewsJSON{}, replay.RaftViewJSON{},
-		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.JSON{}, history.KeyJSON{}, history.CallJSON{},
-		latency.JSON{}, latency.PartJSON{}, latency.Bar{}, latency.WriteJSON{}, latency.StretchJSON{}, health.LeaderChange{},
-		slowJSON{}, phaseJSON{}, periods.JSON{}, periods.PeriodJSON{}, periods.EventJSON{}, periods.ErrorCount{}, periods.Lag{},
+		replay.StoreViewJSON{}, replay.FSMViewJSON{}, replay.LeaderViewJSON{}, replay.DifferenceJSON{}, history.HistoryJSON{}, history.KeyJSON{}, history.CallJSON{},
+		latency.SummaryJSON{}, latency.PartJSON{}, latency.HistogramBar{}, latency.WriteJSON{}, latency.StretchJSON{}, health.LeaderChange{},
+		slowJSON{}, phaseJSON{}, periods.TableJSON{}, periods.PeriodJSON{}, periods.EventJSON{}, periods.ErrorCount{}, periods.FollowerLag{},
 		health.Incident{}, health.IncidentJSON{},
-		tableJSON{}, health.TableJSON{}, health.RowJSON{}, health.SpreadJSON{}, health.RunJSON{}, health.AdvantageJSON{}, health.Result{}, outcome.JSON{}, outcome.ItemJSON{}, outcome.Counts{},
-		health.Cause{}, health.CommonCause{},
-		rundiff.JSON{}, rundiff.RunJSON{}, rundiff.ListJSON{}, rundiff.PairJSON{}, rundiff.Item{},
-		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.Mark{},
-		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, knownbugs.Class{},
+		tableJSON{}, health.TableJSON{}, health.RowJSON{}, health.SpreadJSON{}, health.RunJSON{}, health.AdvantageJSON{}, health.RunResult{}, outcome.OutcomeJSON{}, outcome.ItemJSON{}, outcome.AnswerCounts{},
+		health.MainCause{}, health.CommonCause{},
+		rundiff.DiffJSON{}, rundiff.RunJSON{}, rundiff.ListJSON{}, rundiff.PairJSON{}, rundiff.ComparedItem{},
+		ndjson.Summary{}, ndjson.Problem{}, mergeJSON{}, replay.Join{}, replay.JoinedServer{}, replay.ServerMark{},
+		explore.Summary{}, explore.Spec{}, explore.Gap{}, explore.Bug{}, explore.Class{}, knownbugs.ViolationClass{},
 		checkJSON{}, omission.Item{}, rules.Violation{}, rules.Undecided{}, rules.Rule{}} {
 		typ := reflect.TypeOf(v)
 		for field := range typ.Fields() {

@@ -167,7 +167,7 @@ func withOutline(hint, outline string) string {
 }
 
 // remainsHint is keptHint for a cockpit of this process. An outdated copy is of no use if other files have all the work.
-func remainsHint(left debugger.Remains) string {
+func remainsHint(left debugger.AutosaveResult) string {
 	switch {
 	case left.Err != nil && left.Lost.Empty():
 		return ""
@@ -178,7 +178,7 @@ func remainsHint(left debugger.Remains) string {
 }
 
 // lossLine says what is not kept and why, or returns "".
-func lossLine(left debugger.Remains) string {
+func lossLine(left debugger.AutosaveResult) string {
 	if !left.Redacted.Empty() {
 		return fmt.Sprintf("Not kept (because of --payload): %s.", left.Redacted)
 	}

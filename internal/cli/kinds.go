@@ -21,7 +21,7 @@ func newKinds(s streams) *cobra.Command {
 			"With --coverage, run scenarios instead, and count which states and moves they\n" +
 			"reach.",
 		Example: "  raftscope kinds",
-		Args:    arguments(0, -1, "SCENARIOs"),
+		Args:    argCount(0, -1, "SCENARIOs"),
 		RunE: func(c *cobra.Command, args []string) error {
 			switch {
 			case coverage && asJSON:
@@ -29,10 +29,10 @@ func newKinds(s streams) *cobra.Command {
 			case coverage && len(args) == 0:
 				return misusef("--coverage needs at least one SCENARIO")
 			case coverage:
-				return cleanly(c, s, func() error { return writeCoverage(c, s, args) })
+				return withCleanup(c, s, func() error { return writeCoverage(c, s, args) })
 			case len(args) > 0:
 				err := fmt.Errorf("unexpected argument %q: only --coverage takes a SCENARIO", args[0])
-				return s.misdirected(c.Context(), args, "no argument without --coverage", misuse(err))
+				return s.wrongCommandError(c.Context(), args, "no argument without --coverage", misuse(err))
 			case asJSON:
 				return writeJSON(s.out, catalog.Specs())
 			}
@@ -96,7 +96,7 @@ func writeCoverage(c *cobra.Command, s streams, names []string) error {
 		if err != nil {
 			return err
 		}
-		reachOf(c.Context(), file).name(s.err)
+		outsideFilesOf(c.Context(), file).printPaths(s.err)
 		verdict, err := scenario.Judge(c.Context(), file, scenario.Options{Whole: true})
 		if err != nil {
 			return err

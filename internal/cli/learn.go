@@ -37,22 +37,22 @@ func newLearn(s streams) *cobra.Command {
 			case !handout && pictures != "":
 				return misusef("--pictures needs --handout")
 			case check:
-				return arguments(2, -1, "a LESSON and at least one RECORDING")(c, args)
+				return argCount(2, -1, "a LESSON and at least one RECORDING")(c, args)
 			case handout:
-				return arguments(1, 1, "one LESSON")(c, args)
+				return argCount(1, 1, "one LESSON")(c, args)
 			}
-			return arguments(0, 1, "a LESSON, a COURSE, or nothing")(c, args)
+			return argCount(0, 1, "a LESSON, a COURSE, or nothing")(c, args)
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := look.check(); err != nil {
 				return misuse(err)
 			}
-			allow := func(reads ...*reach) error {
+			allow := func(reads ...*outsideFiles) error {
 				term, _ := s.terminal("")
 				if check || handout {
 					term = nil
 				}
-				return s.allow(c.Context(), term, reads...)
+				return s.askAboutOutside(c.Context(), term, reads...)
 			}
 			if check || handout {
 				warnUnused(c, "without the cockpit", lookFlags...)
@@ -60,18 +60,18 @@ func newLearn(s streams) *cobra.Command {
 			if pictures == "" {
 				warnUnused(c, "without --pictures DIR", "force")
 			}
-			all, at, err := s.findCourse(c.Context(), args, func(r *reach) error { return allow(r) })
+			all, at, err := s.findCourse(c.Context(), args, func(r *outsideFiles) error { return allow(r) })
 			if err != nil {
 				return err
 			}
-			var reads []*reach
+			var reads []*outsideFiles
 			for _, l := range all.Lessons {
-				reads = append(reads, reachOf(c.Context(), l.File))
+				reads = append(reads, outsideFilesOf(c.Context(), l.File))
 			}
 			if err := allow(reads...); err != nil {
 				return err
 			}
-			return cleanly(c, s, func() error {
+			return withCleanup(c, s, func() error {
 				switch {
 				case (check || handout) && at == noLesson:
 					return fmt.Errorf("%s is a course, expected one of its lessons", args[0])

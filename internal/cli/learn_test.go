@@ -225,7 +225,7 @@ func TestCourses(t *testing.T) {
 	c := newClassroom(t, "courses")
 	c.file("week/my own.txt", "# Mine?\nstep\n")
 	c.file("week/course", "\ufeff# Week \x1b[2J6\r\n\r\nelection\r\n\"my own\" # a comment\r\ntransfer\tAnother title\r\n")
-	all, _, err := readCourse([]string{"week/course"}, func(*reach) error { return nil })
+	all, _, err := readCourse([]string{"week/course"}, func(*outsideFiles) error { return nil })
 	if err != nil {
 		t.Fatal(err)
 	}

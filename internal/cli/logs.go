@@ -75,7 +75,7 @@ func newState(s streams, read *readFlags, name, short string, logs bool, text fu
 		Example: "  raftscope " + name + " run.rsc --at 1.5s",
 		Args:    someFiles,
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := s.openRun(c.Context(), args, *read, needs{})
+			r, err := s.openRun(c.Context(), args, *read, runRequirements{})
 			if err != nil {
 				return err
 			}

@@ -28,7 +28,7 @@ func sameInWindows(t *testing.T, lines ...string) {
 			t.Errorf("%s prints\n%s\nbut from the whole run\n%s", line, got, want[i%len(lines)])
 		}
 	}
-	if cached, _ := os.ReadDir(filepath.Dir(window.Cached())); len(cached) != 1 {
+	if cached, _ := os.ReadDir(filepath.Dir(window.CachePath())); len(cached) != 1 {
 		t.Errorf("the cache has %d files, want 1", len(cached))
 	}
 }

@@ -54,7 +54,7 @@ func newMerge(s streams) *cobra.Command {
 			if to == "" {
 				return misusef("missing -o FILE: where to write the recording")
 			}
-			return cleanly(c, s, func() error {
+			return withCleanup(c, s, func() error {
 				in, err := s.findMerged(c.Context(), args, cut, to)
 				if err != nil {
 					return err
@@ -106,7 +106,7 @@ func (s streams) findMerged(ctx context.Context, args []string, cut cutFlags, to
 
 // merge writes a joined run as a recording. If it fails, it leaves no file.
 func merge(ctx context.Context, src load.Source, isPartial bool, to string, force bool, warn io.Writer) (*mergeJSON, error) {
-	m := &merger{got: mergeJSON{File: to}, isPartial: isPartial}
+	m := &mergeSink{got: mergeJSON{File: to}, isPartial: isPartial}
 	var unread error
 	err := writeOutput(ctx, warn, to, force, func(name string) error {
 		m.name = name
@@ -127,9 +127,9 @@ func merge(ctx context.Context, src load.Source, isPartial bool, to string, forc
 	return &m.got, nil
 }
 
-// merger is the load.Sink that writes a recording.
-type merger struct {
-	unwatched
+// mergeSink is the load.Sink that writes a recording.
+type mergeSink struct {
+	headlessSink
 	name  string
 	kinds []sm.KindSpec
 	file  *recorder.File // nil before the first events, because the header needs their date
@@ -142,13 +142,13 @@ type merger struct {
 }
 
 // AddKinds implements load.Sink.
-func (m *merger) AddKinds(kinds []sm.KindSpec) error {
+func (m *mergeSink) AddKinds(kinds []sm.KindSpec) error {
 	m.kinds = kinds
 	return nil
 }
 
 // Take implements load.Sink.
-func (m *merger) Take(events []sm.Event) error {
+func (m *mergeSink) Take(events []sm.Event) error {
 	if len(events) == 0 {
 		return nil
 	}
@@ -174,7 +174,7 @@ func madeHeader(source string, start time.Time) recorder.Header {
 func joinedHeader(j *replay.Join) recorder.Header { return madeHeader(sourceServers, j.Start) }
 
 // close completes the recording, and returns why it could not be written.
-func (m *merger) close() error {
+func (m *mergeSink) close() error {
 	if m.file == nil {
 		return m.err
 	}

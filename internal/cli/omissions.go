@@ -17,7 +17,7 @@ func (in *runFiles) omissions(read omission.Input, j *replay.Join) omission.List
 	read.DamagedTrace = in.hasDamagedTrace
 	read.DamagedArchive = in.isPartial
 	read.IsAltered = in.isAltered
-	if file, saved := in.saved(io.Discard); file != nil {
+	if file, saved := in.readInvestigation(io.Discard); file != nil {
 		read = read.WithBranches(saved)
 		read.UnreadableBranches = file.Unreadable != nil
 	}
@@ -25,10 +25,10 @@ func (in *runFiles) omissions(read omission.Input, j *replay.Join) omission.List
 }
 
 // omissions returns what a result about an open run does not cover. The run must be at its moment.
-func (r *recording) omissions() omission.List { return r.in.omissions(r.input(), r.timeline.Join()) }
+func (r *loadedRun) omissions() omission.List { return r.in.omissions(r.input(), r.timeline.Join()) }
 
 // input returns what opening a run has shown about its files.
-func (r *recording) input() omission.Input {
+func (r *loadedRun) input() omission.Input {
 	read := omission.Loaded(r.progress)
 	read.IsEmpty = r.run.Last().Events == 0
 	read.Contradicts = r.timeline.Damage().Events > 0
@@ -44,7 +44,7 @@ func (r *recording) input() omission.Input {
 }
 
 // input returns what a stream of some events has shown about its files.
-func (got streamed) input(events uint64) omission.Input {
+func (got streamedFiles) input(events uint64) omission.Input {
 	read := omission.Input{IsUnclosed: !got.complete, IsEmpty: events == 0}
 	for _, d := range got.damage {
 		read.IsCut = read.IsCut || d.isCut
@@ -63,7 +63,7 @@ func writeOmissions(w io.Writer, all omission.List) error {
 }
 
 // sayOmissions is writeOmissions for a result that is for programs, and has no place for them. They go to standard error.
-func (r *recording) sayOmissions(all omission.List) {
+func (r *loadedRun) sayOmissions(all omission.List) {
 	if r.isOnlyUnclosed() { // opening it has said that
 		all = all.Without(omission.Cut)
 	}

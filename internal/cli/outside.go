@@ -22,9 +22,9 @@ import (
 	"raftscope/replay/window"
 )
 
-// reach collects what a scenario, a course or a recording reads outside its own folder. Anybody may have written it, and what it
+// outsideFiles collects what a scenario, a course or a recording reads outside its own folder. Anybody may have written it, and what it
 // reads ends up on the screen and in recordings. So the user hears of these files first.
-type reach struct {
+type outsideFiles struct {
 	file    string
 	outside []string // as they really are, without links
 
@@ -35,17 +35,19 @@ type reach struct {
 // reachMax is how many files a reach looks at. A folder with more may have any link, so it counts as outside.
 const reachMax = 100_000
 
-func newReach(file string) *reach {
+func newOutsideFiles(file string) *outsideFiles {
 	home := fsutil.Absolute(filepath.Dir(file))
-	return &reach{file: file, home: home, realHome: withoutLinks(home), seen: map[string]bool{}}
+	return &outsideFiles{file: file, home: home, realHome: withoutLinks(home), seen: map[string]bool{}}
 }
 
-// reach returns the empty reach of a recording.
-func (in *runFiles) reach() *reach { return newReach(cmp.Or(in.copies.Shown(in.file), in.paths[0])) }
+// outsideFiles returns an empty list for the files that a recording reads outside its folder.
+func (in *runFiles) outsideFiles() *outsideFiles {
+	return newOutsideFiles(cmp.Or(in.copies.Shown(in.file), in.paths[0]))
+}
 
-// reachOf returns the reach of a scenario.
-func reachOf(ctx context.Context, f *grammar.File) *reach {
-	r := newReach(f.Name)
+// outsideFilesOf returns the reach of a scenario.
+func outsideFilesOf(ctx context.Context, f *grammar.File) *outsideFiles {
+	r := newOutsideFiles(f.Name)
 	for _, path := range grammar.FilesRead(f.Commands()) {
 		r.addStore(ctx, filepath.Dir(f.Name), path)
 	}
@@ -53,7 +55,7 @@ func reachOf(ctx context.Context, f *grammar.File) *reach {
 }
 
 // addRecorded adds what some commands of a recording read. Their paths begin in the current folder.
-func (r *reach) addRecorded(ctx context.Context, run replay.View, first int) {
+func (r *outsideFiles) addRecorded(ctx context.Context, run replay.View, first int) {
 	for _, at := range run.Commands()[len(run.Timeline().At(first).Commands()):] {
 		if forge, ok := run.Timeline().CommandAt(int(at)).Typed.(grammar.Forge); ok && forge.From != "" {
 			r.addStore(ctx, ".", forge.From)
@@ -62,7 +64,7 @@ func (r *reach) addRecorded(ctx context.Context, run replay.View, first int) {
 }
 
 // addStore adds the path of forge from=, and the files around it that belong to the same server.
-func (r *reach) addStore(ctx context.Context, base, path string) {
+func (r *outsideFiles) addStore(ctx context.Context, base, path string) {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(fsutil.Absolute(base), path)
 	}
@@ -78,7 +80,7 @@ func (r *reach) addStore(ctx context.Context, base, path string) {
 }
 
 // add adds an absolute path if it leads outside. Otherwise, it adds the links below it.
-func (r *reach) add(path string) {
+func (r *outsideFiles) add(path string) {
 	real := withoutLinks(path)
 	switch {
 	case !r.isInside(path):
@@ -97,14 +99,14 @@ func (r *reach) add(path string) {
 	}
 }
 
-func (r *reach) note(path string) {
+func (r *outsideFiles) note(path string) {
 	if !slices.Contains(r.outside, path) {
 		r.outside = append(r.outside, path)
 	}
 }
 
 // isInside also looks at the name, because a path like /proc/self/cwd leads elsewhere in the cluster's process.
-func (r *reach) isInside(path string) bool {
+func (r *outsideFiles) isInside(path string) bool {
 	return (archive.Within(path, r.home) || archive.Within(path, r.realHome)) && archive.Within(withoutLinks(path), r.realHome)
 }
 
@@ -120,8 +122,8 @@ func withoutLinks(path string) string {
 	return filepath.Join(withoutLinks(folder), name)
 }
 
-// name prints the files that are outside, one per line.
-func (r *reach) name(w io.Writer) {
+// printPaths prints the files that are outside, one per line.
+func (r *outsideFiles) printPaths(w io.Writer) {
 	for _, path := range r.outside {
 		say(w, "%s reads %s, which is outside its directory", r.file, human.ShellWord(path))
 	}
@@ -129,15 +131,15 @@ func (r *reach) name(w io.Writer) {
 
 var errNotAllowed = errors.New("not opened. To allow these files, answer y")
 
-// allow names the files that are outside. On a terminal, it then asks, and fails unless the user agrees. term may be nil.
-func (s streams) allow(ctx context.Context, term *terminal, all ...*reach) error {
+// askAboutOutside names the files that are outside. On a terminal, it then asks, and fails unless the user agrees. term may be nil.
+func (s streams) askAboutOutside(ctx context.Context, term *terminal, all ...*outsideFiles) error {
 	ask := false
 	w := s.err
 	if term != nil {
 		w = term.out // standard error may go to a file
 	}
 	for _, r := range all {
-		r.name(w)
+		r.printPaths(w)
 		ask = ask || term != nil && len(r.outside) > 0
 	}
 	if !ask {
@@ -163,19 +165,19 @@ func (t *terminal) confirm(ctx context.Context, question string, declined error)
 	return nil
 }
 
-// unasked keeps a replayed recording from continuing live if it reads files outside its folder. The cockpit opens before all of it is
+// consentGuard keeps a replayed recording from continuing live if it reads files outside its folder. The cockpit opens before all of it is
 // loaded, so there was no chance to ask.
-type unasked struct {
+type consentGuard struct {
 	recording *window.Run
 	end       func() replay.View // of the recording
 	others    []replay.View      // the ends of the file's other branches
 	mu        sync.Mutex
-	reach     *reach
+	outside   *outsideFiles
 	events    int // whose commands reach has
 }
 
 // refuse fails if running up to a moment needs the user's consent. The commands of later branches are the user's own.
-func (u *unasked) refuse(at replay.View) error {
+func (u *consentGuard) refuse(at replay.View) error {
 	other := slices.IndexFunc(u.others, func(end replay.View) bool { return window.SameRun(end.Timeline(), at.Timeline()) })
 	if other < 0 && window.RunOf(at.Timeline()) != u.recording {
 		return nil
@@ -183,13 +185,13 @@ func (u *unasked) refuse(at replay.View) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if other >= 0 {
-		u.reach.addRecorded(context.Background(), u.others[other], 0)
+		u.outside.addRecorded(context.Background(), u.others[other], 0)
 	}
 	run := u.end()
-	u.reach.addRecorded(context.Background(), run, u.events)
+	u.outside.addRecorded(context.Background(), run, u.events)
 	u.events = run.Events()
-	if len(u.reach.outside) == 0 {
+	if len(u.outside.outside) == 0 {
 		return nil
 	}
-	return fmt.Errorf("it reads files outside its directory. To see and allow them, type: raftscope resume %s", human.ShellWord(u.reach.file))
+	return fmt.Errorf("it reads files outside its directory. To see and allow them, type: raftscope resume %s", human.ShellWord(u.outside.file))
 }

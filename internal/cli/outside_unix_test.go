@@ -57,7 +57,7 @@ func TestReach(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.TrimPrefix(strings.Join(reachOf(t.Context(), file).outside, " "), root); got != want {
+		if got := strings.TrimPrefix(strings.Join(outsideFilesOf(t.Context(), file).outside, " "), root); got != want {
 			t.Errorf("from=%s reads %q outside, want %q", from, got, want)
 		}
 	}
@@ -70,7 +70,7 @@ func TestReachOfMissingFilesBelowALink(t *testing.T) {
 		t.Fatal(err)
 	}
 	for from, want := range map[string]string{"missing": "", "missing/raft.db": "", "../missing": "/missing", "down/missing": "/mine/deep/missing"} {
-		r := newReach("shortcut/s.txt")
+		r := newOutsideFiles("shortcut/s.txt")
 		r.addStore(t.Context(), "shortcut", from)
 		if got := strings.TrimPrefix(strings.Join(r.outside, " "), root); got != want {
 			t.Errorf("from=%s reads %q outside, want %q", from, got, want)

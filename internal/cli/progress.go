@@ -28,7 +28,7 @@ func showLine(w io.Writer, text func() string) (erase func()) {
 	var showing sync.WaitGroup
 	showing.Go(func() {
 		width := 0
-		for pause := slowAfter; every(pause, ctx.Done()); pause = slowAfter / 4 {
+		for pause := slowAfter; sleepUnlessDone(pause, ctx.Done()); pause = slowAfter / 4 {
 			if news := text(); news != "" {
 				width, _ = fmt.Fprint(w, "\rraftscope: ", news)
 			}
@@ -67,14 +67,14 @@ func showMeter(ctx context.Context, w io.Writer, doing string) (_ context.Contex
 	})
 }
 
-// shownSource shows how far a join is: see showProgress.
-type shownSource struct {
+// progressSource shows how far a join is: see showProgress.
+type progressSource struct {
 	load.Source
 	terminal io.Writer
 }
 
 // Read implements load.Source.
-func (s shownSource) Read(ctx context.Context, to load.Sink) error {
+func (s progressSource) Read(ctx context.Context, to load.Sink) error {
 	to, erase := showProgress(s.terminal, "joining the recordings", to)
 	defer erase()
 	return s.Source.Read(ctx, to)
@@ -85,18 +85,18 @@ func showProgress(w io.Writer, doing string, to load.Sink) (shown load.Sink, era
 	if !isTerminal(w) {
 		return to, func() {}
 	}
-	sink := &watchedSink{Sink: to}
+	sink := &progressSink{Sink: to}
 	return sink, showLine(w, func() string { return percentDone(doing, sink.done.Load(), sink.total.Load()) })
 }
 
-// watchedSink remembers how far its source is.
-type watchedSink struct {
+// progressSink remembers how far its source is.
+type progressSink struct {
 	load.Sink
 	done, total atomic.Int64
 }
 
 // Reached implements load.Sink.
-func (s *watchedSink) Reached(done, total int64) {
+func (s *progressSink) Reached(done, total int64) {
 	s.Sink.Reached(done, total)
 	s.done.Store(done)
 	s.total.Store(total)
@@ -134,11 +134,11 @@ func isTerminal(stream any) bool {
 	return ok && term.IsTerminal(file.Fd())
 }
 
-// unwatched has the methods of a load.Sink that only the cockpit needs.
-type unwatched struct{}
+// headlessSink has the methods of a load.Sink that only the cockpit needs.
+type headlessSink struct{}
 
 // Reached implements load.Sink.
-func (unwatched) Reached(_, _ int64) {}
+func (headlessSink) Reached(_, _ int64) {}
 
 // Waits implements load.Sink.
-func (unwatched) Waits(string) {}
+func (headlessSink) Waits(string) {}

@@ -15,7 +15,7 @@ import (
 )
 
 // recordFlags are the flags for recording a run.
-type recordFlags struct{ debugger.Target }
+type recordFlags struct{ debugger.RecordTarget }
 
 func (f *recordFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Path, "record", "", "record the run into `FILE`, for raftscope replay")

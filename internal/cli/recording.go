@@ -21,8 +21,8 @@ import (
 	"raftscope/sm"
 )
 
-// recording is a run, with one moment of it in memory.
-type recording struct {
+// loadedRun is a run, with one moment of it in memory.
+type loadedRun struct {
 	in       *runFiles
 	header   recorder.Header
 	run      *window.Run
@@ -38,8 +38,8 @@ type recording struct {
 }
 
 // notes returns the notes of the recorded branch.
-func (r *recording) notes() notes.List {
-	_, saved := r.in.saved(r.warn)
+func (r *loadedRun) notes() notes.List {
+	_, saved := r.in.readInvestigation(r.warn)
 	sayOnlyRecorded(r.warn, saved)
 	return saved.Main().Notes
 }
@@ -56,7 +56,7 @@ func (f *readFlags) add(c *cobra.Command) {
 }
 
 // index opens a run and reads it, but not at any moment yet.
-func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Writer, read func(*window.Reader, context.Context) error) (*recording, error) {
+func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Writer, read func(*window.Reader, context.Context) error) (*loadedRun, error) {
 	l, err := in.reader(opt, warn)
 	if err != nil {
 		return nil, err
@@ -64,13 +64,13 @@ func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Write
 	erase := showIndexing(warn, in, l)
 	err = read(l, ctx)
 	if erase(); err != nil {
-		return nil, in.explain(err, l.Timeline())
+		return nil, in.explainOverflow(err, l.Timeline())
 	}
 	p := l.Progress()
 	for _, reason := range p.Damage.Reasons() {
 		say(warn, "%s: %s", in, reason)
 	}
-	r := &recording{in: in, header: l.Header(), run: l.Run(), progress: p, warn: warn, isVerified: opt.Verify}
+	r := &loadedRun{in: in, header: l.Header(), run: l.Run(), progress: p, warn: warn, isVerified: opt.Verify}
 	if r.isOnlyUnclosed() {
 		say(warn, "%s: the recording was not closed. Its end may be missing, or raftscope is still writing it", in)
 	}
@@ -78,10 +78,10 @@ func (in *runFiles) index(ctx context.Context, opt window.Options, warn io.Write
 }
 
 // isOnlyUnclosed reports whether a recording lacks its end, but no damage says so.
-func (r *recording) isOnlyUnclosed() bool { return !r.progress.Complete && !r.progress.Damage.Cut }
+func (r *loadedRun) isOnlyUnclosed() bool { return !r.progress.Complete && !r.progress.Damage.Cut }
 
 // seek goes to the moment of --at, or else to that of --to, or to the end.
-func (r *recording) seek(ctx context.Context) (err error) {
+func (r *loadedRun) seek(ctx context.Context) (err error) {
 	at := r.at
 	var to replay.View
 	if r.from, to, err = r.part(ctx); err != nil {
@@ -93,7 +93,7 @@ func (r *recording) seek(ctx context.Context) (err error) {
 		}
 	}
 	if to.Timeline() != nil && r.view.Events() > to.Events() || r.view.Events() < r.from {
-		return fmt.Errorf("--at: %s is outside of the part that%s keeps", at, r.in.cut.words())
+		return fmt.Errorf("--at: %s is outside of the part that%s keeps", at, r.in.cut.shellFlags())
 	}
 	r.timeline = r.view.Timeline()
 	warnOfJoin(r.warn, r.timeline.Join())
@@ -102,7 +102,7 @@ func (r *recording) seek(ctx context.Context) (err error) {
 
 // scan calls do with a run part by part, from --from up to the moment of seek. A short run has one part. scan returns the run at
 // the end of the last one.
-func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(window.Part) error) (*recording, error) {
+func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(window.Part) error) (*loadedRun, error) {
 	in, err := s.findInput(ctx, paths, f.cut)
 	if err != nil {
 		return nil, err
@@ -139,7 +139,7 @@ func (s streams) scan(ctx context.Context, paths []string, f readFlags, do func(
 }
 
 // ending returns do, and makes the last part the moment of r, at a time.
-func (r *recording) ending(at sm.Time, do func(window.Part) error) func(window.Part) error {
+func (r *loadedRun) ending(at sm.Time, do func(window.Part) error) func(window.Part) error {
 	return func(p window.Part) error {
 		if p.Last {
 			p.View = p.Later(at)
@@ -155,15 +155,15 @@ var errNoRoles = errors.New("this recording does not contain roles, terms, logs 
 // errTraced: a trace has nodes, but a question needs more.
 var errTraced = errors.New("a trace of dqlite does not have the commands, responses and internals that this needs")
 
-// leave frees the moment of r, which takes as much memory as a part of a scan. It returns the number of events up to that moment.
-func (r *recording) leave() (events int) {
+// releaseMoment frees the moment of r, which takes as much memory as a part of a scan. It returns the number of events up to that moment.
+func (r *loadedRun) releaseMoment() (events int) {
 	events, r.view, r.timeline = r.view.Events(), replay.View{}, nil
 	return events
 }
 
 // viewAt returns the state at an event ("412") or a time ("1.5s"), or at the end if at is
 // empty. A time after the end gives the end, with a warning. Errors and warnings name the flag.
-func (r *recording) viewAt(ctx context.Context, flag, at string) (replay.View, error) {
+func (r *loadedRun) viewAt(ctx context.Context, flag, at string) (replay.View, error) {
 	last := r.run.Last()
 	if at == "" {
 		return r.run.End(ctx)
@@ -193,7 +193,7 @@ func (r *recording) viewAt(ctx context.Context, flag, at string) (replay.View, e
 	return replay.View{}, fmt.Errorf("--%s: got %q, expected the number of an event, like 412, or a time since the start, like 1.5s", flag, at)
 }
 
-func (r *recording) viewAtTime(ctx context.Context, asked time.Duration) (replay.View, error) {
+func (r *loadedRun) viewAtTime(ctx context.Context, asked time.Duration) (replay.View, error) {
 	v, err := r.run.AtTime(ctx, window.ShownUntil(sm.Time(asked)))
 	return v.Later(sm.Time(asked)), err
 }
@@ -214,7 +214,7 @@ func wrongText(what string, err error) error {
 
 // root returns the root of the tree: the machine with a name, or else report.DefaultRoot.
 // In a long run, root changes the timeline of r to one that has all of the tree.
-func (r *recording) root(ctx context.Context, name string) (*replay.Machine, error) {
+func (r *loadedRun) root(ctx context.Context, name string) (*replay.Machine, error) {
 	if r.view.Events() == 0 {
 		return nil, errors.New("there are no events here, so there is no ROOT")
 	}
@@ -226,7 +226,7 @@ func (r *recording) root(ctx context.Context, name string) (*replay.Machine, err
 		if ref != (cond.Ref{}) {
 			return r.find(ctx, ref)
 		}
-		return nil, fmt.Errorf("there is no write or election here. Name a ROOT. To list all, type: raftscope events --filter type:born %s", r.in.words())
+		return nil, fmt.Errorf("there is no write or election here. Name a ROOT. To list all, type: raftscope events --filter type:born %s", r.in.shellArgs())
 	}
 	ref, err := cond.ParseRef(1, name, r.timeline.Scope())
 	if err != nil {
@@ -236,9 +236,9 @@ func (r *recording) root(ctx context.Context, name string) (*replay.Machine, err
 }
 
 // find is root for a name that is parsed.
-func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, error) {
+func (r *loadedRun) find(ctx context.Context, ref cond.Ref) (*replay.Machine, error) {
 	v := r.view
-	r.leave()
+	r.releaseMoment()
 	v, whole, err := window.WithLifetime(ctx, v, ref)
 	if err != nil {
 		return nil, err
@@ -250,18 +250,18 @@ func (r *recording) find(ctx context.Context, ref cond.Ref) (*replay.Machine, er
 	if m := v.Find(ref); m.Known() {
 		return m.Machine, nil
 	}
-	return nil, fmt.Errorf(`ROOT: there is no %s here. To list all, type: raftscope events --filter "kind:%s type:born" %s`, ref, ref.Kind, r.in.words())
+	return nil, fmt.Errorf(`ROOT: there is no %s here. To list all, type: raftscope events --filter "kind:%s type:born" %s`, ref, ref.Kind, r.in.shellArgs())
 }
 
 // withCluster passes on the result of reading, unless the recording lacks roles, commands or answers.
-func withCluster(r *recording, err error) (*recording, error) {
+func withCluster(r *loadedRun, err error) (*loadedRun, error) {
 	switch {
 	case err != nil:
 		return nil, err
 	case !r.timeline.Records().Roles:
 		return nil, r.noRoles()
 	case r.timeline.Traced():
-		return nil, r.in.unfit(errTraced)
+		return nil, r.in.unsupportedError(errTraced)
 	}
 	return r, nil
 }

@@ -8,26 +8,26 @@ import (
 	"raftscope/replay/window"
 )
 
-// needs is what a command needs of a run. The zero value takes any run.
-type needs struct {
+// runRequirements is what a command needs of a run. The zero value takes any run.
+type runRequirements struct {
 	window.Options
 
 	noServers error // why the recordings of real servers do not do, or nil
 	simulated bool  // nor do traces and server logs
 
-	// load loads all that the command will ask about. nil is recording.seek. It may be called again: see window.Retry.
-	load func(*recording) error
+	// load loads all that the command will ask about. nil is loadedRun.seek. It may be called again: see window.Retry.
+	load func(*loadedRun) error
 }
 
 var (
 	// verified is for a command that prints as it reads on. It cannot begin again, so damage must show first.
-	verified = needs{Verify: true}
+	verified = runRequirements{Verify: true}
 	// repeatable is for a command that runs the cluster again.
-	repeatable = needs{noServers: engine.ErrReal, simulated: true}
+	repeatable = runRequirements{noServers: engine.ErrReal, simulated: true}
 )
 
 // openRun opens the run that some arguments stand for: see findInput. It skips damaged parts, and warns of them or a missing end.
-func (s streams) openRun(ctx context.Context, paths []string, f readFlags, n needs) (*recording, error) {
+func (s streams) openRun(ctx context.Context, paths []string, f readFlags, n runRequirements) (*loadedRun, error) {
 	in, err := s.findInput(ctx, paths, f.cut)
 	if err != nil {
 		return nil, err
@@ -36,12 +36,12 @@ func (s streams) openRun(ctx context.Context, paths []string, f readFlags, n nee
 }
 
 // open is openRun for an input that is already found. at is the value of --at.
-func (in *runFiles) open(ctx context.Context, at string, n needs, warn io.Writer) (*recording, error) {
+func (in *runFiles) open(ctx context.Context, at string, n runRequirements, warn io.Writer) (*loadedRun, error) {
 	if n.noServers != nil && in.servers != nil { // that spares the user the wait for a join
-		return nil, in.unfit(n.noServers)
+		return nil, in.unsupportedError(n.noServers)
 	}
 
-	r, err := window.Retry(n.Options, func(opt window.Options) (*recording, error) {
+	r, err := window.Retry(n.Options, func(opt window.Options) (*loadedRun, error) {
 		r, err := in.index(ctx, opt, warn, (*window.Reader).Read)
 		if err != nil {
 			return nil, err
@@ -58,7 +58,7 @@ func (in *runFiles) open(ctx context.Context, at string, n needs, warn io.Writer
 	case err != nil:
 		return nil, err
 	case n.noServers != nil && r.timeline.Joined():
-		return nil, in.unfit(n.noServers)
+		return nil, in.unsupportedError(n.noServers)
 	case n.simulated && (r.timeline.Traced() || r.timeline.Derived()):
 		return withCluster(r, nil)
 	}

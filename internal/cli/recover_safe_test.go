@@ -99,7 +99,7 @@ func TestRecoverNoticesOldCopies(t *testing.T) {
 func TestRehearsalSaysWhatItDoesNotCheck(t *testing.T) {
 	for length, want := range map[int]string{engine.ForgeTrackedMax: "", engine.ForgeTrackedMax + 1: "Only the last 1,000 entries of each log are shown and checked."} {
 		server := &evidence.Server{Store: &evidence.Store{Entries: make([]evidence.Entry, length)}}
-		if got := unchecked(&evidence.Cluster{Servers: evidence.Group{server}}); got != want {
+		if got := uncheckedText(&evidence.Cluster{Servers: evidence.ServerGroup{server}}); got != want {
 			t.Errorf("%d entries: got %q, expected %q", length, got, want)
 		}
 	}

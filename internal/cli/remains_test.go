@@ -19,19 +19,19 @@ func TestLastLinesSayEitherKeptOrNot(t *testing.T) {
 	late := save.Inventory{Branches: []int{6}, Notes: notes.List{{Text: "late"}}}
 
 	for _, c := range []struct {
-		left       debugger.Remains
+		left       debugger.AutosaveResult
 		hint, loss string
 	}{
-		{debugger.Remains{}, "", ""},
-		{debugger.Remains{Copy: kept.Current}, "The run is kept", ""},
-		{debugger.Remains{Copy: kept.Outdated, Err: full}, "", ""},
-		{debugger.Remains{Copy: kept.Outdated, Err: full, Lost: debugger.Loss{Inventory: late}}, earlier, `Not kept (full): branch 6 and the note "late".`},
-		{debugger.Remains{Copy: kept.Outdated, Err: full, Lost: debugger.Loss{Events: true}}, earlier, "Not kept (full): the latest events."},
-		{debugger.Remains{Err: full, Lost: debugger.Loss{Events: true, Start: true}}, "", "Not kept (full): the run."},
-		{debugger.Remains{Copy: kept.Current, Redacted: late}, "Only a part of the run remains", `Not kept (because of --payload): branch 6 and the note "late".`},
-		{debugger.Remains{Copy: kept.Damaged, Err: full, Lost: debugger.Loss{Events: true}}, "Only a damaged copy of the run remains", "Not kept (full): the latest events."},
-		{debugger.Remains{Outline: "text", Err: full, Lost: debugger.Loss{Inventory: late}}, "Your notes and commands are in text", `Not in a recording (full): branch 6 and the note "late".`},
-		{debugger.Remains{Err: full, Lost: debugger.Loss{Other: true}}, "", "Not kept (full): your latest changes."},
+		{debugger.AutosaveResult{}, "", ""},
+		{debugger.AutosaveResult{Copy: kept.Current}, "The run is kept", ""},
+		{debugger.AutosaveResult{Copy: kept.Outdated, Err: full}, "", ""},
+		{debugger.AutosaveResult{Copy: kept.Outdated, Err: full, Lost: debugger.UnsavedWork{Inventory: late}}, earlier, `Not kept (full): branch 6 and the note "late".`},
+		{debugger.AutosaveResult{Copy: kept.Outdated, Err: full, Lost: debugger.UnsavedWork{Events: true}}, earlier, "Not kept (full): the latest events."},
+		{debugger.AutosaveResult{Err: full, Lost: debugger.UnsavedWork{Events: true, Start: true}}, "", "Not kept (full): the run."},
+		{debugger.AutosaveResult{Copy: kept.Current, Redacted: late}, "Only a part of the run remains", `Not kept (because of --payload): branch 6 and the note "late".`},
+		{debugger.AutosaveResult{Copy: kept.Damaged, Err: full, Lost: debugger.UnsavedWork{Events: true}}, "Only a damaged copy of the run remains", "Not kept (full): the latest events."},
+		{debugger.AutosaveResult{Outline: "text", Err: full, Lost: debugger.UnsavedWork{Inventory: late}}, "Your notes and commands are in text", `Not in a recording (full): branch 6 and the note "late".`},
+		{debugger.AutosaveResult{Err: full, Lost: debugger.UnsavedWork{Other: true}}, "", "Not kept (full): your latest changes."},
 	} {
 		hint, _, _ := strings.Cut(remainsHint(c.left), ".")
 		if loss := lossLine(c.left); hint != c.hint || loss != c.loss {

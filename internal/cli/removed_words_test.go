@@ -79,7 +79,7 @@ func TestFileWithRemovedWordsOpensWhole(t *testing.T) {
 }
 
 // sharedWith returns the story of a token that needs a switch.
-func sharedWith(t *testing.T, option string) *scenario.Shared {
+func sharedWith(t *testing.T, option string) *scenario.SharedRun {
 	t.Helper()
 	text, err := os.ReadFile(removedWords + option + "-line.txt")
 	if err != nil {

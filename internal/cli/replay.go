@@ -75,13 +75,13 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 		return replayClusters(c, s, look, in, follow)
 	}
 
-	p, err := s.newCockpit(look, "raftscope events "+in.words())
+	p, err := s.newCockpit(look, "raftscope events "+in.shellArgs())
 	if err != nil {
 		return err
 	}
 
 	ctx := c.Context()
-	err = cleanly(c, s, func() error {
+	err = withCleanup(c, s, func() error {
 		for src := (tui.Source{Follow: follow, Notice: human.Clean(strings.Join(in.problems, ". "))}); ; {
 			in.prepareFollowing()
 			err := p.showRecording(c.Context(), in, src)
@@ -98,7 +98,7 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 		}
 	})
 
-	if _, isAmbiguous := errors.AsType[join.Ambiguous](err); !isAmbiguous || in.followed == nil {
+	if _, isAmbiguous := errors.AsType[join.AmbiguousError](err); !isAmbiguous || in.followed == nil {
 		return err
 	}
 	c.SetContext(ctx)
@@ -106,7 +106,7 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 	case now.isAmbiguous():
 		return replayClusters(c, s, look, now, follow)
 	case len(now.clusters) == 1: // and they have already merged
-		return replayFiles(c, s, look, now.only(now.clusters[0]), follow)
+		return replayFiles(c, s, look, now.forCluster(now.clusters[0]), follow)
 	}
 	return err
 }
@@ -115,7 +115,7 @@ func replayFiles(c *cobra.Command, s streams, look cockpitFlags, in *runFiles, f
 var errNoRoom = errors.New("there was no room for more of this run")
 
 // followedAgain is where the next cockpit begins.
-var followedAgain = bound{text: "-1m", offset: -time.Minute}
+var followedAgain = cutBound{text: "-1m", offset: -time.Minute}
 
 // canBeginAgain reports whether beginning at followedAgain gets past the error that has ended the following of a run.
 func (in *runFiles) canBeginAgain(err error, t *replay.Timeline) bool {
@@ -155,18 +155,18 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 		if src.Follow && in.canBeginAgain(err, l.Timeline()) {
 			leave(errNoRoom)
 		}
-		return in.copies.ShownError(in.explain(err, l.Timeline()))
+		return in.copies.ShownError(in.explainOverflow(err, l.Timeline()))
 	}
 	loading := func() load.Progress {
 		p := l.Progress()
 		p.Err = in.copies.ShownError(in.followed.failure(p.Err))
 		return p
 	}
-	outside := &unasked{recording: l.Run(), end: end, reach: in.reach()}
-	all := debugger.NewPool(debugger.Options{Seed: l.Header().Seed, Origin: debugger.Origin(l.Header()), Refuse: outside.refuse})
+	outside := &consentGuard{recording: l.Run(), end: end, outside: in.outsideFiles()}
+	all := debugger.NewPool(debugger.PoolOptions{Seed: l.Header().Seed, Origin: debugger.RunOrigin(l.Header()), Refuse: outside.refuse})
 	defer p.closeBranches(all, &err)
-	file, _ := in.saved(io.Discard)
-	all.Opened = debugger.Opened{
+	file, _ := in.readInvestigation(io.Discard)
+	all.Opened = debugger.OpenedFile{
 		Run: l.Run(), File: file, Follow: src.Follow, Inputs: slices.Concat(in.servers, in.traces),
 		Loading: l.Progress, Header: func() recorder.Header { return copyHeader(l.Header(), end().Timeline()) },
 	}
@@ -185,7 +185,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	if in.isOtherRun {
 		src.Warning, src.Notice = otherRunWarning, sentences(otherRunNotice, src.Notice)
 	}
-	src.Diff = debugger.Origin(l.Header()).Changes()
+	src.Diff = debugger.RunOrigin(l.Header()).Changes()
 	src.Load, src.Loading, src.QuitIfEmpty = read, loading, in.servers != nil
 	err = p.showBranches(ctx, all, src)
 	stop()
@@ -193,7 +193,7 @@ func (p *cockpit) showRecording(ctx context.Context, in *runFiles, src tui.Sourc
 	defer reading.Unlock()
 	// The cockpit has room for a part of this error only.
 	if failed := in.followed.failure(l.Progress().Err); err == nil && !errors.Is(failed, context.Canceled) {
-		err = in.explain(failed, l.Timeline())
+		err = in.explainOverflow(failed, l.Timeline())
 	}
 	return err
 }
@@ -276,7 +276,7 @@ func (in *runFiles) openOnWorst(ctx context.Context, progress io.Writer, src *tu
 	}
 
 	place, ok := run.Outcome.Opening()
-	src.OpenOn = &debugger.Place{IsEnd: !ok, Events: place.Events, Operation: sm.ID(place.Operation.ID), IsExact: true}
+	src.OpenOn = &debugger.SummaryPlace{IsEnd: !ok, Events: place.Events, Operation: sm.ID(place.Operation.ID), IsExact: true}
 	worst, ok := run.Outcome.Worst()
 	if f := run.Outcome.Failure; f != nil {
 		worst, ok = f.Suspect()

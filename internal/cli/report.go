@@ -44,7 +44,7 @@ func newReport(s streams) *cobra.Command {
 			}
 			unread := r.omissions()
 			var root *replay.Machine
-			isPicked := name == "" && survey.Picked != report.Choice{}
+			isPicked := name == "" && survey.Picked != report.PickedOperation{}
 			if isPicked {
 				root, err = r.find(c.Context(), survey.Picked.Operation)
 			} else {
@@ -86,8 +86,8 @@ func newReport(s streams) *cobra.Command {
 }
 
 // reportSource returns what a report needs of a recording. It has the notes of all branches, but tells the story of only one.
-func (r *recording) reportSource() markdown.Source {
-	file, work := r.in.saved(r.warn)
+func (r *loadedRun) reportSource() markdown.Source {
+	file, work := r.in.readInvestigation(r.warn)
 	if beyond := work.Beyond(work.Main().Notes); len(beyond.Notes) > 0 {
 		if err := file.ReadBranches(); err != nil {
 			say(r.warn, "%s: the notes of other branches may lack their pictures: %s", r.in, human.OneLine(err))
@@ -97,7 +97,7 @@ func (r *recording) reportSource() markdown.Source {
 	sayLeftOut(r.warn, work.Beyond(work.Notes()), "For another branch, resume the file, and save that branch.")
 
 	return markdown.Source{
-		Name: input.NameOf(r.in.paths[0]), Title: r.in.String(), Files: strings.Join(r.in.names(), " ") + r.in.cut.words(),
+		Name: input.NameOf(r.in.paths[0]), Title: r.in.String(), Files: strings.Join(r.in.names(), " ") + r.in.cut.shellFlags(),
 		Header: r.header, Work: work,
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"raftscope/replay/save"
 )
 
-// saved returns what the input has besides its events, and warns if that is unreadable. It is empty for traces and the
+// readInvestigation returns what the input has besides its events, and warns if that is unreadable. It is empty for traces and the
 // recordings of servers.
-func (in *runFiles) saved(warn io.Writer) (file *save.File, v save.Investigation) {
+func (in *runFiles) readInvestigation(warn io.Writer) (file *save.File, v save.Investigation) {
 	held, err := in.heldFile()
 	if err == nil {
 		file, err = save.Of(held)

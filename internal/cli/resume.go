@@ -51,7 +51,7 @@ func newResume(s streams) *cobra.Command {
 			if err := cmp.Or(look.check(), record.check(c.Flags()), record.checkReads(args[0])); err != nil {
 				return misuse(err)
 			}
-			return cleanly(c, s, func() error {
+			return withCleanup(c, s, func() error {
 				return s.resume(c.Context(), args, resumeFlags{look, record, at}, notice)
 			})
 		},
@@ -76,9 +76,9 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 	r, err := s.forCockpit().openRun(ctx, paths, readFlags{at: f.at}, repeatable)
 	switch {
 	case err == nil:
-		run, err = resumed(ctx, r, s.err)
+		run, err = resumedRun(ctx, r, s.err)
 	case isKept(paths[0]): // notes on a trace or on servers' files
-		err = notLive{err}
+		err = notLiveError{err}
 	default:
 		return err
 	}
@@ -91,7 +91,7 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 
 	holdsWork := isKept(paths[0]) || r != nil && r.isDamagedInvestigation()
 	if err == nil {
-		err = s.allow(ctx, p.term, run.reach)
+		err = s.askAboutOutside(ctx, p.term, run.outside)
 	}
 	if err == nil {
 		run.record = f.record
@@ -101,7 +101,7 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 
 	// For any other file, replay is the better command, and shows as much.
 	hasWork := errors.Is(err, engine.ErrDiverged) || holdsWork
-	if _, wasShown := errors.AsType[notResumed](err); wasShown {
+	if _, wasShown := errors.AsType[notResumedError](err); wasShown {
 		if !hasWork {
 			return fmt.Errorf("%s: %w", paths[0], err)
 		}
@@ -109,7 +109,7 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 		return nil
 	}
 
-	why, opens := errors.AsType[notLive](err)
+	why, opens := errors.AsType[notLiveError](err)
 	wantsOnlyItsWork := f.at == "" && f.record.Path == "" && ctx.Err() == nil
 	if !opens || !wantsOnlyItsWork || !hasWork {
 		return err
@@ -118,8 +118,8 @@ func (s streams) resume(ctx context.Context, paths []string, f resumeFlags, noti
 }
 
 // isDamagedInvestigation reports whether a cockpit has saved the recording, and it has lost events since.
-func (r *recording) isDamagedInvestigation() bool {
-	_, saved := r.in.saved(io.Discard)
+func (r *loadedRun) isDamagedInvestigation() bool {
+	_, saved := r.in.readInvestigation(io.Discard)
 	return r.view.Missing() > 0 && len(saved.Branches) > 0
 }
 
@@ -136,30 +136,30 @@ func (p *cockpit) showInstead(ctx context.Context, paths []string, why error) er
 	return p.showRecording(ctx, in, tui.Source{Return: true, Notice: notice})
 }
 
-// notLive is why a recording that opens cannot continue live.
-type notLive struct{ error }
+// notLiveError is why a recording that opens cannot continue live.
+type notLiveError struct{ error }
 
-func (e notLive) Unwrap() error { return e.error }
+func (e notLiveError) Unwrap() error { return e.error }
 
-// notResumed is notLive for a recording that the cockpit has shown already.
-type notResumed struct{ error }
+// notResumedError is notLiveError for a recording that the cockpit has shown already.
+type notResumedError struct{ error }
 
-func (e notResumed) Unwrap() error { return e.error }
+func (e notResumedError) Unwrap() error { return e.error }
 
-// resumed returns the run that continues a recording.
-func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err error) {
+// resumedRun returns the run that continues a recording.
+func resumedRun(ctx context.Context, r *loadedRun, warn io.Writer) (_ liveRun, err error) {
 	path, at := r.in.String(), r.at
-	file, saved := r.in.saved(warn)
+	file, saved := r.in.readInvestigation(warn)
 	if end := saved.Main().End; at == "" && !r.progress.Complete && end.Seq == r.view.Seq() { // a killed cockpit has left no end frame
 		r.view = r.view.Later(max(end.At, r.view.Now()))
 	}
-	from := debugger.Origin(r.header)
+	from := debugger.RunOrigin(r.header)
 	j, err := from.Journal(r.view)
 	if err != nil {
-		return liveRun{}, fmt.Errorf("%s: %w", path, notLive{err})
+		return liveRun{}, fmt.Errorf("%s: %w", path, notLiveError{err})
 	}
-	run := liveRun{cluster: j.Cluster, name: r.in.title(), reach: r.in.reach(), file: file, notice: r.damageNotice(file)}
-	run.input = r.in.words()
+	run := liveRun{cluster: j.Cluster, name: r.in.title(), outside: r.in.outsideFiles(), file: file, notice: r.damageNotice(file)}
+	run.input = r.in.shellArgs()
 	if r.in.isOtherRun {
 		run.markAsOtherRun()
 	}
@@ -172,7 +172,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		}
 		run.resumed = end.Timeline()
 	}
-	run.reach.addRecorded(ctx, end, 0)
+	run.outside.addRecorded(ctx, end, 0)
 	switch {
 	case file == nil:
 	case at == "":
@@ -192,7 +192,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 		defer done()
 
 		if s, err = engine.Resume(ctx, j, opt); err != nil {
-			return nil, "", fmt.Errorf("%s: %w", path, notLive{from.ExplainResume(err, run.input)})
+			return nil, "", fmt.Errorf("%s: %w", path, notLiveError{from.ExplainResume(err, run.input)})
 		}
 		return s, from.Repeated(), nil
 	}
@@ -200,7 +200,7 @@ func resumed(ctx context.Context, r *recording, warn io.Writer) (_ liveRun, err 
 }
 
 // damageNotice says what is unreadable in a recording. Standard error has that too, but the cockpit covers it. file may be nil.
-func (r *recording) damageNotice(file *save.File) string {
+func (r *loadedRun) damageNotice(file *save.File) string {
 	var all []string
 	if file != nil && file.Unreadable != nil {
 		all = append(all, r.in.title()+": "+human.OneLine(file.Unreadable))
@@ -222,10 +222,10 @@ func (run *liveRun) readBranches(ctx context.Context, warn io.Writer) error {
 	run.saved.Require(ctx, run.saved.Current)
 
 	for _, end := range run.saved.Runs() {
-		run.reach.addRecorded(ctx, end, 0)
+		run.outside.addRecorded(ctx, end, 0)
 	}
 	for _, path := range run.saved.JournalFiles() {
-		run.reach.addStore(ctx, ".", path)
+		run.outside.addStore(ctx, ".", path)
 	}
 	return nil
 }

@@ -113,8 +113,8 @@ func (f runFlags) runScenario(c *cobra.Command, s streams, arg string, given gra
 	if err := cmp.Or(needCommands(original), f.record.checkInputs(file), s.checkNotOriginal("record", f.record.Path)); err != nil {
 		return err
 	}
-	reachOf(c.Context(), file).name(s.err)
-	return cleanly(c, s, func() error {
+	outsideFilesOf(c.Context(), file).printPaths(s.err)
+	return withCleanup(c, s, func() error {
 		changed.warn(c.Context(), s.err, original, file)
 		if err := c.Context().Err(); err != nil {
 			return err

@@ -34,5 +34,5 @@ func checkRunArgs(c *cobra.Command, args []string) (err error) {
 	if err != nil {
 		return misuse(err)
 	}
-	return arguments(1, 1, "one SCENARIO")(c, args)
+	return argCount(1, 1, "one SCENARIO")(c, args)
 }

@@ -63,7 +63,7 @@ type tableJSON struct {
 type tableRun struct {
 	arg      string // names the scenario on the command line
 	file     *grammar.File
-	variants []variant
+	variants []clusterVariant
 	files    []*grammar.File // of each variant
 	seeds    int
 	implied  bool // the user has not chosen seeds
@@ -86,23 +86,23 @@ func (f *tableFlags) run(c *cobra.Command, s streams, arg string, asJSON bool) (
 		rows = []string{""}
 	}
 	for _, options := range rows {
-		if err := t.addRow(variant{options: strings.TrimSpace(options)}); err != nil {
+		if err := t.addRow(clusterVariant{options: strings.TrimSpace(options)}); err != nil {
 			return err
 		}
 	}
-	reachOf(c.Context(), t.file).name(s.err)
-	return cleanly(c, s, func() error { return t.run(c.Context(), s, asJSON) })
+	outsideFilesOf(c.Context(), t.file).printPaths(s.err)
+	return withCleanup(c, s, func() error { return t.run(c.Context(), s, asJSON) })
 }
 
 var errTableOnWallClock = errors.New("a table needs virtual time, because a run on the wall clock cannot be opened again")
 
-func (t *tableRun) addRow(v variant) error {
-	file, err := v.of(t.file)
+func (t *tableRun) addRow(v clusterVariant) error {
+	file, err := v.applyTo(t.file)
 	switch {
 	case err != nil:
 		return err
 	case file.Cluster.Wall && v.sets(grammar.ClockOption):
-		return v.wrong(errTableOnWallClock)
+		return v.wrapError(errTableOnWallClock)
 	case file.Cluster.Wall:
 		return fmt.Errorf("%s: %w", file.Name, errTableOnWallClock)
 	}
@@ -116,12 +116,12 @@ func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	erase := showStatus(s.err, func() string { return fmt.Sprintf("%d of %d runs", done.Load(), len(t.files)*t.seeds) })
 	measured, stopped := scenario.Measure(ctx, t.file, t.files, t.seeds, func() { done.Add(1) })
 	erase()
-	var table health.Table
+	var table health.FiguresTable
 	for i, v := range t.variants {
 		for _, misfit := range measured[i].Misfits {
 			v.warnOf(s.err, misfit, t.file.Cluster.Seed)
 		}
-		row := health.Row{Name: cmp.Or(v.options, "as written"), Runs: measured[i].Runs}
+		row := health.FiguresRow{Name: cmp.Or(v.options, "as written"), Runs: measured[i].Runs}
 		if worst, ok := row.Worst(); ok {
 			v.seed = &worst.Seed
 			row.Open = t.openCommand(v)
@@ -132,7 +132,7 @@ func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	if asJSON {
 		err = writeJSON(s.out, tableJSON{t.file.Name, t.seeds, stopped == nil, table.JSON()})
 	} else if done.Load() > 0 {
-		err = emit(s.out, t.text(table, int(done.Load()), columns(s.out)))
+		err = emit(s.out, t.text(table, int(done.Load()), helpWidth(s.out)))
 	}
 	if err = cmp.Or(stopped, err); err == nil && !table.Passed() {
 		return errFailed
@@ -140,7 +140,7 @@ func (t *tableRun) run(ctx context.Context, s streams, asJSON bool) error {
 	return cmp.Or(err, scenario.UndecidedError(table.Undecided()))
 }
 
-func (t *tableRun) text(table health.Table, done, width int) string {
+func (t *tableRun) text(table health.FiguresTable, done, width int) string {
 	first, all := t.file.Cluster.Seed, len(t.files)*t.seeds
 	title := fmt.Sprintf("%s, seed %d.", t.file.Name, first)
 	if t.seeds > 1 {
@@ -164,7 +164,7 @@ func (t *tableRun) text(table health.Table, done, width int) string {
 const pastedMax = 2000
 
 // openCommand returns the command that opens a run. A pipe cannot be read again, so the command then includes the scenario.
-func (t *tableRun) openCommand(v variant) string {
+func (t *tableRun) openCommand(v clusterVariant) string {
 	open := human.Advice("raftscope open ")
 	if !input.IsStream(t.arg) {
 		return open + input.Words(t.arg) + v.flags()

@@ -98,7 +98,7 @@ func TestRowsFitTheConfigOfAnApp(t *testing.T) {
 		"TrailingLogs=10240":     "App.Config sets TrailingLogs to 7",
 		"HeartbeatTimeout=600ms": "LeaderLeaseTimeout (1s) to be at most",
 	} {
-		if _, err := (variant{options: options}).cluster(base); !strings.Contains(fmt.Sprint(err), want) {
+		if _, err := (clusterVariant{options: options}).cluster(base); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %v, want %s", options, err, want)
 		}
 	}

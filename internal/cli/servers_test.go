@@ -306,7 +306,7 @@ func TestFullTimelineSaysWhatToDo(t *testing.T) {
 		t.Fatal(err)
 	}
 	paths := []string{"n1.rsc", "my n2.rsc"}
-	got := (&runFiles{paths: paths, servers: paths}).explain(replay.ErrFull, run)
+	got := (&runFiles{paths: paths, servers: paths}).explainOverflow(replay.ErrFull, run)
 	if !strings.HasSuffix(got.Error(), "To choose a part, add --from and --to") {
 		t.Errorf("got %v", got)
 	}

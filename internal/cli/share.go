@@ -31,18 +31,18 @@ func newShare(s streams) *cobra.Command {
 		Example: "  raftscope share run.rsc              share the whole run\n" +
 			"  raftscope share run.rsc --at 412     share it up to event 412\n" +
 			"  raftscope share run.rsc --at 1.5s    share its first 1.5 seconds",
-		Args: arguments(1, -1, "one FILE"),
+		Args: argCount(1, -1, "one FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return cleanly(c, s, func() error {
+			return withCleanup(c, s, func() error {
 				whole := repeatable
 				whole.Verify = true
 				r, err := withCluster(s.openRun(c.Context(), args, readFlags{at: at}, whole))
 				if err != nil {
 					return err
 				}
-				line, err := debugger.Origin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
+				line, err := debugger.RunOrigin(r.header).Share(c.Context(), r.view, notesUntil(s.err, r.notes(), notes.MomentOf(r.view))...)
 				if err != nil {
-					return fmt.Errorf("%s: %w", r.in, debugger.WithEarlier(err, "To share the part before that, type: raftscope share "+r.in.words()+" --at"))
+					return fmt.Errorf("%s: %w", r.in, debugger.WithEarlier(err, "To share the part before that, type: raftscope share "+r.in.shellArgs()+" --at"))
 				}
 				r.sayOmissions(r.omissions().Without(omission.Branches)) // r.notes has named them, with their notes
 				return emit(s.out, line+"\n")
@@ -57,8 +57,8 @@ func newShare(s streams) *cobra.Command {
 // commandsShown is how many commands of a shared line are printed before they run.
 const commandsShown = 40
 
-// shared returns the run of a shared line. Its start fails like story.Play.
-func shared(line string, w io.Writer) (liveRun, error) {
+// sharedRun returns the run of a shared line. Its start fails like story.Play.
+func sharedRun(line string, w io.Writer) (liveRun, error) {
 	story, err := scenario.ParseShareLine(line)
 	if err != nil {
 		return liveRun{}, err
@@ -71,7 +71,7 @@ func shared(line string, w io.Writer) (liveRun, error) {
 }
 
 // play is story.Play. It first prints the commands to w, because they come from somebody else and may take long.
-func play(ctx context.Context, story *scenario.Shared, opt engine.SessionOptions, w io.Writer) (*engine.Session, error) {
+func play(ctx context.Context, story *scenario.SharedRun, opt engine.SessionOptions, w io.Writer) (*engine.Session, error) {
 	all := append([]string{story.Cluster.WithoutSwitches().String()}, story.Commands()...)
 	fmt.Fprintln(w, "The line runs these commands:")
 	for _, text := range all[:min(len(all), commandsShown)] {

@@ -65,7 +65,7 @@ func TestShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.header.Versions["raftscope"] = "v0.0.1"
-	if _, err := debugger.Origin(r.header).Share(t.Context(), r.view); err == nil || !strings.Contains(err.Error(), "use raftscope v0.0.1 built with go1.26") {
+	if _, err := debugger.RunOrigin(r.header).Share(t.Context(), r.view); err == nil || !strings.Contains(err.Error(), "use raftscope v0.0.1 built with go1.26") {
 		t.Errorf("another version: %v", err)
 	}
 }

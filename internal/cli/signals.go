@@ -26,10 +26,10 @@ func (e *signalError) Error() string {
 // status returns the exit status that shells use for the signal.
 func (e *signalError) status() int { return 128 + int(e.signal) }
 
-// cleanly runs a command that must clean up: stop a cluster, close a recording or restore
+// withCleanup runs a command that must clean up: stop a cluster, close a recording or restore
 // the terminal. The first signal cancels the command's context, so that it can do this. The
 // second signal ends the program immediately.
-func cleanly(c *cobra.Command, s streams, run func() error) error {
+func withCleanup(c *cobra.Command, s streams, run func() error) error {
 	ctx, stop := s.signals(c.Context())
 	defer stop()
 	c.SetContext(ctx)

@@ -23,9 +23,9 @@ const slowestInText = 3
 
 // slowJSON is the output of `slow --json`.
 type slowJSON struct {
-	Outcome   outcome.JSON  `json:"outcome"`
-	Omissions omission.List `json:"omissions,omitempty"`
-	latency.JSON
+	Outcome   outcome.OutcomeJSON `json:"outcome"`
+	Omissions omission.List       `json:"omissions,omitempty"`
+	latency.SummaryJSON
 	periodsJSON
 	Phases []phaseJSON  `json:"phases,omitempty"`
 	Stuck  []stuck.Item `json:"stuck,omitempty"` // the worst first
@@ -40,11 +40,11 @@ type slowJSON struct {
 	Downtimes     []health.Downtime     `json:"downtimes,omitempty"`
 }
 
-type periodsJSON = periods.JSON
+type periodsJSON = periods.TableJSON
 
 // phaseJSON is a period with successful writes. Only a slow one has a text.
 type phaseJSON struct {
-	latency.Span
+	latency.TimeSpan
 	Median sm.Time `json:"median"`
 	Text   string  `json:"text,omitempty"`
 }
@@ -85,9 +85,9 @@ func newSlow(s streams) *cobra.Command {
 				return writeJSON(s.out, slowJSONOf(r.view, &run))
 			}
 
-			legend := func(explained []latency.Listed) []string { return legendOf(r.view, &run, explained) }
+			legend := func(explained []latency.ListedWrite) []string { return legendOf(r.view, &run, explained) }
 			if !all {
-				return emit(s.out, run.Text(health.Screen{Width: columns(s.out), KeepsSlowest: c.Flags().Changed("top"), Legend: legend}))
+				return emit(s.out, run.Text(health.ScreenOptions{Width: helpWidth(s.out), KeepsSlowest: c.Flags().Changed("top"), Legend: legend}))
 			}
 			text := run.FullText()
 			for _, line := range legend(run.Writes.WithPending(run.Slowest)) {
@@ -105,7 +105,7 @@ func newSlow(s streams) *cobra.Command {
 }
 
 func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
-	j := slowJSON{JSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
+	j := slowJSON{SummaryJSON: latency.ToJSON(run.Writes, run.Slowest), Stuck: run.Stuck, Violations: run.Violations, Diverged: run.Diverged}
 	j.Outcome = run.Outcome.JSON()
 	j.Omissions = run.Outcome.Omissions
 	j.StuckUndecided = run.Undecided
@@ -117,7 +117,7 @@ func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 		if p.OK == 0 {
 			continue
 		}
-		j.Phases = append(j.Phases, phaseJSON{Span: p.Span, Median: p.Median()})
+		j.Phases = append(j.Phases, phaseJSON{TimeSpan: p.TimeSpan, Median: p.Median()})
 		if p.Slow {
 			j.Phases[len(j.Phases)-1].Text = table.Sentence(p)
 		}
@@ -133,7 +133,7 @@ func slowJSONOf(v replay.View, run *health.Survey) slowJSON {
 }
 
 // legendOf names the fault rules that the text cites, for the slowest writes and for what is wrong at the end.
-func legendOf(end replay.View, run *health.Survey, slowest []latency.Listed) []string {
+func legendOf(end replay.View, run *health.Survey, slowest []latency.ListedWrite) []string {
 	legend := run.Findings.Rules(end)
 	for _, write := range slowest[:min(len(slowest), slowestInText)] {
 		legend.Add(write.Rules...)

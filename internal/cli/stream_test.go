@@ -110,7 +110,7 @@ func TestStreamsAreTheSameInTinyWindows(t *testing.T) {
 		}
 	}
 	r, err := readRecording(t.Context(), []string{path}, readFlags{}, os.Stderr)
-	if err != nil || len(r.run.Windows()) < 10 || window.Own(r.timeline) == 0 {
+	if err != nil || len(r.run.Windows()) < 10 || window.ExactFrom(r.timeline) == 0 {
 		t.Errorf("the run is not long: %v", err)
 	}
 }

@@ -20,11 +20,11 @@ type terminal struct {
 // terminal returns the terminal. If there is none, the error names a command that works
 // without one.
 func (s streams) terminal(without string) (*terminal, error) {
-	in, _ := s.keys().(*os.File)
+	in, _ := s.keyInput().(*os.File)
 	out, _ := s.out.(*os.File)
 	var problem string
 	switch {
-	case !isTerminal(s.keys()):
+	case !isTerminal(s.keyInput()):
 		problem = "standard input is not one"
 	case !isTerminal(s.out):
 		problem = "standard output is not one"
@@ -61,7 +61,7 @@ const watchEvery = time.Second
 
 // watch calls cancel when the terminal is closed. It returns when ctx ends.
 func (t *terminal) watch(ctx context.Context, cancel context.CancelCauseFunc) {
-	for every(watchEvery, ctx.Done()) {
+	for sleepUnlessDone(watchEvery, ctx.Done()) {
 		if t.isGone() {
 			cancel(hungUp)
 			return

@@ -18,7 +18,7 @@ import (
 
 func newTree(s streams) *cobra.Command {
 	var read readFlags
-	var tree inspect.Tree
+	var tree inspect.TreePrinter
 	var options grammar.PrintOptions
 	c := &cobra.Command{
 		Use:   "tree [flags] FILE... [ROOT]",
@@ -38,7 +38,7 @@ func newTree(s streams) *cobra.Command {
 		Args: someFilesAndRoot,
 		RunE: func(c *cobra.Command, args []string) error {
 			paths, name := splitRoot(args)
-			r, err := s.openRun(c.Context(), paths, read, needs{load: func(r *recording) error {
+			r, err := s.openRun(c.Context(), paths, read, runRequirements{load: func(r *loadedRun) error {
 				return r.loadTree(c.Context(), name, &tree)
 			}})
 			if err != nil {
@@ -70,7 +70,7 @@ func newTree(s streams) *cobra.Command {
 }
 
 // loadTree sets the root and the view of a tree.
-func (r *recording) loadTree(ctx context.Context, name string, tree *inspect.Tree) error {
+func (r *loadedRun) loadTree(ctx context.Context, name string, tree *inspect.TreePrinter) error {
 	if err := r.seek(ctx); err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (r *recording) loadTree(ctx context.Context, name string, tree *inspect.Tre
 }
 
 // rootOrInstall is root. But for an entry that its node only got in a snapshot, it returns the install, and another node's copy.
-func (r *recording) rootOrInstall(ctx context.Context, name string) (root *replay.Machine, entry sm.ID, err error) {
+func (r *loadedRun) rootOrInstall(ctx context.Context, name string) (root *replay.Machine, entry sm.ID, err error) {
 	root, notFound := r.root(ctx, name)
 	if r.timeline == nil { // loading has failed
 		return nil, 0, notFound

@@ -137,9 +137,9 @@ func saveInCockpit(t *testing.T, from, to string) {
 		t.Fatal(err)
 	}
 
-	all := debugger.NewPool(debugger.Options{Seed: 1})
+	all := debugger.NewPool(debugger.PoolOptions{Seed: 1})
 	defer all.Close()
-	all.Opened = debugger.Opened{File: file, Run: r.Run(), Header: r.Header, Loading: r.Progress}
+	all.Opened = debugger.OpenedFile{File: file, Run: r.Run(), Header: r.Header, Loading: r.Progress}
 	if err := all.Save(t.Context(), save.InvestigationOf(r.Timeline().View()), to, false); err != nil {
 		t.Fatal(err)
 	}

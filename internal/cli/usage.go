@@ -32,8 +32,8 @@ const (
 	helpColumnsLeft = 20 // smallest width of the text, even on a narrow terminal
 )
 
-// columns returns the width of help texts on out.
-func columns(out io.Writer) int {
+// helpWidth returns the width of help texts on out.
+func helpWidth(out io.Writer) int {
 	if f, ok := out.(*os.File); ok {
 		if width, _, err := term.GetSize(f.Fd()); err == nil && width > 0 {
 			return min(width, docWidth)

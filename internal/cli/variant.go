@@ -23,14 +23,14 @@ const (
 	seedFlag = "seed"
 )
 
-// variant is how the command line changes the cluster of a scenario.
-type variant struct {
+// clusterVariant is how the command line changes the cluster of a scenario.
+type clusterVariant struct {
 	options string  // of --with
 	seed    *uint64 // nil: the scenario's
 }
 
 // oneVariant returns the variant of a single run.
-func oneVariant(given *pflag.FlagSet, with []string, seed uint64) (v variant, err error) {
+func oneVariant(given *pflag.FlagSet, with []string, seed uint64) (v clusterVariant, err error) {
 	if len(with) > 1 {
 		return v, errors.New("got several --with, but a single run takes only one. Put all its options into that one")
 	}
@@ -49,9 +49,9 @@ func (f *clusterFlags) addSeed(c *cobra.Command, usage string) {
 	flag.Usage, flag.DefValue = usage, ""
 }
 
-// of returns the changed scenario. Its error names the options.
-func (v variant) of(file *grammar.File) (*grammar.File, error) {
-	if v == (variant{}) {
+// applyTo returns the changed scenario. Its error names the options.
+func (v clusterVariant) applyTo(file *grammar.File) (*grammar.File, error) {
+	if v == (clusterVariant{}) {
 		return file, nil
 	}
 	c, err := v.cluster(file.Cluster)
@@ -59,22 +59,22 @@ func (v variant) of(file *grammar.File) (*grammar.File, error) {
 		file, err = file.WithCluster(c)
 	}
 	if err != nil {
-		return nil, v.wrong(err)
+		return nil, v.wrapError(err)
 	}
 	return file, nil
 }
 
 // load returns the scenario of an argument, and the changed one.
-func (v variant) load(ctx context.Context, s streams, arg string) (original, changed *grammar.File, err error) {
+func (v clusterVariant) load(ctx context.Context, s streams, arg string) (original, changed *grammar.File, err error) {
 	if original, err = s.files.Scenario(ctx, arg); err == nil {
-		changed, err = v.of(original)
+		changed, err = v.applyTo(original)
 	}
 	return original, changed, err
 }
 
 // warn names the commands that make the changed scenario another experiment. It may run both, so the user must have heard of the
 // files that they read.
-func (v variant) warn(ctx context.Context, w io.Writer, original, changed *grammar.File) {
+func (v clusterVariant) warn(ctx context.Context, w io.Writer, original, changed *grammar.File) {
 	if v.options == "" {
 		return
 	}
@@ -84,20 +84,20 @@ func (v variant) warn(ctx context.Context, w io.Writer, original, changed *gramm
 }
 
 // warnOf names the seed of a misfit unless that is the first one.
-func (v variant) warnOf(w io.Writer, misfit scenario.Misfit, firstSeed uint64) {
+func (v clusterVariant) warnOf(w io.Writer, misfit scenario.Misfit, firstSeed uint64) {
 	text := misfit.String()
 	if misfit.Seed != firstSeed {
 		text = fmt.Sprintf("with seed %d, %s", misfit.Seed, text)
 	}
-	say(w, "warning: %s", human.OneLine(v.wrong(errors.New(text))))
+	say(w, "warning: %s", human.OneLine(v.wrapError(errors.New(text))))
 }
 
-func (v variant) wrong(err error) error {
+func (v clusterVariant) wrapError(err error) error {
 	const shownMax = 200
 	return fmt.Errorf("--with %s: %w", human.ShellWord(human.Clip(v.options, shownMax)), err)
 }
 
-func (v variant) cluster(base grammar.Cluster) (grammar.Cluster, error) {
+func (v clusterVariant) cluster(base grammar.Cluster) (grammar.Cluster, error) {
 	c, err := base.With(v.options)
 	switch {
 	case err != nil:
@@ -114,12 +114,12 @@ func (v variant) cluster(base grammar.Cluster) (grammar.Cluster, error) {
 }
 
 // sets reports whether the options name one.
-func (v variant) sets(option string) bool {
+func (v clusterVariant) sets(option string) bool {
 	return slices.ContainsFunc(strings.Fields(v.options), func(word string) bool { return strings.HasPrefix(word, option+"=") })
 }
 
 // checkApp refuses options that do not fit the raft.Config of an app, or that this would silently replace.
-func (v variant) checkApp(c grammar.Cluster) error {
+func (v clusterVariant) checkApp(c grammar.Cluster) error {
 	own, err := app.Lookup(c.App)
 	if err != nil {
 		return err
@@ -137,7 +137,7 @@ func (v variant) checkApp(c grammar.Cluster) error {
 }
 
 // flags returns the variant as it is typed in a shell, after a space.
-func (v variant) flags() (text string) {
+func (v clusterVariant) flags() (text string) {
 	if v.seed != nil {
 		text += fmt.Sprintf(" --%s %d", seedFlag, *v.seed)
 	}

@@ -17,7 +17,7 @@ func newVersion(s streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the versions, and what works on this system",
-		Args:  arguments(0, 0, "none"),
+		Args:  argCount(0, 0, "none"),
 		RunE:  func(*cobra.Command, []string) error { return writeVersion(s.out) },
 	}
 }
@@ -56,9 +56,9 @@ func guarantees() string {
 	return b.String()
 }
 
-// shortfall returns what this Go release or system has cost the clusters so far, in one line. It is
+// lostGuarantees returns what this Go release or system has cost the clusters so far, in one line. It is
 // empty if everything worked, or if no cluster has run in virtual time.
-func shortfall() string {
+func lostGuarantees() string {
 	if support, ran := engine.KnownSupport(); ran {
 		return support.Shortfall()
 	}

@@ -27,7 +27,7 @@ func TestUnseeded(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Setenv("RAFTSCOPE_UNSEEDED", c.env)
 			var out, stderr bytes.Buffer
-			status := executeBare(context.Background(), []string{"run", "-"}, streams{in: strings.NewReader(scenario), out: &out, err: &stderr, shortfall: shortfall})
+			status := executeBare(context.Background(), []string{"run", "-"}, streams{in: strings.NewReader(scenario), out: &out, err: &stderr, shortfall: lostGuarantees})
 			line := stderr.String()
 			if status != statusOK || strings.Count(line, "\n") != 1 || !strings.Contains(line, c.lost) || !strings.Contains(line, "GOTOOLCHAIN=go1.") {
 				t.Errorf("status %d, and on standard error: %s", status, line)

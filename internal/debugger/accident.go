@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// An engine.Accident fails one command, and ends no branch:
+// An engine.AccidentError fails one command, and ends no branch:
 //
 //	           a kill, or a full disk              the next command
 //	running  ─────────────────────────▶  unstarted  ─────────────────▶  running
@@ -16,13 +16,13 @@ import (
 // Only a command of the user starts a process, so nothing loops while the cause lasts.
 
 func isAccident(err error) bool {
-	_, ok := errors.AsType[*engine.Accident](err)
+	_, ok := errors.AsType[*engine.AccidentError](err)
 	return ok
 }
 
 // accidentError returns what the user reads after an accident. It returns nil for any other error.
 func accidentError(err error) error {
-	a, ok := errors.AsType[*engine.Accident](err)
+	a, ok := errors.AsType[*engine.AccidentError](err)
 	switch {
 	case !ok:
 		return nil
@@ -34,11 +34,11 @@ func accidentError(err error) error {
 
 // afterAccident closes the session of a cluster, and returns its last report. The rules and breakpoints are those from before the
 // command, because a process only lists them at the end of one.
-func (c *cluster) afterAccident(err error) Report {
+func (c *liveCluster) afterAccident(err error) ClusterReport {
 	c.session.Close() // that frees the disk. If its folder stays, the next run removes it
 	before := c.State()
 	at := max(c.session.Now(), c.session.Timeline().View().Now())
-	return Report{Err: accidentError(err), Rules: before.Rules, Breaks: before.Breaks, At: at}
+	return ClusterReport{Err: accidentError(err), Rules: before.Rules, Breaks: before.Breaks, At: at}
 }
 
 // surviveAccident makes a branch unstarted if its cluster has had an accident. reported is how many of its events the last
@@ -49,7 +49,7 @@ func (d *Debugger) surviveAccident(b *Branch, reported int) {
 		return
 	}
 
-	next := d.pool.rest(b)
+	next := d.pool.suspend(b)
 	next.events = c.session.Stored()
 	next.stored.Err = nil
 	b.process = next

@@ -20,7 +20,7 @@ import (
 )
 
 // pidOf returns the process of a cluster. Its number is in the name of its folder.
-func pidOf(c *cluster) (pid int) {
+func pidOf(c *liveCluster) (pid int) {
 	fmt.Sscanf(filepath.Base(c.session.Status().Dir), "raftscope-%d-", &pid)
 	if pid <= 0 {
 		panic("no process number in " + c.session.Status().Dir)
@@ -50,8 +50,8 @@ func (u *user) mustRepeat() {
 // mustHaveAccident runs a command that must fail with a line, and leave its branch alive.
 func (u *user) mustHaveAccident(c grammar.Command, says string) {
 	u.t.Helper()
-	var result Result
-	u.try(u.d.Command(Request{Command: c}, &result))
+	var result CommandResult
+	u.try(u.d.Command(CommandRequest{Command: c}, &result))
 	if !isAccident(result.Err) || !strings.Contains(result.Err.Error(), says) || strings.Contains(result.Err.Error(), "cannot continue") {
 		u.t.Fatalf("got %v, expected an accident that says %q", result.Err, says)
 	}
@@ -106,7 +106,7 @@ func TestKillDuringACommand(t *testing.T) {
 	tier.Slow(t)
 	t.Chdir(t.TempDir())
 	u := idleUser(t, 1)
-	u.must(u.start(1, Target{Path: "run.rsc"}))
+	u.must(u.start(1, RecordTarget{Path: "run.rsc"}))
 	u.enter("break kind:truncate ; delay append n2 5ms ; client rate=200")
 
 	for range 3 {

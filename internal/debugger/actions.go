@@ -16,40 +16,42 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// action is a command that changed the cluster.
-type action struct {
+// userAction is a command that changed the cluster.
+type userAction struct {
 	cmd    grammar.Command
 	before replay.View
 }
 
 // commands returns the commands between two positions.
-func (b *Branch) commands(from, to int) []window.Command { return window.Commands(b.run.At(to), from) }
+func (b *Branch) commands(from, to int) []window.CommandEvent {
+	return window.Commands(b.run.At(to), from)
+}
 
 // action returns a command as an action. ok is false if it did not change the cluster.
-func (b *Branch) action(c window.Command) (a action, ok bool) {
-	a = action{b.run.ParseCommand(c.Text).Typed, b.run.At(c.Event).Later(c.At)}
+func (b *Branch) action(c window.CommandEvent) (a userAction, ok bool) {
+	a = userAction{b.run.ParseCommand(c.Text).Typed, b.run.At(c.Event).Later(c.At)}
 	refused := b.run.CommandAt(c.Event).Refused || slices.Contains(b.refusals, c.Event)
 	return a, a.cmd != nil && grammar.Acts(a.cmd) && !refused
 }
 
 // mayBeRefused reports whether an action ran elsewhere, and has no events that prove that the cluster did it.
-func (b *Branch) mayBeRefused(a action) bool {
+func (b *Branch) mayBeRefused(a userAction) bool {
 	at := a.before.Events()
 	return b.unseen.from <= at && at < b.unseen.to && (at+1 == b.run.Events() || len(b.commands(at+1, at+2)) > 0)
 }
 
 // actions yields the actions among some commands, the oldest first. The commands of a plan are one action, unless
 // the user has done something else in between.
-func (b *Branch) actions(commands []window.Command) iter.Seq[action] {
-	return func(yield func(action) bool) {
+func (b *Branch) actions(commands []window.CommandEvent) iter.Seq[userAction] {
+	return func(yield func(userAction) bool) {
 		var plan catalog.Plan // what is left of it
-		var began action      // the plan, if nothing else has happened since its note
+		var began userAction  // the plan, if nothing else has happened since its note
 		counted := false      // the plan was the last action
 		last := -1            // the position of the last action
 		for _, c := range commands {
 			if next, ok := b.run.ParseCommand(c.Text).Plan(); ok {
 				if !plan.Depends || len(plan.Lines) > 0 {
-					began, counted = action{grammar.Truncate{}, b.run.At(c.Event).Later(c.At)}, false
+					began, counted = userAction{grammar.Truncate{}, b.run.At(c.Event).Later(c.At)}, false
 				}
 				plan = next
 				continue
@@ -58,7 +60,7 @@ func (b *Branch) actions(commands []window.Command) iter.Seq[action] {
 			if planned {
 				plan.Lines = plan.Lines[1:]
 			} else {
-				began = action{}
+				began = userAction{}
 			}
 			a, ok := b.action(c)
 			withLast := c.Event < b.typedAt(last).To
@@ -77,7 +79,7 @@ func (b *Branch) actions(commands []window.Command) iter.Seq[action] {
 }
 
 // actionsAfter returns the first n actions after a moment, or fewer.
-func (b *Branch) actionsAfter(events, n int) (all []action) {
+func (b *Branch) actionsAfter(events, n int) (all []userAction) {
 	for a := range b.actions(b.commands(events, b.run.Events())) {
 		if all = append(all, a); len(all) == n {
 			break
@@ -128,8 +130,8 @@ func (b *Branch) firstDifference() string {
 }
 
 // ownCommands returns the commands since the branch began, without those that only insert breakpoints.
-func (b *Branch) ownCommands() []window.Command {
-	return slices.DeleteFunc(b.commands(b.shared, b.run.Events()), func(c window.Command) bool {
+func (b *Branch) ownCommands() []window.CommandEvent {
+	return slices.DeleteFunc(b.commands(b.shared, b.run.Events()), func(c window.CommandEvent) bool {
 		return grammar.AboutBreakpoints(b.run.ParseCommand(c.Text).Typed)
 	})
 }
@@ -144,6 +146,6 @@ func (b *Branch) typedAt(position int) save.Typed {
 }
 
 // label returns an action in the user's words.
-func (b *Branch) label(a action) string {
+func (b *Branch) label(a userAction) string {
 	return human.Clip(cmp.Or(b.typedAt(a.before.Events()).Text, a.cmd.String()), 48)
 }

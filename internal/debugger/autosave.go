@@ -200,7 +200,7 @@ func (a *Autosaver) keepNow(ctx context.Context) error {
 }
 
 // Stop updates the copy for the last time, and releases its slot.
-func (a *Autosaver) Stop(exit kept.Exit) Remains {
+func (a *Autosaver) Stop(exit kept.Exit) AutosaveResult {
 	a.cancel()
 	a.working.Wait()
 	a.mu.Lock()
@@ -224,7 +224,7 @@ func (a *Autosaver) Stop(exit kept.Exit) Remains {
 }
 
 // finish updates the copy if it is still needed. It returns what becomes of the slot, and what no file has.
-func (a *Autosaver) finish(exit kept.Exit) (kept.Exit, Remains) {
+func (a *Autosaver) finish(exit kept.Exit) (kept.Exit, AutosaveResult) {
 	s := a.saver
 	work, isNeeded := a.newest()
 	hasCluster := slices.ContainsFunc(work.Branches, func(b save.Branch) bool { return b.HasEvents() && !b.Recording })
@@ -234,22 +234,22 @@ func (a *Autosaver) finish(exit kept.Exit) (kept.Exit, Remains) {
 	case s.IsLeftUnsaved(): // the user has asked for the copy
 	case exit == kept.Quit && s.work.discarded.Load():
 		s.nameLost("You quit without saving", s.unsaved(work))
-		return kept.Discarded, Remains{}
+		return kept.Discarded, AutosaveResult{}
 	case onlyRecordings && (exit == kept.Quit || s.work.hasSaved() && s.unsaved(work).Empty()): // their notes are in a file
-		return kept.Discarded, Remains{}
+		return kept.Discarded, AutosaveResult{}
 	case !isNeeded && !crashedLive:
-		return exit, Remains{}
+		return exit, AutosaveResult{}
 	}
 
 	err := a.update(context.Background(), work, a.copy.UpdateVerified)
 	switch {
 	case exit == kept.Quit: // the cockpit has asked about everything that is unsaved
 	case err != nil: // the last copy stays
-		return exit, Remains{Err: err, Lost: s.lossOf(work, a.copy.Path)}
+		return exit, AutosaveResult{Err: err, Lost: s.lossOf(work, a.copy.Path)}
 	case s.Redacts():
-		return exit, Remains{Redacted: work.Beyond(work.Main().Notes)}
+		return exit, AutosaveResult{Redacted: work.Beyond(work.Main().Notes)}
 	}
-	return exit, Remains{}
+	return exit, AutosaveResult{}
 }
 
 // OnAutosaveChange has wake called on another goroutine whenever [Debugger.AutosaveFails] changes.

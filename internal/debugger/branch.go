@@ -20,11 +20,11 @@ import (
 type Branch struct {
 	number  int              // unique, and higher than that of parent
 	run     *replay.Timeline // has its end. Events are only ever added, and only by Command or by reading a recording
-	unread  *unread          // not nil while run is nil
+	unread  *unreadBranch    // not nil while run is nil
 	diskRun *window.DiskRun  // has its events as of the last Unload; may be nil
 	opened  bool             // the investigation began with it
 	serial  int64            // see save.Branch.Serial
-	report  Report           // the newest one; zero for a recording
+	report  ClusterReport    // the newest one; zero for a recording
 	moment  Moment           // only moveTo changes it
 	focus   save.Focus
 
@@ -48,11 +48,11 @@ type Branch struct {
 	again      int     // the page of a scenario that it starts again, from 1; 0: none
 	onTrial    bool    // it was started for a command that has not run yet. If that is refused, it is taken back
 
-	detour   *detour // nil unless it is one, or began in one
-	comeback comeback
+	detour       *detourStart // nil unless it is one, or began in one
+	undoneDetour undoneDetour
 
 	misfits        []save.Misfit   // one for each With in its ancestry that made another experiment
-	unseen         stretch         // the events whose commands ran elsewhere, so that refusals may lack some
+	unseen         eventRange      // the events whose commands ran elsewhere, so that refusals may lack some
 	typed          []save.Typed    // in order, without overlaps
 	marks          []Mark          // what the user expects
 	savedScenarios []savedScenario // the scenarios that it was saved as
@@ -61,7 +61,7 @@ type Branch struct {
 	outline        overview.Outline
 
 	lastAction lastAction
-	misses     misses
+	misses     missCache
 
 	passive   int  // how many of its first events are known to have no action
 	hasAction bool // the event after those is one
@@ -85,7 +85,7 @@ func (b *Branch) Number() int { return b.number }
 func (b *Branch) Run() *replay.Timeline { return b.run }
 
 // Report returns a copy of the cluster's newest report. It is zero for a recording.
-func (b *Branch) Report() Report { return b.report.clone() }
+func (b *Branch) Report() ClusterReport { return b.report.clone() }
 
 // Moment returns where the user looks. To change that, call [Debugger.Travel].
 func (b *Branch) Moment() Moment { return b.moment }
@@ -120,7 +120,7 @@ func (b *Branch) IsRecording() bool { return b.process == nil }
 // becomeRecording ends the hope for a cluster. The branch keeps everything else.
 func (b *Branch) becomeRecording() {
 	b.process = nil
-	b.report = Report{At: b.report.At}
+	b.report = ClusterReport{At: b.report.At}
 }
 
 // followRun takes the newest timeline of a long run, so that the old one can leave the memory.
@@ -143,12 +143,12 @@ func (b *Branch) Expect(c cond.Cond, at replay.View) {
 	b.newMarks++
 }
 
-// sprout returns a child that begins at the end of a cluster's run, with everything that the user did in b up to there.
-func (b *Branch) sprout(number int, run *replay.Timeline, p Process) *Branch {
+// newChild returns a child that begins at the end of a cluster's run, with everything that the user did in b up to there.
+func (b *Branch) newChild(number int, run *replay.Timeline, p Process) *Branch {
 	child, n := newBranch(number, run, p), run.Events()
 	child.parent, child.shared, child.began = b, n, child.End().Now()
 	child.given = min(b.given, n)
-	child.unseen = stretch{min(b.unseen.from, n), min(b.unseen.to, n)}
+	child.unseen = eventRange{min(b.unseen.from, n), min(b.unseen.to, n)}
 	child.notes = b.notes.Until(notes.MomentOf(child.End()))
 	child.refusals = slices.DeleteFunc(slices.Clone(b.refusals), func(at int) bool { return at >= n })
 	child.typed = slices.DeleteFunc(slices.Clone(b.typed), func(t save.Typed) bool { return t.To > n })
@@ -171,8 +171,8 @@ func (b *Branch) focusOn(f save.Focus) {
 	}
 }
 
-// stretch is the events from one position up to another one, which is not included.
-type stretch struct{ from, to int }
+// eventRange is the events from one position up to another one, which is not included.
+type eventRange struct{ from, to int }
 
 // End returns its newest moment.
 func (b *Branch) End() replay.View {
@@ -245,9 +245,9 @@ func (b *Branch) AtPresent() bool { return b.Live() && b.moment.End }
 // OnWallClock reports whether the cockpit controls a cluster on the wall clock.
 func (b *Branch) OnWallClock() bool { return b.process != nil && b.run.WallClock() }
 
-// named returns the run for a comparison.
-func (b *Branch) named() rundiff.Run {
-	return rundiff.Run{Name: b.name(), View: b.End()}
+// comparedRun returns the run for a comparison.
+func (b *Branch) comparedRun() rundiff.NamedRun {
+	return rundiff.NamedRun{Name: b.name(), View: b.End()}
 }
 
 func (b *Branch) name() string { return fmt.Sprintf("branch %d", b.number) }

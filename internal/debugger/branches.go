@@ -25,14 +25,14 @@ func (d *Debugger) Branch(number int) (*Branch, error) {
 	return nil, fmt.Errorf("there is no branch %d, only %s", number, human.JoinNumbers(numbers))
 }
 
-// Those returns the branches for which want is true.
-func (d *Debugger) Those(want func(*Branch) bool) []*Branch {
+// BranchesWhere returns the branches for which want is true.
+func (d *Debugger) BranchesWhere(want func(*Branch) bool) []*Branch {
 	return slices.DeleteFunc(slices.Clone(d.branches), func(b *Branch) bool { return !want(b) })
 }
 
 // Children returns the branches that began in one. Those of nil have no parent.
 func (d *Debugger) Children(of *Branch) []*Branch {
-	return d.Those(func(b *Branch) bool { return b.parent == of })
+	return d.BranchesWhere(func(b *Branch) bool { return b.parent == of })
 }
 
 // add adds a branch, and returns it.
@@ -54,9 +54,9 @@ func (d *Debugger) remove(b *Branch) {
 		}
 		child.shared, child.began = min(child.shared, b.shared), min(child.began, b.began)
 	}
-	d.branches = d.Those(func(other *Branch) bool { return other != b })
+	d.branches = d.BranchesWhere(func(other *Branch) bool { return other != b })
 	d.recent = slices.DeleteFunc(d.recent, func(other *Branch) bool { return other == b })
-	d.orphan(b.number)
+	d.unlinkMissing(b.number)
 	if b.process != nil {
 		d.pool.Drop(b.process)
 	}
@@ -115,14 +115,14 @@ func (d *Debugger) Drop(b *Branch) (save.Inventory, error) {
 // AfterDrop returns the branch that is the current one once another one is dropped, or nil if none would be left.
 func (d *Debugger) AfterDrop(b *Branch) *Branch {
 	if b == d.current {
-		return d.Relative()
+		return d.NearestRelative()
 	}
 	return d.current
 }
 
-// Relative returns the parent of the current branch, or else the newest other one, or nil.
-func (d *Debugger) Relative() *Branch {
-	others := d.Those(func(b *Branch) bool { return b != d.current })
+// NearestRelative returns the parent of the current branch, or else the newest other one, or nil.
+func (d *Debugger) NearestRelative() *Branch {
+	others := d.BranchesWhere(func(b *Branch) bool { return b != d.current })
 	if len(others) == 0 {
 		return nil
 	}

@@ -13,11 +13,11 @@ func family(t *testing.T) (d *Debugger, first, second, third *Branch) {
 	events := recordertest.Workload(200)
 	d = New(Config{Timeline: timelinetest.Of(t, events)})
 	first = d.current
-	second = d.add(first.sprout(2, timelinetest.Of(t, events[:100]), nil))
+	second = d.add(first.newChild(2, timelinetest.Of(t, events[:100]), nil))
 	if err := second.run.Append(events[100:150]); err != nil {
 		t.Fatal(err)
 	}
-	third = d.add(second.sprout(3, timelinetest.Of(t, events[:120]), nil))
+	third = d.add(second.newChild(3, timelinetest.Of(t, events[:120]), nil))
 	d.Switch(third)
 	return d, first, second, third
 }
@@ -66,10 +66,10 @@ func TestBranchesPair(t *testing.T) {
 
 func TestBranchesUnsaved(t *testing.T) {
 	d, _, second, _ := family(t)
-	if got := d.Those(Saved{}.LacksEvents); !slices.Equal(got, []*Branch{second}) {
+	if got := d.BranchesWhere(SaveStatus{}.LacksEvents); !slices.Equal(got, []*Branch{second}) {
 		t.Errorf("%d branches are unsaved", len(got))
 	}
-	if second.MarkReproducible(); (Saved{}).LacksEvents(second) {
+	if second.MarkReproducible(); (SaveStatus{}).LacksEvents(second) {
 		t.Error("what a scenario gives again needs saving")
 	}
 }

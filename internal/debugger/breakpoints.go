@@ -22,7 +22,7 @@ import (
 // the program resumes. A copy has a number of its own, and is recognized by its value.
 type Breakpoints struct {
 	breaks.Set
-	script []scripted // in the order of the scenario's numbers
+	script []scenarioBreakpoint // in the order of the scenario's numbers
 }
 
 func (k *Breakpoints) clone() Breakpoints { return Breakpoints{k.Set.Clone(), slices.Clone(k.script)} }
@@ -61,11 +61,11 @@ func (d *Debugger) BreakpointStates() []breaks.State { return d.breakpoints.Stat
 func (d *Debugger) HasEnabledBreakpoint() bool { return d.breakpoints.Active() }
 
 // AmendBreakpoints carries out a command about breakpoints at any moment, and returns what to say.
-func (d *Debugger) AmendBreakpoints(r Request, at replay.View) (said string, err error) {
+func (d *Debugger) AmendBreakpoints(r CommandRequest, at replay.View) (said string, err error) {
 	return d.breakpoints.amend(r, at)
 }
 
-func (k *Breakpoints) amend(r Request, at replay.View) (said string, err error) {
+func (k *Breakpoints) amend(r CommandRequest, at replay.View) (said string, err error) {
 	switch c := r.Command.(type) {
 	case grammar.Break:
 		b := breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}
@@ -137,7 +137,7 @@ func (k *Breakpoints) originals(copies []breaks.State, muted []int) (positions [
 }
 
 // mirroredIn reports whether the process of a branch has the same list as an author, even with the same numbers.
-func (k *Breakpoints) mirroredIn(b *Branch, by Author) bool {
+func (k *Breakpoints) mirroredIn(b *Branch, by CommandAuthor) bool {
 	return b.HasReport() && slices.EqualFunc(k.seenBy(by), b.report.Breaks, func(a, b breaks.State) bool { return a.N == b.N && isCopy(a, b) })
 }
 
@@ -161,14 +161,14 @@ func (k *Breakpoints) insertions(copies []breaks.State, run *replay.Timeline, mu
 	return commands
 }
 
-// counted has copies of the breakpoints before and after some events.
-type counted struct {
+// hitCounts has copies of the breakpoints before and after some events.
+type hitCounts struct {
 	before, after []breaks.State
 	muted         []int // the numbers of those without a copy
 }
 
-// count takes over the hits of some copies. It returns their originals as they were, by the numbers of the copies.
-func (k *Breakpoints) count(copies counted) map[int]breaks.Break {
+// addHits takes over the hits of some copies. It returns their originals as they were, by the numbers of the copies.
+func (k *Breakpoints) addHits(copies hitCounts) map[int]breaks.Break {
 	all, originals := k.List(), map[int]breaks.Break{}
 	for i, position := range k.originals(copies.before, copies.muted) {
 		if position < 0 {
@@ -186,9 +186,9 @@ func (k *Breakpoints) count(copies counted) map[int]breaks.Break {
 	return originals
 }
 
-// spend counts a stop for the breakpoints that it names, and deletes those with Once. stop may be nil. A command that cannot stop
+// countStop counts a stop for the breakpoints that it names, and deletes those with Once. stop may be nil. A command that cannot stop
 // halfway can hit more of them, and these stay, because the user does not hear of it.
-func (k *Breakpoints) spend(stop *Stop) {
+func (k *Breakpoints) countStop(stop *Stop) {
 	if stop == nil {
 		return
 	}
@@ -200,18 +200,18 @@ func (k *Breakpoints) spend(stop *Stop) {
 	}
 }
 
-// pass checks recorded events with copies of the breakpoints. So it can work in the background, and a canceled seek counts no hit.
-type pass struct {
+// breakpointPass checks recorded events with copies of the breakpoints. So it can work in the background, and a canceled seek counts no hit.
+type breakpointPass struct {
 	originals []breaks.Break
 	before    []breaks.State
 	copies    breaks.Set
 	muted     []int
 }
 
-func (k *Breakpoints) pass() *pass { return k.passWithout(nil) }
+func (k *Breakpoints) pass() *breakpointPass { return k.passWithout(nil) }
 
-func (k *Breakpoints) passWithout(muted []int) *pass {
-	p := &pass{originals: k.without(muted), muted: muted}
+func (k *Breakpoints) passWithout(muted []int) *breakpointPass {
+	p := &breakpointPass{originals: k.without(muted), muted: muted}
 	p.copies.Replace(p.originals)
 	p.before = p.copies.States()
 	return p
@@ -224,7 +224,7 @@ func (k *Breakpoints) without(numbers []int) []breaks.Break {
 
 // checkStep returns the first hit from a position to the end of its step, or nil. As in a cluster, all hits of a step count,
 // and they make one stop.
-func (p *pass) checkStep(t *replay.Timeline, from int) *Stop {
+func (p *breakpointPass) checkStep(t *replay.Timeline, from int) *Stop {
 	hit, ok := p.copies.Check(t, from, stepEnd(t, from))
 	if !ok {
 		return nil
@@ -239,6 +239,6 @@ func (p *pass) checkStep(t *replay.Timeline, from int) *Stop {
 }
 
 // seek ends the pass at a moment.
-func (p *pass) seek(to Moment, stop *Stop) Seek {
-	return Seek{Moves: true, To: to, Stop: stop, counted: counted{p.before, p.copies.States(), p.muted}}
+func (p *breakpointPass) seek(to Moment, stop *Stop) Seek {
+	return Seek{Moves: true, To: to, Stop: stop, counted: hitCounts{p.before, p.copies.States(), p.muted}}
 }

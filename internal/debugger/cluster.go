@@ -15,14 +15,14 @@ import (
 	"raftscope/sm"
 )
 
-// cluster runs the commands of one branch in its session. It implements Process.
-type cluster struct {
-	session *engine.Session // a trial can replace it, under both locks
-	record  *recording      // nil: the run is not recorded
-	using   func(*cluster)  // called before each command
+// liveCluster runs the commands of one branch in its session. It implements Process.
+type liveCluster struct {
+	session *engine.Session    // a trial can replace it, under both locks
+	record  *branchRecorder    // nil: the run is not recorded
+	using   func(*liveCluster) // called before each command
 
 	mu    sync.Mutex // held while a command runs, and by end
-	dead  *Death
+	dead  *ProcessDeath
 	ended bool
 
 	ending    context.Context // done once end is called
@@ -31,11 +31,11 @@ type cluster struct {
 	unfollow func() // see follow; guarded by mu
 
 	state sync.Mutex // guards last, which is also read while a command runs
-	last  Report
+	last  ClusterReport
 }
 
-func newCluster(s *engine.Session, record *recording) *cluster {
-	c := &cluster{session: s, record: record, using: func(*cluster) {}, unfollow: func() {}}
+func newLiveCluster(s *engine.Session, record *branchRecorder) *liveCluster {
+	c := &liveCluster{session: s, record: record, using: func(*liveCluster) {}, unfollow: func() {}}
 	c.ending, c.beginsEnd = context.WithCancel(context.Background())
 	c.report(nil)
 	c.last.Stop = nil // of a command that the user has not run here
@@ -44,7 +44,7 @@ func newCluster(s *engine.Session, record *recording) *cluster {
 }
 
 // Do implements Process.
-func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
+func (c *liveCluster) Do(ctx context.Context, cmd grammar.Command) ClusterReport {
 	c.using(c)
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -65,7 +65,7 @@ func (c *cluster) Do(ctx context.Context, cmd grammar.Command) Report {
 }
 
 // afterEnd returns the report for a command that comes too late.
-func (c *cluster) afterEnd(ctx context.Context) Report {
+func (c *liveCluster) afterEnd(ctx context.Context) ClusterReport {
 	r := c.State()
 	r.Err, r.Interrupted = fmt.Errorf("this branch cannot continue: %w", context.Canceled), ctx.Err() != nil
 	r.Refused, r.TimedOut, r.Stop = false, false, nil
@@ -74,7 +74,7 @@ func (c *cluster) afterEnd(ctx context.Context) Report {
 
 // follow keeps the timeline and the report of a cluster on the wall clock up to date between commands.
 // The session belongs to it until unfollow returns.
-func (c *cluster) follow() {
+func (c *liveCluster) follow() {
 	s := c.session
 	if !s.Timeline().Records().RunsBetweenCommands || c.dead != nil || c.ended || c.State().Full {
 		return
@@ -97,17 +97,17 @@ func (c *cluster) follow() {
 }
 
 // State implements Process.
-func (c *cluster) State() Report {
+func (c *liveCluster) State() ClusterReport {
 	c.state.Lock()
 	defer c.state.Unlock()
 	return c.last
 }
 
 // Now implements Process.
-func (c *cluster) Now() sm.Time { return c.currentSession().Now() }
+func (c *liveCluster) Now() sm.Time { return c.currentSession().Now() }
 
 // currentSession returns the session while a command may be running.
-func (c *cluster) currentSession() *engine.Session {
+func (c *liveCluster) currentSession() *engine.Session {
 	c.state.Lock()
 	defer c.state.Unlock()
 	return c.session
@@ -117,7 +117,7 @@ func (c *cluster) currentSession() *engine.Session {
 const endAfter = 2 * time.Second
 
 // end interrupts the running command and closes the session.
-func (c *cluster) end() error {
+func (c *liveCluster) end() error {
 	c.beginsEnd()
 	c.currentSession().Interrupt()
 	spare := awake.AfterFunc(endAfter, func() { c.currentSession().Kill() })
@@ -131,9 +131,9 @@ func (c *cluster) end() error {
 
 // report returns the result of a command. After a refused command, or if memory or the disk is full, the cluster
 // stays as it is. After an accident in virtual time, another one can continue the run. After any other error, it is dead.
-func (c *cluster) report(err error) Report {
+func (c *liveCluster) report(err error) ClusterReport {
 	status := c.session.Status()
-	r := Report{
+	r := ClusterReport{
 		Rules: status.Rules, Breaks: status.Breaks, Stop: status.Stop,
 		At: status.At, Goroutines: status.Stats.Goroutines, Heap: status.Stats.Heap,
 	}
@@ -172,11 +172,11 @@ func (c *cluster) report(err error) Report {
 }
 
 // die records how the cluster ended. Later errors only say that it has.
-func (c *cluster) die(err error) {
+func (c *liveCluster) die(err error) {
 	if c.dead != nil {
 		return
 	}
-	c.dead = &Death{Reason: human.OneLine(err)}
+	c.dead = &ProcessDeath{Reason: human.OneLine(err)}
 	if d := c.session.Death(); d != nil {
 		c.dead.Reason, c.dead.Stacks = human.Clean(d.Reason), human.CleanLines(d.Stacks)
 	}

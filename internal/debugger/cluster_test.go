@@ -20,7 +20,7 @@ func TestMain(m *testing.M) {
 }
 
 // startLive starts a controller and stops it when the test ends.
-func startLive(t testing.TB, line string) (l *cluster, do func(line string) Report) {
+func startLive(t testing.TB, line string) (l *liveCluster, do func(line string) ClusterReport) {
 	t.Helper()
 	parsed := func(line string) grammar.Command {
 		cmds, err := grammar.ParseLine(1, line)
@@ -33,13 +33,13 @@ func startLive(t testing.TB, line string) (l *cluster, do func(line string) Repo
 	if err != nil {
 		t.Fatal(err)
 	}
-	l = newCluster(s, nil)
+	l = newLiveCluster(s, nil)
 	t.Cleanup(func() {
 		if err := l.end(); err != nil {
 			t.Error(err)
 		}
 	})
-	return l, func(line string) Report { return l.Do(context.Background(), parsed(line)) }
+	return l, func(line string) ClusterReport { return l.Do(context.Background(), parsed(line)) }
 }
 
 func TestLive(t *testing.T) {
@@ -61,7 +61,7 @@ func TestLive(t *testing.T) {
 	do("drop append-rpc n1>n2 count=1")
 	do("hold append n2")
 	r := do("clear 1")
-	want := []Rule{{N: 2, Text: "hold append n2"}}
+	want := []FaultRule{{N: 2, Text: "hold append n2"}}
 	for i := range r.Rules {
 		r.Rules[i].Fired = 0
 	}
@@ -106,7 +106,7 @@ func TestLiveDies(t *testing.T) {
 // You can end a cluster while a command runs in it.
 func TestLiveEndsWhileItRuns(t *testing.T) {
 	l, _ := startLive(t, "cluster nodes=3")
-	done := make(chan Report)
+	done := make(chan ClusterReport)
 	go func() { done <- l.Do(context.Background(), grammar.Advance{Duration: grammar.DurationMax}) }()
 	for l.session.Timeline().Now() == 0 {
 		time.Sleep(time.Millisecond)

@@ -12,39 +12,39 @@ import (
 	"raftscope/sm"
 )
 
-// tentative is the runner for a trial. Its reports only have what a wait needs, and the cockpit never sees them.
-type tentative struct {
+// trialRunner is the runner for a trial. Its reports only have what a wait needs, and the cockpit never sees them.
+type trialRunner struct {
 	session *engine.Session
 	trial   *engine.Trial
 	err     error // of the last call
 }
 
-func (t *tentative) Do(ctx context.Context, cmd grammar.Command) Report {
+func (t *trialRunner) Do(ctx context.Context, cmd grammar.Command) ClusterReport {
 	t.err = t.session.DoContext(ctx, cmd)
 	refused, _ := errors.AsType[*engine.CommandError](t.err)
-	return Report{
+	return ClusterReport{
 		Err: t.err, TimedOut: refused != nil && refused.TimedOut(), Interrupted: errors.Is(t.err, engine.ErrInterrupted),
 		Stop: t.session.Stop(), Breaks: t.session.Breaks(), At: t.trial.Now(),
 	}
 }
 
-func (t *tentative) end(sm.Time) (replay.View, error) {
+func (t *trialRunner) end(sm.Time) (replay.View, error) {
 	v, err := t.trial.View()
 	t.err = cmp.Or(err, t.err)
 	return v, err
 }
 
-// try is Wait.after for a cluster in virtual time, which stands at a moment. If the wait misses or the user interrupts it, the
+// try is KeyWait.after for a cluster in virtual time, which stands at a moment. If the wait misses or the user interrupts it, the
 // cluster returns there.
-func (c *cluster) try(ctx context.Context, w Wait, from replay.View, commands []grammar.Command) waited {
+func (c *liveCluster) try(ctx context.Context, w KeyWait, from replay.View, commands []grammar.Command) waitResult {
 	c.using(c)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.ended {
-		return waited{Report: c.afterEnd(ctx)}
+		return waitResult{ClusterReport: c.afterEnd(ctx)}
 	}
 
-	t := &tentative{session: c.session, trial: c.session.Try()}
+	t := &trialRunner{session: c.session, trial: c.session.Try()}
 	hide := progress.Show(ctx, "looking ahead", func() float64 {
 		return min(1, float64(t.trial.Now()-from.Now())/float64(cmp.Or(w.limit, fateMax)))
 	})
@@ -54,18 +54,18 @@ func (c *cluster) try(ctx context.Context, w Wait, from replay.View, commands []
 	if (end.miss != nil || end.Interrupted) && c.goBack(ctx, t.trial) {
 		r := c.report(nil)
 		r.Stop, r.Interrupted = nil, end.Interrupted
-		return waited{r, r.Breaks, end.miss}
+		return waitResult{r, r.Breaks, end.miss}
 	}
 
 	err := cmp.Or(t.trial.Keep(), t.err)
 	c.record.start(context.WithoutCancel(ctx), c.session)
-	end.Report = c.report(err)
+	end.ClusterReport = c.report(err)
 	return end
 }
 
 // goBack discards a trial. It returns false if the run does not repeat, as with an app that is not deterministic. Then the time of
 // the trial must pass, or the branch would lose its cluster.
-func (c *cluster) goBack(ctx context.Context, t *engine.Trial) bool {
+func (c *liveCluster) goBack(ctx context.Context, t *engine.Trial) bool {
 	// The user may have interrupted the wait, so only the end of the cluster stops this.
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()

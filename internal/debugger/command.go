@@ -15,23 +15,23 @@ import (
 	"raftscope/sm"
 )
 
-// Request is a command, with the words that the user has typed for it.
-type Request struct {
+// CommandRequest is a command, with the words that the user has typed for it.
+type CommandRequest struct {
 	Command   grammar.Command // required
 	Typed     string          // like "kill leader"; empty if the user has typed none
 	Continues bool            // Typed stands for several commands, and the previous request was one of them
 	Picked    bool            // see save.Typed
-	By        Author
-	More      Script // what follows Command; may be nil
-	Wait             // zero unless a key asks for the command
+	By        CommandAuthor
+	More      CommandScript // what follows Command; may be nil
+	KeyWait                 // zero unless a key asks for the command
 }
 
-// Script chooses the next command that lets time pass, from the end of the run. It returns nil when it has reached its goal. It
+// CommandScript chooses the next command that lets time pass, from the end of the run. It returns nil when it has reached its goal. It
 // is called in the background.
-type Script func(replay.View) grammar.Command
+type CommandScript func(replay.View) grammar.Command
 
 // run continues after a command, also after a timeout. A breakpoint or an error ends it.
-func (next Script) run(ctx context.Context, p Process, whole *window.Run, last Report) Report {
+func (next CommandScript) run(ctx context.Context, p Process, whole *window.Run, last ClusterReport) ClusterReport {
 	for next != nil && ctx.Err() == nil && !last.endsWait() {
 		c := next(whole.Newest().View().Later(last.At))
 		if c == nil {
@@ -43,32 +43,32 @@ func (next Script) run(ctx context.Context, p Process, whole *window.Run, last R
 }
 
 // Resolve returns the standard commands that a request means at a moment, at least one. A cluster accepts no others.
-func (r Request) Resolve(at replay.View) (all []Request, err error) {
+func (r CommandRequest) Resolve(at replay.View) (all []CommandRequest, err error) {
 	standard, err := resolve.Command(at, r.Command)
 	for i, c := range standard {
-		all = append(all, Request{Command: c, Typed: cmp.Or(r.Typed, r.Command.String()), Continues: r.Continues || i > 0, Picked: r.Picked, By: r.By})
+		all = append(all, CommandRequest{Command: c, Typed: cmp.Or(r.Typed, r.Command.String()), Continues: r.Continues || i > 0, Picked: r.Picked, By: r.By})
 	}
 	return all, err
 }
 
 // hasOwnWords reports whether Undo or With needs more of a request than the run records.
-func (r Request) hasOwnWords() bool {
+func (r CommandRequest) hasOwnWords() bool {
 	_, canNameRoles := r.Command.(grammar.RunUntil)
 	reworded := r.Typed != "" && r.Typed != r.Command.String()
 	return (reworded || r.Picked) && (canNameRoles || grammar.Acts(r.Command))
 }
 
-// Result is what came of a command.
-type Result struct {
-	Report
-	From int   // the position of its first event
-	Hit  *Stop // nil unless it has succeeded, and met a breakpoint
-	Miss *Miss // nil unless the request has a Wait that has missed
+// CommandResult is what came of a command.
+type CommandResult struct {
+	ClusterReport
+	From int         // the position of its first event
+	Hit  *Stop       // nil unless it has succeeded, and met a breakpoint
+	Miss *MissedWait // nil unless the request has a KeyWait that has missed
 }
 
 // Command runs a standard command at the end of the current branch, whatever the moment is. Its commit fills in the result, and
 // does not fail.
-func (d *Debugger) Command(r Request, result *Result) (Task, error) {
+func (d *Debugger) Command(r CommandRequest, result *CommandResult) (Task, error) {
 	b := d.current
 	switch {
 	case b.IsRecording():
@@ -81,10 +81,10 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 	p, whole, report := b.process, b.Whole(), b.report
 	report.Err, report.Stop, report.Interrupted, report.Refused, report.TimedOut = nil, nil, false, false, false
 	if miss, ok := d.knownMiss(r); ok {
-		return func(context.Context) Commit {
+		return func(context.Context) TaskCommit {
 			return func(bool) (string, error) {
-				*result = Result{Report: report, From: eventsBefore, Miss: &miss}
-				b.stay(r)
+				*result = CommandResult{ClusterReport: report, From: eventsBefore, Miss: &miss}
+				b.endMissedWait(r)
 				return "", nil
 			}
 		}, nil
@@ -96,17 +96,17 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 		first = d.firstCommand(r)
 	}
 
-	return func(ctx context.Context) Commit {
+	return func(ctx context.Context) TaskCommit {
 		if first != nil {
 			commands, report = first(ctx)
 			unreported = commands == nil
 		}
 
 		from, copies := whole.Newest().Events(), report.Breaks
-		var miss *Miss
+		var miss *MissedWait
 		if r.Late != "" && len(commands) > 0 {
-			end := r.Wait.run(ctx, p, whole, commands, r.More)
-			report, copies, miss = end.Report, end.copies, end.miss
+			end := r.KeyWait.run(ctx, p, whole, commands, r.More)
+			report, copies, miss = end.ClusterReport, end.copies, end.miss
 		} else {
 			for _, c := range commands {
 				from, copies = whole.Newest().Events(), report.Breaks
@@ -119,15 +119,15 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 
 		return func(bool) (string, error) {
 			b.ran(r, report, from)
-			*result = Result{Report: report, From: from, Miss: miss}
+			*result = CommandResult{ClusterReport: report, From: from, Miss: miss}
 			if miss != nil && miss.Stays {
 				b.misses.all[missKeyOf(r)] = *miss
-				b.stay(r)
+				b.endMissedWait(r)
 			}
 			result.Err = d.withOtherVerb(r.Command, report.Err)
 			if !grammar.AboutBreakpoints(r.Command) {
 				result.Hit = d.countHits(b, copies, r.By)
-				d.breakpoints.spend(result.Hit)
+				d.breakpoints.countStop(result.Hit)
 			}
 			b.unreported = unreported
 			b.takeFirstReport()
@@ -145,15 +145,15 @@ func (d *Debugger) Command(r Request, result *Result) (Task, error) {
 
 // firstCommand waits for a resuming cluster, because only that knows which breakpoints it has. It then returns what commandsFor
 // would, and the cluster's report. If it fails, there are no commands, and the report says why.
-type firstCommand func(context.Context) ([]grammar.Command, Report)
+type firstCommand func(context.Context) ([]grammar.Command, ClusterReport)
 
-func (d *Debugger) firstCommand(r Request) firstCommand {
-	p := d.current.process.(*unstarted)
+func (d *Debugger) firstCommand(r CommandRequest) firstCommand {
+	p := d.current.process.(*unstartedProcess)
 	muted := d.breakpoints.mutedFor(r.By)
 	var list Breakpoints // the task's own copy
 	list.Replace(d.breakpoints.List())
 
-	return func(ctx context.Context) ([]grammar.Command, Report) {
+	return func(ctx context.Context) ([]grammar.Command, ClusterReport) {
 		report, ok := p.await(ctx)
 		if !ok {
 			return nil, report
@@ -173,7 +173,7 @@ func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
 			return fmt.Errorf("%w. For breakpoints, type: %s", err, grammar.Delete{N: c.Rule})
 		}
 	case grammar.Delete:
-		if slices.ContainsFunc(d.current.report.Rules, func(r Rule) bool { return r.N == c.N }) {
+		if slices.ContainsFunc(d.current.report.Rules, func(r FaultRule) bool { return r.N == c.N }) {
 			return fmt.Errorf("%w. For fault rules, type: %s", err, grammar.Clear{Rule: c.N})
 		}
 	}
@@ -181,7 +181,7 @@ func (d *Debugger) withOtherVerb(c grammar.Command, err error) error {
 }
 
 // commandsFor returns what the current process must run for a request. The request's own command is the last one.
-func (d *Debugger) commandsFor(r Request) (commands []grammar.Command, said string, err error) {
+func (d *Debugger) commandsFor(r CommandRequest) (commands []grammar.Command, said string, err error) {
 	b, list := d.current, &d.breakpoints
 	if !grammar.AboutBreakpoints(r.Command) {
 		return append(list.insertions(b.report.Breaks, b.run, list.mutedFor(r.By)), r.Command), "", nil
@@ -199,7 +199,7 @@ func (d *Debugger) commandsFor(r Request) (commands []grammar.Command, said stri
 }
 
 // ran takes the report of a command whose events begin at a position.
-func (b *Branch) ran(r Request, report Report, from int) {
+func (b *Branch) ran(r CommandRequest, report ClusterReport, from int) {
 	b.followRun()
 	b.report = report
 	to := b.run.Events()
@@ -217,11 +217,11 @@ func (b *Branch) ran(r Request, report Report, from int) {
 
 // countHits takes over the hits of a branch's last command, and returns where they have stopped it, or nil. before has the
 // breakpoints in the process at its start.
-func (d *Debugger) countHits(b *Branch, before []breaks.State, by Author) *Stop {
+func (d *Debugger) countHits(b *Branch, before []breaks.State, by CommandAuthor) *Stop {
 	if b.report.Dead != nil { // it has reported none
 		return nil
 	}
-	originals, s := d.breakpoints.count(counted{before, b.report.Breaks, d.breakpoints.mutedFor(by)}), b.report.Stop
+	originals, s := d.breakpoints.addHits(hitCounts{before, b.report.Breaks, d.breakpoints.mutedFor(by)}), b.report.Stop
 	if s == nil || b.report.Err != nil || b.report.Interrupted {
 		return nil
 	}

@@ -16,8 +16,8 @@ var ErrOneBranch = errors.New("there is only one branch")
 
 // Comparison is two runs to compare, the older one first. It can be used on any goroutine.
 type Comparison struct {
-	Old, New rundiff.Run
-	Fork     rundiff.Fork
+	Old, New rundiff.NamedRun
+	Fork     rundiff.ForkPoint
 	Unfair   []string // paragraphs that say why the runs are different experiments. A client shows them in place of any figures
 }
 
@@ -25,7 +25,7 @@ type Comparison struct {
 func (d *Debugger) Compared(number int) *Branch {
 	other, _ := d.Branch(cmp.Or(number, d.current.number))
 	if other == d.current {
-		return d.Relative()
+		return d.NearestRelative()
 	}
 	return other
 }
@@ -47,27 +47,31 @@ func (d *Debugger) Compare(number int) (Comparison, error) {
 		a, b = b, a
 	}
 
-	var fork rundiff.Fork
+	var fork rundiff.ForkPoint
 	fork.Events, fork.At = a.partingWith(b)
-	return Comparison{Old: a.named(), New: b.named(), Fork: fork, Unfair: unfair(a, b)}, nil
+	return Comparison{Old: a.comparedRun(), New: b.comparedRun(), Fork: fork, Unfair: whyUnfair(a, b)}, nil
 }
 
-// unfair returns Comparison.Unfair. A misfit that both branches descend from makes no difference between them.
-func unfair(a, b *Branch) []string {
-	if a.sharedWith(b) > 0 { // the user has made all their differences
+// whyUnfair explains why the metrics of two branches cannot be compared, or returns nil if they can. The result is Comparison.Unfair.
+//
+// A misfit is a command that did something else when a branch was repeated with other options, such as crashing a follower
+// instead of the leader. The comparison is unfair if only one of the branches has it. A misfit that both have inherited affects
+// both in the same way.
+func whyUnfair(a, b *Branch) []string {
+	if a.sharedWith(b) > 0 { // they share a past, so only the user's own commands set them apart
 		return nil
 	}
 	for _, pair := range [][2]*Branch{{b, a}, {a, b}} {
 		for _, m := range pair[0].misfits {
 			if !slices.ContainsFunc(pair[1].misfits, func(other save.Misfit) bool { return other.Text == m.Text }) {
-				return pair[0].explain(m)
+				return pair[0].explainMisfit(m)
 			}
 		}
 	}
 	return nil
 }
 
-func (b *Branch) explain(m save.Misfit) []string {
+func (b *Branch) explainMisfit(m save.Misfit) []string {
 	why := fmt.Sprintf("There are no metrics, because branch %d is a different experiment. %s", b.number, human.Clean(m.Text))
 	for up := b.parent; up != nil && m.Fair != ""; up = up.parent {
 		if up.number == m.Of {

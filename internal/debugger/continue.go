@@ -24,7 +24,7 @@ func (d *Debugger) Continue(until cond.Cond, orElse grammar.Command) Seek {
 		return Seek{}
 	}
 
-	rest := tail{checked: c.At.Events(), until: until, orElse: orElse, awaited: true}
+	rest := tailSearch{checked: c.At.Events(), until: until, orElse: orElse, awaited: true}
 	if c.Follows && c.Moment.End {
 		rest.checked = d.tail.checked
 		return d.breakpoints.pass().waitAt(rest)
@@ -33,10 +33,10 @@ func (d *Debugger) Continue(until cond.Cond, orElse grammar.Command) Seek {
 }
 
 // searchForward looks for the first stop after the events that are checked.
-func (c Cursor) searchForward(pass *pass, rest tail) Seek {
+func (c Cursor) searchForward(pass *breakpointPass, rest tailSearch) Seek {
 	from, until := rest.checked, rest.until
 	var stop *Stop
-	return c.search(from, search{
+	return c.search(from, eventSearch{
 		dir: 1,
 		meets: func(t *replay.Timeline, i int) bool {
 			stop = pass.checkEvent(t, i, i == from, until)
@@ -55,7 +55,7 @@ func (c Cursor) searchForward(pass *pass, rest tail) Seek {
 			case rest.orElse != nil && c.canRun(rest.orElse):
 				t.Command = rest.orElse
 			case until != nil:
-				t.Err = fmt.Errorf("run until %s: this did not happen before the end (%s)", until, c.End.Saw(until))
+				t.Err = fmt.Errorf("run until %s: this did not happen before the end (%s)", until, c.End.DescribeActual(until))
 			case c.Live:
 				t.Err = errors.New("no breakpoint was met up to the present. To run the cluster from here, type: continue")
 			default:
@@ -67,7 +67,7 @@ func (c Cursor) searchForward(pass *pass, rest tail) Seek {
 }
 
 // checkEvent returns the stop at position i, or nil. The breakpoints check a whole step at its first event, or where a search begins.
-func (p *pass) checkEvent(t *replay.Timeline, i int, begins bool, until cond.Cond) (stop *Stop) {
+func (p *breakpointPass) checkEvent(t *replay.Timeline, i int, begins bool, until cond.Cond) (stop *Stop) {
 	if begins || t.IsSettled(i) {
 		stop = p.checkStep(t, i)
 	}
@@ -87,7 +87,7 @@ func (d *Debugger) ReverseContinue() Seek {
 	c := d.Cursor()
 	shown := d.shownEvents()
 	var hit *Stop
-	return c.search(c.At.Events()-1, search{
+	return c.search(c.At.Events()-1, eventSearch{
 		dir: -1,
 		meets: func(t *replay.Timeline, i int) bool {
 			if !t.IsSettled(i) {
@@ -140,7 +140,7 @@ func (c Cursor) momentOf(stop *Stop) Moment { return c.JumpBack(stepEnd(c.Part, 
 // Play goes forward to a moment that is loaded, or to the first breakpoint on the way.
 func (d *Debugger) Play(to Moment) Seek { return d.Cursor().play(d.breakpoints.pass(), to) }
 
-func (c Cursor) play(pass *pass, to Moment) Seek {
+func (c Cursor) play(pass *breakpointPass, to Moment) Seek {
 	for i := c.At.Events(); i < to.Events && pass.copies.Active(); i = stepEnd(c.Part, i) {
 		if hit := pass.checkStep(c.Part, i); hit != nil {
 			return pass.seek(c.momentOf(hit), hit)
@@ -163,9 +163,9 @@ func (c Cursor) Rewind(until cond.Cond) Seek {
 	if cond.AboutEvent(until) {
 		return c.rewindToEvent(until, latest-1)
 	}
-	never := fmt.Errorf("run back until %s: this was never true before this moment (%s)", until, c.At.Saw(until))
+	never := fmt.Errorf("run back until %s: this was never true before this moment (%s)", until, c.At.DescribeActual(until))
 	since := -1 // the earliest moment so far at which the condition holds
-	return c.search(latest, search{
+	return c.search(latest, eventSearch{
 		dir: -1,
 		meets: func(t *replay.Timeline, events int) bool {
 			if !t.IsSettled(events) {
@@ -191,12 +191,12 @@ func (c Cursor) Rewind(until cond.Cond) Seek {
 
 // rewindToEvent is Rewind for a condition that only holds for one event, so that each match counts.
 func (c Cursor) rewindToEvent(until cond.Cond, from int) Seek {
-	return c.search(from, search{
+	return c.search(from, eventSearch{
 		dir:   -1,
 		meets: replay.Filter{Cond: until}.Event,
 		found: func(c Cursor, i int) Seek {
 			t := c.JumpBack(i + 1)
-			t.Stop, t.Say = &Stop{Event: i, Selects: true}, c.Part.At(i+1).Met(until)
+			t.Stop, t.Say = &Stop{Event: i, Selects: true}, c.Part.At(i+1).DescribeHit(until)
 			return t
 		},
 		none: func(c Cursor) Seek {
@@ -205,8 +205,8 @@ func (c Cursor) rewindToEvent(until cond.Cond, from int) Seek {
 	})
 }
 
-// search looks at one position after the other. Its functions are called in the background.
-type search struct {
+// eventSearch looks at one position after the other. Its functions are called in the background.
+type eventSearch struct {
 	dir   int // 1 or -1
 	meets func(t *replay.Timeline, position int) bool
 	found func(c Cursor, position int) Seek // c has the position
@@ -214,11 +214,11 @@ type search struct {
 }
 
 // search begins at a position. Each part of a long run is a leg of its own.
-func (c Cursor) search(from int, s search) Seek {
+func (c Cursor) search(from int, s eventSearch) Seek {
 	return Seek{Searches: true, Near: c.At.Now(), Far: func(ctx context.Context) Seek {
 		first, end := 0, c.Part.Events()
 		if s.dir < 0 {
-			first, end = window.Own(c.Part), end+1 // the moment after the last event counts
+			first, end = window.ExactFrom(c.Part), end+1 // the moment after the last event counts
 		}
 		i := from
 		for ; first <= i && i < end; i += s.dir {
@@ -235,6 +235,6 @@ func (c Cursor) search(from int, s search) Seek {
 		if !c.goesOn(border, s.dir) {
 			return s.none(c)
 		}
-		return c.via(LoadBeyond(c.whole(), border, s.dir), func(c Cursor) Seek { return c.search(i, s) })
+		return c.seekVia(LoadBeyond(c.whole(), border, s.dir), func(c Cursor) Seek { return c.search(i, s) })
 	}}
 }

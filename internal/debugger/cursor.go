@@ -15,7 +15,7 @@ import (
 
 // Cursor is a copy of where the user is in a run. Its methods work out seeks from there, and change nothing.
 type Cursor struct {
-	Views
+	WindowViews
 	Moment Moment
 	Part   *replay.Timeline // has the moment
 	Run    *replay.Timeline // has the end of the run. It only differs from Part if that is long
@@ -43,21 +43,21 @@ type Seek struct {
 	Say   string
 	Err   error
 
-	Obstacle Obstacle // what Say is about; may be 0
+	Obstacle SeekObstacle // what Say is about; may be 0
 
 	Command grammar.Command // the future is not recorded yet, so the cluster must run this, after the move
-	More    Script          // and then this; may be nil
-	Wait                    // what these wait for; may be zero
+	More    CommandScript   // and then this; may be nil
+	KeyWait                 // what these wait for; may be zero
 
-	Far      Leg     // works out the seek in the background
+	Far      SeekLeg // works out the seek in the background
 	Near     sm.Time // how far that has come
 	Searches bool    // it looks at every event on its way
 	Then     func()  // is for the caller to call once it shows the moment; may be nil
 
-	in      *replay.Timeline // what a Leg has loaded for the moment
+	in      *replay.Timeline // what a SeekLeg has loaded for the moment
 	pinned  sm.ID            // the old machine that this has; may be 0
-	counted counted          // the hits on the way
-	tail    *tail            // how a search continues at the end of a followed recording, or nil
+	counted hitCounts        // the hits on the way
+	tail    *tailSearch      // how a search continues at the end of a followed recording, or nil
 }
 
 // Stays reports whether the seek leads nowhere. It can still say why.
@@ -66,15 +66,15 @@ func (t Seek) Stays() bool { return !t.Moves && t.Command == nil && t.Far == nil
 // SeekTo returns the seek straight to a moment. It passes no breakpoint, and says nothing.
 func SeekTo(to Moment) Seek { return Seek{Moves: true, To: to} }
 
-// Leg is a part of a seek that takes time, or needs events that are not loaded. Pass its result to [Window.Arrive].
-type Leg func(context.Context) Seek
+// SeekLeg is a part of a seek that takes time, or needs events that are not loaded. Pass its result to [Window.Arrive].
+type SeekLeg func(context.Context) Seek
 
-// Obstacle is why a seek goes no further, where a client may want to add how to continue.
-type Obstacle int
+// SeekObstacle is why a seek goes no further, where a client may want to add how to continue.
+type SeekObstacle int
 
 // The obstacles.
 const (
-	AtPresent Obstacle = iota + 1
+	AtPresent SeekObstacle = iota + 1
 	NodeNeverFinishes
 	AlreadyFinished
 )
@@ -104,7 +104,7 @@ func (c Cursor) ToTime(at sm.Time) Seek {
 	if c.hasTime(at) {
 		return c.toLoadedTime(at)
 	}
-	return c.via(LoadAt(c.whole().AtTime, at), func(c Cursor) Seek { return c.toLoadedTime(at) })
+	return c.seekVia(LoadAt(c.whole().AtTime, at), func(c Cursor) Seek { return c.toLoadedTime(at) })
 }
 
 func (c Cursor) toLoadedTime(at sm.Time) Seek {
@@ -180,7 +180,7 @@ func (c Cursor) ToWrite(dir int) Seek {
 	w := t.NextWrite(from, dir)
 	switch isLoaded := w != nil && w.BornEvent() >= t.FirstEvent(); {
 	case !isLoaded && c.goesOn(c.border(dir, hasCalls), dir):
-		return c.beyond(dir, hasCalls, func(c Cursor) Seek {
+		return c.seekBeyond(dir, hasCalls, func(c Cursor) Seek {
 			c.Subject = 0
 			c.At = c.Part.At(c.At.Events() + max(0, -dir)) // a call is found after its first event
 			return c.ToWrite(dir)
@@ -215,7 +215,7 @@ func (c Cursor) ToNote(note notes.Note) Seek {
 	case c.Reading && note.Seq > c.End.Seq():
 		return c.Edge(true)
 	case !c.HasSeq(note.Seq):
-		return c.via(LoadAt(c.whole().AtSeq, note.Seq), func(c Cursor) Seek { return c.toLoadedNote(note) })
+		return c.seekVia(LoadAt(c.whole().AtSeq, note.Seq), func(c Cursor) Seek { return c.toLoadedNote(note) })
 	}
 	return c.toLoadedNote(note)
 }

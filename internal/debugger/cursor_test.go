@@ -22,7 +22,7 @@ func TestCursorAtTheEdges(t *testing.T) {
 	reading.Reading, dead.Cluster = true, true
 	present.Cluster, present.Live, present.Present, present.Moment = true, true, true, Moment{End: true}
 	for want, got := range map[string]Seek{
-		"this is the beginning of the run":                 first.Hop(-1),
+		"this is the beginning of the run":                 first.HopToStop(-1),
 		"there is no earlier write or read":                first.ToWrite(-1),
 		"the recording ends here":                          last.Step(),
 		"later events are not loaded yet":                  reading.Step(),
@@ -32,7 +32,7 @@ func TestCursorAtTheEdges(t *testing.T) {
 			t.Errorf("%+v, expected only %q", got, want)
 		}
 	}
-	if got := present.Hop(1); !reflect.DeepEqual(got, Seek{Say: "this is the present", Obstacle: AtPresent}) {
+	if got := present.HopToStop(1); !reflect.DeepEqual(got, Seek{Say: "this is the present", Obstacle: AtPresent}) {
 		t.Errorf("a hop in the present is %+v", got)
 	}
 	if got := present.Step(); got.Moves || got.Command != (grammar.Step{N: 1}) {

@@ -39,32 +39,32 @@ type Debugger struct {
 	current     *Branch   // one of branches. No other one is empty
 	window      Window    // of current
 	breakpoints Breakpoints
-	missing     []missing  // by number
-	givenNotes  notes.List // that need no saving
-	view        int        // the client's, which is only stored
-	reading     bool       // the client still reads the recording
+	missing     []missingBranch // by number
+	givenNotes  notes.List      // that need no saving
+	view        int             // the client's, which is only stored
+	reading     bool            // the client still reads the recording
 
 	scenario openedScenario
 
 	recent       []*Branch // see RecentMax. The last one is current
 	cannotUnload bool      // the disk has failed since the last switch
 
-	pool      *Pool
-	saver     *Saver
-	follow    bool
-	tail      tail
-	restoring *restoring // what waits for the events of the recording, or nil
+	pool           *Pool
+	saver          *Saver
+	follow         bool
+	tail           tailSearch
+	pendingRestore *pendingRestore // what waits for the events of the recording, or nil
 }
 
-// Task is slow work. It may run on any goroutine, because it changes nothing in the Debugger: only its Commit does.
-type Task func(context.Context) Commit
+// Task is slow work. It may run on any goroutine, because it changes nothing in the Debugger: only its TaskCommit does.
+type Task func(context.Context) TaskCommit
 
-// Commit takes over the result of a task, and returns what to tell the user. The owner of the Debugger must call it once, also if
+// TaskCommit takes over the result of a task, and returns what to tell the user. The owner of the Debugger must call it once, also if
 // it has canceled the task. Another branch may be the current one afterwards.
-type Commit func(canceled bool) (said string, err error)
+type TaskCommit func(canceled bool) (said string, err error)
 
-// Failed is the Commit of a task that leaves nothing behind. err may be nil.
-func Failed(err error) Commit {
+// Failed is the TaskCommit of a task that leaves nothing behind. err may be nil.
+func Failed(err error) TaskCommit {
 	return func(bool) (string, error) { return "", err }
 }
 
@@ -75,12 +75,12 @@ func New(c Config) *Debugger {
 	var b *Branch
 	if c.Resumed != nil {
 		recording := d.add(newBranch(1, c.Resumed, nil))
-		b = d.add(recording.sprout(2, c.Timeline, c.Process))
+		b = d.add(recording.newChild(2, c.Timeline, c.Process))
 	} else {
 		b = d.add(newBranch(1, c.Timeline, c.Process))
 	}
 	b.unseen.to = b.run.Events()
-	_, b.unreported = c.Process.(*unstarted)
+	_, b.unreported = c.Process.(*unstartedProcess)
 	if b.IsRecording() {
 		b.unseen.to = math.MaxInt
 		b.moveTo(Moment{End: c.Follow})
@@ -95,7 +95,7 @@ func New(c Config) *Debugger {
 	d.openScenario(c.Scenario, c.Saved.Scenario)
 	d.restoreBranches(c.Saved, c.Return)
 
-	for _, read := range d.Those(func(b *Branch) bool { return !b.Unread() }) {
+	for _, read := range d.BranchesWhere(func(b *Branch) bool { return !b.Unread() }) {
 		d.noteShown(read)
 	}
 	d.noteShown(b)
@@ -134,7 +134,7 @@ func (d *Debugger) Reading() bool { return d.reading }
 func (d *Debugger) Cursor() Cursor {
 	b := d.current
 	return Cursor{
-		Views: d.window.views, Moment: b.moment, Part: d.window.part, Run: b.run,
+		WindowViews: d.window.views, Moment: b.moment, Part: d.window.part, Run: b.run,
 		Cluster: !b.IsRecording(), Live: b.Live(), Present: b.AtPresent(), Wall: b.OnWallClock(), Reading: d.reading,
 		Follows: d.follow && d.reading && b.IsRecording(), breakpoints: &d.breakpoints,
 	}
@@ -145,8 +145,8 @@ func (d *Debugger) Cursor() Cursor {
 func (d *Debugger) Travel(t Seek) {
 	d.moveTail(t)
 	d.current.moveTo(t.To)
-	d.breakpoints.count(t.counted)
-	d.breakpoints.spend(t.Stop)
+	d.breakpoints.addHits(t.counted)
+	d.breakpoints.countStop(t.Stop)
 }
 
 // incomplete reports whether the current branch is a recording whose end is still to be read.

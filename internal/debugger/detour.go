@@ -13,8 +13,8 @@ import (
 // A detour is a branch that begins at a moment which the user has never visited: one choice goes back, and acts there. So undoing
 // that action must also take back the way there. Detours are not saved. In a file, they are ordinary branches.
 
-// detour says where a detour began. Branches that begin in it have the same one.
-type detour struct {
+// detourStart says where a detour began. Branches that begin in it have the same one.
+type detourStart struct {
 	from   int   // the number of events before its action
 	origin int64 // the serial of the branch to return to
 
@@ -29,8 +29,8 @@ type emptyBranch struct {
 	undone bool
 }
 
-// comeback is the detour that an undo has left for a branch.
-type comeback struct {
+// undoneDetour is the detour that an undo has left for a branch.
+type undoneDetour struct {
 	left   int64 // the serial of the detour
 	events int   // how many the branch had then
 }
@@ -38,7 +38,7 @@ type comeback struct {
 // Detour is Fork for a moment that the user has not chosen. The current branch keeps its moment, and Undo returns there.
 func (d *Debugger) Detour(at replay.View) (Task, error) {
 	from := d.current
-	way := detour{origin: from.serial}
+	way := detourStart{origin: from.serial}
 	if from.empty() {
 		way.origin = from.parent.serial
 		way.empty = &emptyBranch{Moment{Events: from.shared, Later: from.began}, from.moment, from.focus, from.undone}
@@ -99,20 +99,20 @@ func (d *Debugger) endDetour(n int) (Task, error) {
 		return d.fork(origin, at, d.nextNumber(), said, func(b *Branch) {
 			b.moveTo(was.moment)
 			b.focus, b.undone = was.focus, was.undone
-			b.comeback = comeback{left.serial, b.Events()}
+			b.undoneDetour = undoneDetour{left.serial, b.Events()}
 		}), d.CanFork(at)
 	}
 
-	return d.switching(origin, fmt.Sprintf("%s, back on %s", said, origin.name()), func() {
-		origin.comeback = comeback{left.serial, origin.Events()}
+	return d.switchTask(origin, fmt.Sprintf("%s, back on %s", said, origin.name()), func() {
+		origin.undoneDetour = undoneDetour{left.serial, origin.Events()}
 	}), nil
 }
 
 // leftDetour returns the detour from which an undo has returned, or nil if there is none, or if the user has acted since.
 func (d *Debugger) leftDetour() *Branch {
 	b := d.current
-	left := d.withSerial(b.comeback.left)
-	if left == nil || len(b.actionsAfter(b.comeback.events, 1)) > 0 {
+	left := d.withSerial(b.undoneDetour.left)
+	if left == nil || len(b.actionsAfter(b.undoneDetour.events, 1)) > 0 {
 		return nil
 	}
 	return left
@@ -126,12 +126,12 @@ func (d *Debugger) resumeDetour(left *Branch) (Task, error) {
 
 	origin := d.current
 	said := fmt.Sprintf("redid %s, back on %s", left.undoneWords(left.actionsAfter(left.detour.from, 1)[0]), left.name())
-	return d.switching(left, said, func() { origin.comeback = comeback{} }), nil
+	return d.switchTask(left, said, func() { origin.undoneDetour = undoneDetour{} }), nil
 }
 
-// switching returns a task whose commit calls prepare, and then switches to a branch.
-func (d *Debugger) switching(to *Branch, said string, prepare func()) Task {
-	return func(context.Context) Commit {
+// switchTask returns a task whose commit calls prepare, and then switches to a branch.
+func (d *Debugger) switchTask(to *Branch, said string, prepare func()) Task {
+	return func(context.Context) TaskCommit {
 		return func(bool) (string, error) {
 			prepare()
 			d.Switch(to)

@@ -18,14 +18,14 @@
 // seek goes there, and has a command for the rest. Of a long run only a [Window] is loaded, so a seek can have legs that load more.
 //
 // A client reads the state through accessors, and changes it only through methods. It sets the moment only through
-// [Debugger.Travel]: [SeekTo] makes the seek to a moment that it already knows. A Commit, [Debugger.Restore] and [Debugger.Drop] can
+// [Debugger.Travel]: [SeekTo] makes the seek to a moment that it already knows. A TaskCommit, [Debugger.Restore] and [Debugger.Drop] can
 // switch to another branch, so a client asks [Debugger.Current] each time.
 //
 // Acting happens at the present, through [Debugger.Command]. To act in the past, [Debugger.Fork] first runs the commands up to the
 // moment in a new process, from a checkpoint or a standby. That is a new branch, and the old future stays as its parent.
 // [Debugger.Undo] is a fork just before the last action. [Debugger.With] runs all commands again with other options.
 //
-// A key that waits for something has a [Wait]. If that does not come, the run stays as it was: see wait.go.
+// A key that waits for something has a [KeyWait]. If that does not come, the run stays as it was: see wait.go.
 //
 // [Breakpoints] belong to the investigation, and not to a branch or a moment. [Debugger.Continue] finds their next hit in the
 // recorded events, and at the present the process stops at them. A note belongs to a moment, and so to each branch that has it.
@@ -38,7 +38,7 @@
 // A branch that the user has left becomes unread again: see unload.go.
 //
 // A note, a breakpoint or a branch with events of its own only disappears after it has been named to the user. Two rules give
-// that, and neither trusts what the debugger remembers: a [Check] reads the files to tell what is saved, and package replace
+// that, and neither trusts what the debugger remembers: a [SaveCheck] reads the files to tell what is saved, and package replace
 // keeps an old file that has something that the new one lacks. Package kept has the copy that survives a closed terminal.
 //
 // # Goroutines

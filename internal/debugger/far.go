@@ -25,16 +25,16 @@ func (c Cursor) hasEnd() bool { return c.Part == c.Run || c.Part.Events() >= c.R
 func (c Cursor) AtBorder() bool { return !c.hasEnd() && c.At.Events() >= c.Part.Events() }
 
 func (c Cursor) hasTime(at sm.Time) bool {
-	own := window.Own(c.Part)
+	own := window.ExactFrom(c.Part)
 	return (own == 0 || at > c.Part.At(own).Now()) && (c.hasEnd() || at < c.Part.Now()-1e3)
 }
 
 func (c Cursor) HasSeq(seq uint64) bool {
-	return seq >= c.Part.At(window.Own(c.Part)).Seq() && (c.hasEnd() || seq <= c.Part.LastSeq())
+	return seq >= c.Part.At(window.ExactFrom(c.Part)).Seq() && (c.hasEnd() || seq <= c.Part.LastSeq())
 }
 
-// via returns the seek that ask works out for a cursor at the view that load returns.
-func (c Cursor) via(load Load, ask func(Cursor) Seek) Seek {
+// seekVia returns the seek that ask works out for a cursor at the view that load returns.
+func (c Cursor) seekVia(load MomentLoader, ask func(Cursor) Seek) Seek {
 	near := c.At.Now()
 	c.Part, c.At, c.Last = nil, replay.View{}, replay.View{} // the old part need not stay in memory
 	c.Stops = nil                                            // it belongs to the caller's goroutine
@@ -53,12 +53,12 @@ func (c Cursor) via(load Load, ask func(Cursor) Seek) Seek {
 }
 
 // Visit goes to the view that load returns. See [Seek] for then.
-func (c Cursor) Visit(load Load, then func()) Seek {
-	return c.via(load, func(c Cursor) Seek { return Seek{Moves: true, To: momentAt(c.At), Then: then} })
+func (c Cursor) Visit(load MomentLoader, then func()) Seek {
+	return c.seekVia(load, func(c Cursor) Seek { return Seek{Moves: true, To: momentAt(c.At), Then: then} })
 }
 
-// wanted says from its summary and the one before whether a window is worth loading.
-type wanted func(before, w *window.Summary) bool
+// windowFilter says from its summary and the one before whether a window is worth loading.
+type windowFilter func(before, w *window.Summary) bool
 
 func hasNotable(_, w *window.Summary) bool { return w.Overview.Notable > 0 }
 
@@ -68,7 +68,7 @@ func hasCalls(before, w *window.Summary) bool {
 }
 
 // border returns the position at which a search continues after the loaded events, or before them. want may be nil.
-func (c Cursor) border(dir int, want wanted) int {
+func (c Cursor) border(dir int, want windowFilter) int {
 	at := c.Part.Events()
 	if dir < 0 {
 		at = c.Part.FirstEvent()
@@ -84,20 +84,20 @@ func (c Cursor) goesOn(border, dir int) bool {
 	return dir < 0 && border > 0 || dir > 0 && !c.hasEnd() && border < c.Run.Events()
 }
 
-// beyond asks a cursor at the border.
-func (c Cursor) beyond(dir int, want wanted, ask func(Cursor) Seek) Seek {
-	return c.via(LoadBeyond(c.whole(), c.border(dir, want), dir), ask)
+// seekBeyond asks a cursor at the border.
+func (c Cursor) seekBeyond(dir int, want windowFilter, ask func(Cursor) Seek) Seek {
+	return c.seekVia(LoadBeyond(c.whole(), c.border(dir, want), dir), ask)
 }
 
-// Load reads a moment of a long run from the disk.
-type Load func(context.Context) (replay.View, error)
+// MomentLoader reads a moment of a long run from the disk.
+type MomentLoader func(context.Context) (replay.View, error)
 
-// LoadAt is the Load for a method of window.Run, like AtTime.
-func LoadAt[T any](at func(context.Context, T) (replay.View, error), where T) Load {
+// LoadAt is the MomentLoader for a method of window.Run, like AtTime.
+func LoadAt[T any](at func(context.Context, T) (replay.View, error), where T) MomentLoader {
 	return func(ctx context.Context) (replay.View, error) { return at(ctx, where) }
 }
 
-func LoadBeyond(run *window.Run, border, dir int) Load {
+func LoadBeyond(run *window.Run, border, dir int) MomentLoader {
 	return func(ctx context.Context) (replay.View, error) {
 		t, err := run.Beyond(ctx, border, dir)
 		if err != nil {
@@ -110,7 +110,7 @@ func LoadBeyond(run *window.Run, border, dir int) Load {
 // follow asks a cursor that has a machine, where that may move next.
 func (c Cursor) follow(id sm.ID, ask func(Cursor) Seek) Seek {
 	load := LoadBeyond(c.whole(), c.border(1, func(_, w *window.Summary) bool { return w.IsAbout(id) }), 1)
-	return c.via(func(ctx context.Context) (replay.View, error) { return WithMachine(ctx, id)(load(ctx)) }, func(c Cursor) Seek {
+	return c.seekVia(func(ctx context.Context) (replay.View, error) { return WithMachine(ctx, id)(load(ctx)) }, func(c Cursor) Seek {
 		if c.Part.Machine(id) == nil {
 			return Seek{Err: window.ErrStale}
 		}
@@ -121,7 +121,7 @@ func (c Cursor) follow(id sm.ID, ask func(Cursor) Seek) Seek {
 // WithMachine returns a function that takes the result of loading a view, and adds a machine if that is lacking.
 func WithMachine(ctx context.Context, id sm.ID) func(replay.View, error) (replay.View, error) {
 	return func(v replay.View, err error) (replay.View, error) {
-		if err == nil && lacks(v.Timeline(), id) {
+		if err == nil && lacksMachine(v.Timeline(), id) {
 			v, _, err = window.WithLifetime(ctx, v, cond.Ref{Form: cond.ByID, ID: uint64(id)})
 		}
 		return v, err
@@ -132,14 +132,14 @@ func WithMachine(ctx context.Context, id sm.ID) func(replay.View, error) (replay
 func (c Cursor) WithSelected(subject sm.ID) Seek {
 	here, stay := c.At, c.Moment
 	refs := []cond.Ref{{Form: cond.ByID, ID: uint64(c.Selected)}, {Form: cond.ByID, ID: uint64(subject)}}
-	return c.via(func(ctx context.Context) (replay.View, error) {
+	return c.seekVia(func(ctx context.Context) (replay.View, error) {
 		v, _, err := window.WithLifetime(ctx, here, refs...)
 		return v, err
 	}, func(Cursor) Seek { return Seek{Moves: true, To: stay, pinned: subject} })
 }
 
-// lacks reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
-func lacks(t *replay.Timeline, id sm.ID) bool {
+// lacksMachine reports whether a timeline may have forgotten a machine, or a part of its tree. That of a node only has its newest effects.
+func lacksMachine(t *replay.Timeline, id sm.ID) bool {
 	if !IsOlder(id, t) {
 		return t.LacksTree(id) // a new copy of an old entry
 	}
@@ -185,12 +185,12 @@ func (c Cursor) ToMachine(which cond.Ref, show func(sm.ID)) Seek {
 		}
 		return t
 	}
-	return c.via(load, arrive)
+	return c.seekVia(load, arrive)
 }
 
-// loaded returns a view in a timeline that has its past.
-func loaded(ctx context.Context, v replay.View) (replay.View, error) {
-	if v.Events() >= window.Own(v.Timeline()) {
+// loadedView returns a view in a timeline that has its past.
+func loadedView(ctx context.Context, v replay.View) (replay.View, error) {
+	if v.Events() >= window.ExactFrom(v.Timeline()) {
 		return v, nil
 	}
 	at, err := window.RunOf(v.Timeline()).At(ctx, v.Events())

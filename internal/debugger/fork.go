@@ -85,8 +85,8 @@ func (d *Debugger) ResetBreakpoints(b *Branch) {
 
 // fork returns the task that starts a child at a moment of a branch. Its commit calls prepare, and then switches to the child.
 func (d *Debugger) fork(from *Branch, at replay.View, number int, said string, prepare func(*Branch)) Task {
-	return func(ctx context.Context) Commit {
-		at, err := loaded(ctx, at)
+	return func(ctx context.Context) TaskCommit {
+		at, err := loadedView(ctx, at)
 		if err != nil {
 			return Failed(err)
 		}
@@ -94,16 +94,16 @@ func (d *Debugger) fork(from *Branch, at replay.View, number int, said string, p
 		if err != nil {
 			return Failed(err)
 		}
-		return d.enter(p, said, func() *Branch {
-			b := from.sprout(number, run, p)
+		return d.enterBranch(p, said, func() *Branch {
+			b := from.newChild(number, run, p)
 			prepare(b)
 			return b
 		})
 	}
 }
 
-// enter is the commit of a task that has started a process. It switches to the branch that build returns.
-func (d *Debugger) enter(p Process, said string, build func() *Branch) Commit {
+// enterBranch is the commit of a task that has started a process. It switches to the branch that build returns.
+func (d *Debugger) enterBranch(p Process, said string, build func() *Branch) TaskCommit {
 	return func(canceled bool) (string, error) {
 		if canceled {
 			d.pool.Drop(p)

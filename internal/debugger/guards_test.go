@@ -16,16 +16,16 @@ import (
 // These tests are about rules that only matter while a cluster resumes, or for an unread branch.
 
 // resumedTree returns a user whose cluster has not begun to wake.
-func resumedTree(t *testing.T) (*user, *unstarted) {
+func resumedTree(t *testing.T) (*user, *unstartedProcess) {
 	tier.Slow(t)
 	u := savedTree(t)
 	u.must(u.resume(ownFile))
-	return u, u.d.current.process.(*unstarted)
+	return u, u.d.current.process.(*unstartedProcess)
 }
 
 // heldResuming makes a resuming that only ends when it is canceled.
-func heldResuming(p *Pool, of *unstarted) *resuming {
-	w := &resuming{of: of, done: make(chan struct{})}
+func heldResuming(p *Pool, of *unstartedProcess) *backgroundResume {
+	w := &backgroundResume{of: of, done: make(chan struct{})}
 	w.cancel = func() {
 		if !w.isOver() {
 			close(w.done)
@@ -36,8 +36,8 @@ func heldResuming(p *Pool, of *unstarted) *resuming {
 }
 
 func TestCloseEndsTheResuming(t *testing.T) {
-	pool := NewPool(Options{})
-	w := heldResuming(pool, &unstarted{})
+	pool := NewPool(PoolOptions{})
+	w := heldResuming(pool, &unstartedProcess{})
 	if err := pool.Close(); err != nil || !w.isOver() {
 		t.Errorf("got %v, and it is over: %t", err, w.isOver())
 	}

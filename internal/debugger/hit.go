@@ -22,10 +22,10 @@ func FocusOfHit(t *replay.Timeline, i int) (subject, selected sm.ID) {
 		return 0, 0
 	}
 
-	from, _ := narrate.Bounds(t, i)
+	from, _ := narrate.StepBounds(t, i)
 	before := t.At(from)
-	if facts.Is(m, catalog.Node) { // the election or the message that has changed a node says more than its life
-		fields := []replay.Field{replay.FieldRole, replay.FieldTerm, replay.FieldLeader}
+	if facts.IsKind(m, catalog.Node) { // the election or the message that has changed a node says more than its life
+		fields := []replay.NodeField{replay.FieldRole, replay.FieldTerm, replay.FieldLeader}
 		if cause := v.CauseSince(before, m.Node(), fields); cause.Known() {
 			m = cause
 		}

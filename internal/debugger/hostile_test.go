@@ -119,7 +119,7 @@ func (u *sharer) begin() {
 	u.removed = contents{}
 	u.notes = map[notes.Note]bool{}
 	path := u.anyPath()
-	record := Target{Path: path, Force: true}
+	record := RecordTarget{Path: path, Force: true}
 
 	err := errors.ErrUnsupported
 	switch pickOf(u.user, "resume", "resume", "replay", "record", "record without payload", "new") {
@@ -139,7 +139,7 @@ func (u *sharer) begin() {
 		err = u.start(7, record)
 	}
 	if err != nil {
-		u.must(u.start(7, Target{}))
+		u.must(u.start(7, RecordTarget{}))
 	}
 }
 
@@ -226,7 +226,7 @@ func (u *sharer) save() {
 func (u *sharer) quit() {
 	pool := u.d.pool
 	isSilent := u.mayQuit()
-	work := u.work(u.d.Those(func(b *Branch) bool { return !b.empty() })...)
+	work := u.work(u.d.BranchesWhere(func(b *Branch) bool { return !b.empty() })...)
 	work.notes = u.d.Notes()
 
 	u.close()

@@ -8,7 +8,7 @@ import (
 // ToInstant goes to an instant, but not beyond a number of events. Later commands can add events of the same time.
 func (c Cursor) ToInstant(i grammar.Instant, most int) Seek {
 	if !c.hasTime(i.At) {
-		return c.via(LoadAt(c.whole().AtTime, i.At), func(c Cursor) Seek { return c.toLoadedInstant(i, most) })
+		return c.seekVia(LoadAt(c.whole().AtTime, i.At), func(c Cursor) Seek { return c.toLoadedInstant(i, most) })
 	}
 	return c.toLoadedInstant(i, most)
 }

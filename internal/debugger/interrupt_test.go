@@ -75,7 +75,7 @@ var slowTasks = []slowTask{
 }
 
 func advances(d *Debugger) (Task, error) {
-	return d.Command(Request{Command: grammar.Advance{Duration: time.Millisecond}}, new(Result))
+	return d.Command(CommandRequest{Command: grammar.Advance{Duration: time.Millisecond}}, new(CommandResult))
 }
 
 func savesAs(file string) func(*Debugger) (Task, error) {
@@ -102,7 +102,7 @@ func TestInterruptLeavesAllAsItWas(t *testing.T) {
 				}
 
 				u := idleUser(t, uint64(seed))
-				u.must(u.start(uint64(seed), Target{Path: "recorded.rsc"}))
+				u.must(u.start(uint64(seed), RecordTarget{Path: "recorded.rsc"}))
 				u.enter("client rate=20 set=1 ; advance 1s ; kill follower ; advance 100ms")
 				u.try(u.d.Undo(1))
 				u.enter("isolate follower ; advance 100ms")

@@ -21,7 +21,7 @@ import (
 // Journal is a branch as a file stores it: its commands, and a digest in place of its events. Package replay/save describes the text.
 type Journal struct {
 	cluster grammar.Cluster
-	lines   []engine.Line // without Start
+	lines   []engine.JournalLine // without Start
 	events  int
 	digest  sm.Digest
 }
@@ -67,7 +67,7 @@ func ParseJournal(text []byte) (j *Journal, err error) {
 		case isCluster:
 			j = &Journal{cluster: cluster, events: int(events), digest: sm.Digest(number)}
 		default:
-			j.lines = append(j.lines, engine.Line{Command: cmd, End: engine.Moment{At: sm.Time(number), Events: int(events)}})
+			j.lines = append(j.lines, engine.JournalLine{Command: cmd, End: engine.Moment{At: sm.Time(number), Events: int(events)}})
 		}
 	}
 	return j, nil

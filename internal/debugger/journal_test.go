@@ -37,7 +37,7 @@ func TestRestore(t *testing.T) {
 	if race.Enabled {
 		t.Skip("under the race detector runs are not equal")
 	}
-	run, p := eventful(t), NewPool(Options{})
+	run, p := eventful(t), NewPool(PoolOptions{})
 	defer p.Close()
 	for value, want := range map[string]error{"a # b": nil, "other": engine.ErrDiverged} {
 		j, err := ParseJournal(bytes.Replace(journalText(run), []byte("a # b"), []byte(value), 1))

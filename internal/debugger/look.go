@@ -60,7 +60,7 @@ func (p *Pool) lookError(err error) error {
 }
 
 // clusterOf returns the cluster of a run, or nil.
-func (p *Pool) clusterOf(run *replay.Timeline) *cluster {
+func (p *Pool) clusterOf(run *replay.Timeline) *liveCluster {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, c := range p.all {
@@ -72,7 +72,7 @@ func (p *Pool) clusterOf(run *replay.Timeline) *cluster {
 }
 
 // present returns a node on the wall clock, once no command runs.
-func (c *cluster) present(name string) (source.Node, error) {
+func (c *liveCluster) present(name string) (source.Node, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.unfollow()

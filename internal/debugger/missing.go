@@ -7,15 +7,15 @@ import (
 	"raftscope/replay/save"
 )
 
-// missing is a branch of the opened file that has no events here. Nobody can go to it, but its notes are listed, and it goes into
+// missingBranch is a branch of the opened file that has no events here. Nobody can go to it, but its notes are listed, and it goes into
 // the next file as it was.
-type missing struct {
+type missingBranch struct {
 	save.Branch
 	why error
 }
 
 func (d *Debugger) missingIndex(number int) int {
-	return slices.IndexFunc(d.missing, func(m missing) bool { return m.Number == number })
+	return slices.IndexFunc(d.missing, func(m missingBranch) bool { return m.Number == number })
 }
 
 // MissingBranchOf returns the number of a missing branch with a note that no other branch has, or 0.
@@ -41,12 +41,12 @@ func (d *Debugger) DropMissing(number int) (gone save.Inventory, ok bool) {
 
 	noted := d.missing[i].Notes
 	d.missing = slices.Delete(d.missing, i, i+1)
-	d.orphan(number)
+	d.unlinkMissing(number)
 	return save.Inventory{Branches: []int{number}, Notes: noted.Without(d.Notes()...)}, true
 }
 
-// orphan ends the links between a branch that is gone and the missing ones, because its number may be given to another branch.
-func (d *Debugger) orphan(parent int) {
+// unlinkMissing ends the links between a branch that is gone and the missing ones, because its number may be given to another branch.
+func (d *Debugger) unlinkMissing(parent int) {
 	for i, m := range d.missing {
 		if m.Parent == parent {
 			d.missing[i].Parent = 0

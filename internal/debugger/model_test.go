@@ -116,7 +116,7 @@ type move struct {
 var readingMoves = []move{
 	{"wait", upToThePresent, types("advance 50ms", "advance 2s", "step 3")},
 	{"step", inThePast, func(u *user) { u.take(u.d.Cursor().Step()) }},
-	{"step back", always, func(u *user) { u.take(u.d.Cursor().Hop(-1)) }},
+	{"step back", always, func(u *user) { u.take(u.d.Cursor().HopToStop(-1)) }},
 	{"goto", always, (*user).goAnywhere},
 	{"goto end", always, func(u *user) { u.take(Seek{Moves: true, To: Moment{End: true}}) }},
 	{"another write", always, func(u *user) { u.take(u.d.Cursor().ToWrite(pickOf(u, -1, 1))) }},
@@ -340,7 +340,7 @@ func (u *user) whole(b *Branch) *replay.Timeline {
 
 // momentOf is notes.MomentOf for a view whose time may not be loaded.
 func (u *user) momentOf(v replay.View) notes.Moment {
-	v, err := loaded(u.t.Context(), v)
+	v, err := loadedView(u.t.Context(), v)
 	u.must(err)
 	return notes.MomentOf(v)
 }

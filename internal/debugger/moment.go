@@ -63,7 +63,7 @@ func covers(t, end *replay.Timeline, at Moment) bool {
 	if !at.End {
 		last = min(last, at.Events)
 	}
-	return window.Own(t) <= last && last <= t.Events()
+	return window.ExactFrom(t) <= last && last <= t.Events()
 }
 
 // hasHad reports whether a machine was born before the end of a timeline, even if that has forgotten it.

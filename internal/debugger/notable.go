@@ -23,7 +23,7 @@ func (c Cursor) notable(dir int) int {
 	i := NextStop(t, here, -1)
 	isInThisStep := i >= 0 && t.EndOfInstant(i) <= here && here <= narrate.EndOfStep(t, i)
 	if isInThisStep {
-		from, _ := narrate.Bounds(t, i)
+		from, _ := narrate.StepBounds(t, i)
 		return NextStop(t, from, -1)
 	}
 	return i
@@ -54,7 +54,7 @@ func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Seek {
 	case !c.goesOn(reached, dir):
 		return c.noneYet(dir, "event that matters")
 	}
-	return c.beyond(dir, hasNotable, func(c Cursor) Seek {
+	return c.seekBeyond(dir, hasNotable, func(c Cursor) Seek {
 		return c.toNearer(NextStop(c.Part, c.At.Events()-max(0, dir), dir), slow, dir)
 	})
 }
@@ -62,7 +62,7 @@ func (c Cursor) toNearer(i int, slow *overview.Incident, dir int) Seek {
 // ToIncident goes to the end of an incident's step, and makes its machine the root of the tree.
 func (c Cursor) ToIncident(x overview.Incident) Seek {
 	if !c.Has(x.Event + 1) {
-		return c.via(LoadAt(c.whole().At, x.Event+1), func(c Cursor) Seek { return c.ToIncident(x) })
+		return c.seekVia(LoadAt(c.whole().At, x.Event+1), func(c Cursor) Seek { return c.ToIncident(x) })
 	}
 	t := c.Jump(narrate.EndOfStep(c.Part, x.Event))
 	if t.Pick = x.Write; t.Pick == 0 {
@@ -83,7 +83,7 @@ func NextStop(t *replay.Timeline, i, dir int) int {
 
 // firstOfStep returns the first notable event in the step of the one at position i. That stands for the step, from either direction.
 func firstOfStep(t *replay.Timeline, i int) int {
-	from, _ := narrate.Bounds(t, i)
+	from, _ := narrate.StepBounds(t, i)
 	if first := NextStop(t, max(from, t.FirstEvent())-1, 1); first >= 0 {
 		return min(first, i)
 	}
@@ -106,7 +106,7 @@ func (c Cursor) FinishElection() Seek {
 	}
 	switch {
 	case !c.hasEnd():
-		return c.beyond(1, hasNotable, Cursor.FinishElection)
+		return c.seekBeyond(1, hasNotable, Cursor.FinishElection)
 	case c.Live && !c.Wall:
 		return c.fromEnd(wait)
 	}
@@ -116,7 +116,7 @@ func (c Cursor) FinishElection() Seek {
 // ToNeighbor is ToWrite from the request that was born at a position, wherever the cursor is.
 func (c Cursor) ToNeighbor(born, dir int) Seek {
 	if !c.Has(born + 1) {
-		return c.via(LoadAt(c.whole().At, born+1), func(c Cursor) Seek { return c.ToNeighbor(born, dir) })
+		return c.seekVia(LoadAt(c.whole().At, born+1), func(c Cursor) Seek { return c.ToNeighbor(born, dir) })
 	}
 	c.At = c.Part.At(born + 1)
 	return c.ToWrite(dir)
@@ -144,7 +144,7 @@ func isProgress(t *replay.Timeline, i int) bool {
 // same instant, it is that request: a leader that steps down, or a write that fails, is only its effect. For a new leader, it is the
 // election that made it one.
 func SubjectAt(t *replay.Timeline, i int) sm.ID {
-	from, to := narrate.Bounds(t, i)
+	from, to := narrate.StepBounds(t, i)
 	for k := t.NextNotable(from-1, 1); k >= 0 && k < to && len(t.BrokenAt(i)) == 0; k = t.NextNotable(k, 1) {
 		e := t.Event(k)
 		if m := t.Machine(e.Machine); m != nil && catalog.IsAdminRequest(m.Kind().Model()) && e.Type != sm.Born {

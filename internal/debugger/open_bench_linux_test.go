@@ -40,7 +40,7 @@ func (u *traveler) open(path string) {
 	u.must(err)
 	u.b.Cleanup(func() { r.reader.Close() })
 
-	u.d = New(Config{Timeline: r.run, Saver: &Saver{Opened: Opened{File: r.file}}, Saved: r.saved})
+	u.d = New(Config{Timeline: r.run, Saver: &Saver{Opened: OpenedFile{File: r.file}}, Saved: r.saved})
 	_, err = u.d.Restore()
 	u.must(err)
 }

@@ -16,11 +16,11 @@ import (
 	"raftscope/replay/notes"
 )
 
-// Origin is the header of the recording that a run comes from. It says whether the run's commands can run again.
-type Origin recorder.Header
+// RunOrigin is the header of the recording that a run comes from. It says whether the run's commands can run again.
+type RunOrigin recorder.Header
 
 // check says why a run cannot be repeated up to a moment, or returns nil.
-func (o Origin) check(at replay.View) error {
+func (o RunOrigin) check(at replay.View) error {
 	if o.Payload != "" {
 		return errors.New("it lacks what the clients wrote, expected a recording without --payload")
 	}
@@ -28,15 +28,15 @@ func (o Origin) check(at replay.View) error {
 }
 
 // Journal returns the journal up to a moment.
-func (o Origin) Journal(at replay.View) (*engine.Journal, error) {
+func (o RunOrigin) Journal(at replay.View) (*engine.Journal, error) {
 	if err := o.check(at); err != nil {
 		return nil, err
 	}
 	return engine.JournalOf(at)
 }
 
-// Excuse says why the commands of an honest recording may give other events here. It is empty if they must not.
-func (o Origin) Excuse() string {
+// WhyMayDiverge says why the commands of an honest recording may give other events here. It is empty if they must not.
+func (o RunOrigin) WhyMayDiverge() string {
 	if other := otherBuild(o.Versions, engine.Versions()); other != "" {
 		return "it was recorded with " + other
 	}
@@ -47,8 +47,8 @@ func (o Origin) Excuse() string {
 }
 
 // Repeated returns what to tell the user once the run has repeated, or "" if that was to be expected.
-func (o Origin) Repeated() string {
-	if excuse := o.Excuse(); excuse != "" {
+func (o RunOrigin) Repeated() string {
+	if excuse := o.WhyMayDiverge(); excuse != "" {
 		return excuse + ". Its commands still give the same events"
 	}
 	return ""
@@ -91,7 +91,7 @@ func goRelease(v string) string {
 }
 
 // Changes returns how the run's raft differs from its release, or nil. Only the build that has made a run knows that.
-func (o Origin) Changes() *source.Diff {
+func (o RunOrigin) Changes() *source.Diff {
 	if otherBuild(o.Versions, engine.Versions()) != "" {
 		return nil
 	}
@@ -99,23 +99,23 @@ func (o Origin) Changes() *source.Diff {
 }
 
 // Explain adds to the error of a run that has diverged the likely reason, and the build that repeats the run.
-func (o Origin) Explain(err error) error {
+func (o RunOrigin) Explain(err error) error {
 	if maker := o.Maker(); maker != "" && errors.Is(err, engine.ErrDiverged) {
-		return fmt.Errorf("%w. To re-execute all of it, use %s", o.blame(err), maker)
+		return fmt.Errorf("%w. To re-execute all of it, use %s", o.addLikelyReason(err), maker)
 	}
-	return o.blame(err)
+	return o.addLikelyReason(err)
 }
 
-// blame adds only the likely reason.
-func (o Origin) blame(err error) error {
-	if excuse := o.Excuse(); excuse != "" && errors.Is(err, engine.ErrDiverged) {
+// addLikelyReason adds only the likely reason.
+func (o RunOrigin) addLikelyReason(err error) error {
+	if excuse := o.WhyMayDiverge(); excuse != "" && errors.Is(err, engine.ErrDiverged) {
 		return fmt.Errorf("%s: %w", excuse, err)
 	}
 	return err
 }
 
 // Share returns the command line that opens a moment of a run.
-func (o Origin) Share(ctx context.Context, at replay.View, noted ...notes.Note) (string, error) {
+func (o RunOrigin) Share(ctx context.Context, at replay.View, noted ...notes.Note) (string, error) {
 	j, err := o.Journal(at)
 	if err != nil {
 		return "", err

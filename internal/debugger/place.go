@@ -5,8 +5,8 @@ import (
 	"raftscope/sm"
 )
 
-// Place is where a summary of a run points to: its end, a note, a time, or else the moment after some events. It need not be loaded.
-type Place struct {
+// SummaryPlace is where a summary of a run points to: its end, a note, a time, or else the moment after some events. It need not be loaded.
+type SummaryPlace struct {
 	IsEnd bool
 	At    sm.Time // 0 unless it is a time
 
@@ -20,7 +20,7 @@ type Place struct {
 }
 
 // ToPlace goes to a place, and on to the end of its instant.
-func (c Cursor) ToPlace(p Place) Seek {
+func (c Cursor) ToPlace(p SummaryPlace) Seek {
 	switch {
 	case p.IsEnd:
 		return SeekTo(Moment{End: true})
@@ -29,24 +29,24 @@ func (c Cursor) ToPlace(p Place) Seek {
 	case p.IsNote:
 		return c.ToNote(p.Note)
 	case !c.Has(p.Events):
-		return c.via(LoadAt(c.whole().At, p.Events), func(c Cursor) Seek { return c.toLoadedPlace(p) })
+		return c.seekVia(LoadAt(c.whole().At, p.Events), func(c Cursor) Seek { return c.toLoadedPlace(p) })
 	}
 	return c.toLoadedPlace(p)
 }
 
 // ToStart goes to the time at which a summary lists a place, and opens the same operation there. The place itself is often later,
 // where that operation ends.
-func (c Cursor) ToStart(p Place, at sm.Time) Seek {
+func (c Cursor) ToStart(p SummaryPlace, at sm.Time) Seek {
 	switch {
 	case p.IsEnd, p.IsNote, p.At > 0:
 		return c.ToPlace(p)
 	case !c.hasTime(at):
-		return c.via(LoadAt(c.whole().AtTime, at), func(c Cursor) Seek { return c.toLoadedStart(p, at) })
+		return c.seekVia(LoadAt(c.whole().AtTime, at), func(c Cursor) Seek { return c.toLoadedStart(p, at) })
 	}
 	return c.toLoadedStart(p, at)
 }
 
-func (c Cursor) toLoadedStart(p Place, at sm.Time) Seek {
+func (c Cursor) toLoadedStart(p SummaryPlace, at sm.Time) Seek {
 	if c.Has(p.Events) && c.Part.At(p.Events).Now() == at { // several instants can share that time
 		p.IsExact = false
 		return c.toLoadedPlace(p)
@@ -57,7 +57,7 @@ func (c Cursor) toLoadedStart(p Place, at sm.Time) Seek {
 	return t
 }
 
-func (c Cursor) toLoadedPlace(p Place) Seek {
+func (c Cursor) toLoadedPlace(p SummaryPlace) Seek {
 	t := c.Jump(p.Events)
 	if !p.IsExact && p.Events > 0 {
 		t = c.JumpBack(c.Part.EndOfInstant(p.Events - 1))

@@ -20,12 +20,12 @@ import (
 	"raftscope/replay/window"
 )
 
-// Options say how the clusters of a pool run.
-type Options struct {
+// PoolOptions say how the clusters of a pool run.
+type PoolOptions struct {
 	Base   string // relative paths of commands begin here
 	Seed   uint64
-	Record Target
-	Origin Origin                     // of the run that branches begin in
+	Record RecordTarget
+	Origin RunOrigin                  // of the run that branches begin in
 	Refuse func(at replay.View) error // says why the commands up to a moment may not run again; may be nil
 
 	Resume string // what the user has resumed, as words for a shell, or ""
@@ -36,26 +36,26 @@ type Options struct {
 // Its life is [NewPool], [Pool.Adopt] unless the user opens a recording, [Pool.Close] and [Pool.Settle].
 type Pool struct {
 	Saver
-	opt         Options
-	ahead       engine.Ahead
+	opt         PoolOptions
+	ahead       engine.EarlyResumer
 	stackReader *engine.StackReader
 	standby     *engine.Standby
-	first       *File // the recording of the cluster from Adopt, or nil
+	first       *RecordingFile // the recording of the cluster from Adopt, or nil
 
-	warning  atomic.Pointer[string]   // see TakeWarning
-	resuming atomic.Pointer[resuming] // nil before Debugger.ResumeCluster
+	warning  atomic.Pointer[string]           // see TakeWarning
+	resuming atomic.Pointer[backgroundResume] // nil before Debugger.ResumeCluster
 
 	mu       sync.Mutex
-	all      []*cluster   // the one that was used last is at the end
-	resting  []*unstarted // those whose recordings have started
+	all      []*liveCluster      // the one that was used last is at the end
+	resting  []*unstartedProcess // those whose recordings have started
 	closed   bool
-	broken   error        // why the first incomplete recording has ended early
-	recorded []*recording // of the stopped clusters, except the first one
+	broken   error             // why the first incomplete recording has ended early
+	recorded []*branchRecorder // of the stopped clusters, except the first one
 	stopping sync.WaitGroup
 }
 
 // NewPool returns a pool without clusters. The caller must close it.
-func NewPool(opt Options) *Pool {
+func NewPool(opt PoolOptions) *Pool {
 	if opt.Refuse == nil {
 		opt.Refuse = func(replay.View) error { return nil }
 	}
@@ -64,8 +64,8 @@ func NewPool(opt Options) *Pool {
 	p.ahead.Options = engine.SessionOptions{
 		Base:        opt.Base,
 		Checkpoints: engine.NewCheckpoints(),
-		Sources:     new(engine.Sources),
-		Results:     new(engine.Results),
+		Sources:     new(engine.SourceChecksums),
+		Results:     new(engine.ResultCache),
 		Restarts:    true,
 	}
 	p.ahead.Options.Warn = func(text string) { p.warning.Store(&text) }
@@ -97,20 +97,20 @@ func (p *Pool) Adopt(ctx context.Context, s *engine.Session) (Process, error) {
 			return nil, errors.Join(r.err, ctx.Err(), s.Close())
 		}
 		p.first = r.file
-		p.first.keepAll = true // the last Check may have found the user's work in an old file
+		p.first.keepAll = true // the last SaveCheck may have found the user's work in an old file
 	}
 	return p.add(s, r)
 }
 
 // add takes over a session. record may be nil.
-func (p *Pool) add(s *engine.Session, record *recording) (Process, error) {
-	c := newCluster(s, record)
+func (p *Pool) add(s *engine.Session, record *branchRecorder) (Process, error) {
+	c := newLiveCluster(s, record)
 	c.using = p.use
 	p.mu.Lock()
 	closed := p.closed
 	if !closed {
 		p.all = append(p.all, c)
-		p.resting = slices.DeleteFunc(p.resting, func(d *unstarted) bool { return d.record == record })
+		p.resting = slices.DeleteFunc(p.resting, func(d *unstartedProcess) bool { return d.record == record })
 	}
 	p.mu.Unlock()
 	if closed {
@@ -120,7 +120,7 @@ func (p *Pool) add(s *engine.Session, record *recording) (Process, error) {
 }
 
 // use notes that a cluster is about to run.
-func (p *Pool) use(c *cluster) {
+func (p *Pool) use(c *liveCluster) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	i := slices.Index(p.all, c)
@@ -209,7 +209,7 @@ func (p *Pool) Drop(dropped Process) {
 
 // stop ends a cluster and its recording in the background, and adds an investigation to that.
 // If its folder stays, the next run removes it.
-func (p *Pool) stop(c *cluster, work save.Investigation) {
+func (p *Pool) stop(c *liveCluster, work save.Investigation) {
 	p.stopping.Go(crash.Guard(func() {
 		c.end()
 		run := c.session.Run()
@@ -219,7 +219,7 @@ func (p *Pool) stop(c *cluster, work save.Investigation) {
 }
 
 // closeRecording closes a recording, which may be nil. It adds the investigation if that has the recorded branch.
-func (p *Pool) closeRecording(r *recording, end runEnd, work save.Investigation, isRecorded func(save.Branch) bool) {
+func (p *Pool) closeRecording(r *branchRecorder, end runEnd, work save.Investigation, isRecorded func(save.Branch) bool) {
 	var attached save.Investigation
 	if i := slices.IndexFunc(work.Branches, isRecorded); i >= 0 && r.name() != "" {
 		work.Recorded = work.Branches[i].Number
@@ -239,7 +239,7 @@ func (p *Pool) closeRecording(r *recording, end runEnd, work save.Investigation,
 }
 
 // Death returns how the cluster that was used last has died, or nil.
-func (p *Pool) Death() *Death {
+func (p *Pool) Death() *ProcessDeath {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(p.all) == 0 {
@@ -273,7 +273,7 @@ func (p *Pool) Close() error {
 
 // ListBranches names the recordings of the later branches, after Close.
 func (p *Pool) ListBranches(w io.Writer) {
-	slices.SortFunc(p.recorded, func(a, b *recording) int { return a.branch - b.branch })
+	slices.SortFunc(p.recorded, func(a, b *branchRecorder) int { return a.branch - b.branch })
 	for _, r := range p.recorded {
 		if r.file.isIntact() {
 			fmt.Fprintf(w, "Branch %d is recorded in %s\n", r.branch, human.ShellWord(r.name()))
@@ -283,7 +283,7 @@ func (p *Pool) ListBranches(w io.Writer) {
 	}
 }
 
-// Settle is File.Settle for the first recording, after Close. If that is no longer in its file, it says so. The cockpit has treated
+// Settle is RecordingFile.Settle for the first recording, after Close. If that is no longer in its file, it says so. The cockpit has treated
 // the run as unsaved then, so that is only a failure if an old file was to be replaced.
 func (p *Pool) Settle(w io.Writer, failed bool) error {
 	switch r := p.first; {

@@ -15,9 +15,9 @@ import (
 type Process interface {
 	// Do runs one command and waits for it. When ctx ends, it interrupts the
 	// command. There is only one call at a time, always in the background.
-	Do(ctx context.Context, cmd grammar.Command) Report
+	Do(ctx context.Context, cmd grammar.Command) ClusterReport
 	// State returns the last report, even before the first command.
-	State() Report
+	State() ClusterReport
 	// Now returns the latest known virtual time, even while a command runs. It may
 	// be called from any goroutine.
 	Now() sm.Time
@@ -26,8 +26,8 @@ type Process interface {
 // Mark is a condition that the user expects at a moment.
 type Mark = grammar.ExpectAt
 
-// Report is the result of a command and the state of the cluster after it.
-type Report struct {
+// ClusterReport is the result of a command and the state of the cluster after it.
+type ClusterReport struct {
 	// Err is the error of the command, on one line. Unless Dead is set, the
 	// cluster can still be used.
 	Err         error
@@ -38,8 +38,8 @@ type Report struct {
 
 	Stop   *breaks.Stop   // the breakpoint or condition that stopped the run, or nil
 	Breaks []breaks.State // those in the process, with its own numbers: see Breakpoints
-	Rules  []Rule         // the fault rules that are not cleared
-	Dead   *Death         // nil while the cluster's process is running
+	Rules  []FaultRule    // the fault rules that are not cleared
+	Dead   *ProcessDeath  // nil while the cluster's process is running
 	At     sm.Time        // virtual time, which may be later than the last event
 
 	Recording  string // the file that the run is recorded into, or empty
@@ -51,7 +51,7 @@ type Report struct {
 }
 
 // clone returns a copy that a client may change.
-func (r Report) clone() Report {
+func (r ClusterReport) clone() ClusterReport {
 	r.Breaks = slices.Clone(r.Breaks)
 	r.Rules = slices.Clone(r.Rules)
 	if r.Stop != nil {
@@ -65,16 +65,16 @@ func (r Report) clone() Report {
 }
 
 // Recorded reports whether the whole run is in a file.
-func (r Report) Recorded() bool { return r.Recording != "" && r.Unrecorded == "" }
+func (r ClusterReport) Recorded() bool { return r.Recording != "" && r.Unrecorded == "" }
 
 // DiskFull reports whether the disk does not take the past of a long run.
-func (r Report) DiskFull() bool { return r.Full && errors.Is(r.Err, window.ErrDisk) }
+func (r ClusterReport) DiskFull() bool { return r.Full && errors.Is(r.Err, window.ErrDisk) }
 
-// Rule is a fault rule.
-type Rule = grammar.RuleState
+// FaultRule is a fault rule.
+type FaultRule = grammar.RuleState
 
-// Death says how the cluster's process died.
-type Death struct {
+// ProcessDeath says how the cluster's process died.
+type ProcessDeath struct {
 	Reason string // one line
 	Stacks string // its last output
 }

@@ -7,18 +7,18 @@ import (
 	"raftscope/replay/save"
 )
 
-// receipts say what some bytes contain, so that a Check need not decode a file that the cockpit has written or opened. They know
+// receiptCache says what some bytes contain, so that a [SaveCheck] need not decode a file that the cockpit has written or opened. They know
 // no paths, sizes or times: a file with one changed byte has no receipt. Any goroutine may use them.
-type receipts struct {
+type receiptCache struct {
 	bySum sync.Map // of receipt
 }
 
-// receipt has the number of the last event of each branch in a file, by save.Branch.Serial.
-type receipt map[int64]uint64
+// fileReceipt has the number of the last event of each branch in a file, by save.Branch.Serial.
+type fileReceipt map[int64]uint64
 
-// add notes that a file has all events of an investigation. If it cannot read the file, a Check decodes that.
-func (all *receipts) add(file *save.File, work save.Investigation) {
-	r := receipt{}
+// add notes that a file has all events of an investigation. If it cannot read the file, a SaveCheck decodes that.
+func (all *receiptCache) add(file *save.File, work save.Investigation) {
+	r := fileReceipt{}
 	for _, b := range work.Branches {
 		if b.Serial != 0 {
 			r[b.Serial] = b.End.Seq
@@ -31,7 +31,7 @@ func (all *receipts) add(file *save.File, work save.Investigation) {
 }
 
 // addDraft is add for a file that nobody else knows yet.
-func (all *receipts) addDraft(draft string, work save.Investigation) {
+func (all *receiptCache) addDraft(draft string, work save.Investigation) {
 	if file, err := save.Open(draft); err == nil {
 		defer file.Close()
 		all.add(file, work)
@@ -39,16 +39,16 @@ func (all *receipts) addDraft(draft string, work save.Investigation) {
 }
 
 // of reads all bytes of a file, and returns their receipt, or nil.
-func (all *receipts) of(file *save.File) receipt {
+func (all *receiptCache) of(file *save.File) fileReceipt {
 	sum, err := file.Sum()
 	if r, ok := all.bySum.Load(sum); ok && err == nil {
-		return r.(receipt)
+		return r.(fileReceipt)
 	}
 	return nil
 }
 
 // cover reports whether the file at a path has a receipt for all events of an investigation.
-func (all *receipts) cover(path string, work save.Investigation) bool {
+func (all *receiptCache) cover(path string, work save.Investigation) bool {
 	file, err := save.Open(path)
 	if err != nil {
 		return false
@@ -62,7 +62,7 @@ func (all *receipts) cover(path string, work save.Investigation) bool {
 
 // has is save.File.Has, but does not notice that a branch has repeated the events of another one. complete means that the file
 // has all that is wanted.
-func (r receipt) has(wanted []save.Branch) (last []uint64, complete bool) {
+func (r fileReceipt) has(wanted []save.Branch) (last []uint64, complete bool) {
 	complete = true
 	for _, b := range wanted {
 		last = append(last, min(r[b.Serial], b.End.Seq))

@@ -21,15 +21,15 @@ import (
 	"raftscope/sm"
 )
 
-// Target says where and how to record a run.
-type Target struct {
+// RecordTarget says where and how to record a run.
+type RecordTarget struct {
 	Path    string // empty: the run is not recorded
 	Payload recorder.Payload
 	Force   bool // overwrite the file
 }
 
-// File is a recording that is being written. If it is to overwrite a file, it has another name until the run has succeeded.
-type File struct {
+// RecordingFile is a recording that is being written. If it is to overwrite a file, it has another name until the run has succeeded.
+type RecordingFile struct {
 	*recorder.File
 	path    string // where it is
 	target  string // where it belongs
@@ -40,7 +40,7 @@ type File struct {
 }
 
 // Take implements sm.Sink, and keeps the file readable however well it compresses. The run continues if the recording has stopped.
-func (r *File) Take(events []sm.Event) error {
+func (r *RecordingFile) Take(events []sm.Event) error {
 	if err := r.writer.Take(events); errors.Is(err, recorder.ErrClosed) {
 		return err
 	}
@@ -48,7 +48,7 @@ func (r *File) Take(events []sm.Event) error {
 }
 
 // discard closes a recording that nobody needs, and removes it unless it is a device or a pipe.
-func (r *File) discard() {
+func (r *RecordingFile) discard() {
 	r.Close()
 	if r.isInPlace() && r.created.Mode().IsRegular() {
 		os.Remove(r.path)
@@ -56,10 +56,10 @@ func (r *File) discard() {
 }
 
 // Index is save.Index.
-func (r *File) Index(run replay.View) { save.Index(r.File, run, r.payload) }
+func (r *RecordingFile) Index(run replay.View) { save.Index(r.File, run, r.payload) }
 
 // Settle gives a closed recording its final name, unless the run has failed. Then it says where the recording is.
-func (r *File) Settle(w io.Writer, failed bool) error {
+func (r *RecordingFile) Settle(w io.Writer, failed bool) error {
 	if r.path == r.target {
 		return nil
 	}
@@ -82,8 +82,8 @@ func (r *File) Settle(w io.Writer, failed bool) error {
 
 // Create starts a recording. If it stops early, failed is called once, and the run
 // continues.
-func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, err error) {
-	rec = &File{path: t.Path, target: t.Path, payload: t.Payload}
+func (t RecordTarget) Create(seed uint64, wall bool, failed func(error)) (rec *RecordingFile, err error) {
+	rec = &RecordingFile{path: t.Path, target: t.Path, payload: t.Payload}
 	opt := recorder.FileOptions{Header: recorder.Header{Seed: seed, Versions: engine.Versions()}, Payload: t.Payload, Failed: failed}
 	if t.Force {
 		err = rec.createOver(t.Path, opt)
@@ -105,7 +105,7 @@ func (t Target) Create(seed uint64, wall bool, failed func(error)) (rec *File, e
 }
 
 // createOver creates the file of a recording that may overwrite a path. If another run takes the name first, it tries the next one.
-func (r *File) createOver(path string, opt recorder.FileOptions) (err error) {
+func (r *RecordingFile) createOver(path string, opt recorder.FileOptions) (err error) {
 	const attemptsMax = 100
 	for range attemptsMax {
 		r.target, err = fsutil.FollowLink(path)
@@ -127,14 +127,14 @@ func (r *File) createOver(path string, opt recorder.FileOptions) (err error) {
 	return err
 }
 
-// recording is the recording of a run in the cockpit. Nothing else may write to the
+// branchRecorder is the recording of a run in the cockpit. Nothing else may write to the
 // terminal then, so it keeps the error that stopped it until the cockpit asks. nil means
 // that the run is not recorded.
-type recording struct {
-	target  Target
+type branchRecorder struct {
+	target  RecordTarget
 	branch  int // 0: it gets the file that the user has named
 	started bool
-	file    *File // nil if it has not started, or could not
+	file    *RecordingFile // nil if it has not started, or could not
 
 	mu   sync.Mutex
 	err  error // what stopped it
@@ -145,11 +145,11 @@ type recording struct {
 
 // recording returns the recording of a branch, or nil if the pool records nothing. It has not started: a later branch without a
 // command of its own needs no file.
-func (p *Pool) recording(branch int) *recording {
+func (p *Pool) recording(branch int) *branchRecorder {
 	if p.opt.Record.Path == "" {
 		return nil
 	}
-	r := &recording{target: p.opt.Record, branch: branch}
+	r := &branchRecorder{target: p.opt.Record, branch: branch}
 	r.target.Force = r.target.Force && branch == 0
 	return r
 }
@@ -168,7 +168,7 @@ func unusedFile(first string, branch int) (path string) {
 
 // start creates the file, and records everything that has happened in a session and will happen. Later calls do nothing.
 // If ctx ends while it writes the past, it leaves no file, and the next call starts again.
-func (r *recording) start(ctx context.Context, s *engine.Session) {
+func (r *branchRecorder) start(ctx context.Context, s *engine.Session) {
 	if r == nil || r.started {
 		return
 	}
@@ -196,7 +196,7 @@ func (r *recording) start(ctx context.Context, s *engine.Session) {
 }
 
 // fail keeps the error that has stopped the recording. A file that another program has changed counts as displaced instead.
-func (r *recording) fail(err error) {
+func (r *branchRecorder) fail(err error) {
 	if errors.Is(err, recorder.ErrChanged) {
 		return
 	}
@@ -207,7 +207,7 @@ func (r *recording) fail(err error) {
 }
 
 // sink returns where a new cluster must continue the recording, or nil.
-func (r *recording) sink() sm.Sink {
+func (r *branchRecorder) sink() sm.Sink {
 	if r == nil || r.file == nil {
 		return nil
 	}
@@ -221,7 +221,7 @@ func (r *recording) sink() sm.Sink {
 }
 
 // name returns the path of the file, or nothing before it has started.
-func (r *recording) name() string {
+func (r *branchRecorder) name() string {
 	if r == nil || !r.started {
 		return ""
 	}
@@ -233,7 +233,7 @@ func (r *recording) name() string {
 
 // broken returns the error that stopped the recording, or nil. isNew is true when it
 // returns that error for the first time.
-func (r *recording) broken() (why error, isNew bool) {
+func (r *branchRecorder) broken() (why error, isNew bool) {
 	if r == nil {
 		return nil, false
 	}
@@ -248,10 +248,10 @@ func (r *recording) broken() (why error, isNew bool) {
 var errDisplaced = errors.New("the file was removed, replaced or cut")
 
 // isDisplaced reports whether a recording that has started is no longer in its place.
-func (r *recording) isDisplaced() bool { return r != nil && r.file != nil && !r.file.isInPlace() }
+func (r *branchRecorder) isDisplaced() bool { return r != nil && r.file != nil && !r.file.isInPlace() }
 
 // isIntact reports whether a recording that has started is in its place, without damage. It reads all of the file.
-func (r *recording) isIntact() bool { return r.file.Err() == nil && r.file.isIntact() }
+func (r *branchRecorder) isIntact() bool { return r.file.Err() == nil && r.file.isIntact() }
 
 // runEnd is what a recording gets last.
 type runEnd struct {
@@ -263,7 +263,7 @@ func endOf(run replay.View) runEnd { return runEnd{view: run, at: run.Now()} }
 
 // close adds the end of a run whose session is closed, and closes the recording. It returns the error that stopped it, if any.
 // Later calls do nothing.
-func (r *recording) close(end runEnd, work save.Investigation) (err error) {
+func (r *branchRecorder) close(end runEnd, work save.Investigation) (err error) {
 	if r == nil {
 		return nil
 	}

@@ -12,10 +12,10 @@ import (
 )
 
 // isDevice reports whether the recording goes to a device or a pipe. Reading that would take its contents.
-func (r *File) isDevice() bool { return r.created != nil && !r.created.Mode().IsRegular() }
+func (r *RecordingFile) isDevice() bool { return r.created != nil && !r.created.Mode().IsRegular() }
 
 // isInPlace reports whether the path still leads to the recording, as far as that shows without reading it.
-func (r *File) isInPlace() bool {
+func (r *RecordingFile) isInPlace() bool {
 	before := r.Size() // the file can grow meanwhile
 	now, err := os.Stat(r.path)
 	if err != nil || !os.SameFile(now, r.created) || errors.Is(r.Err(), recorder.ErrChanged) {
@@ -25,7 +25,7 @@ func (r *File) isInPlace() bool {
 }
 
 // isIntact reports whether the path leads to exactly what was recorded. It reads all of the file.
-func (r *File) isIntact() bool {
+func (r *RecordingFile) isIntact() bool {
 	if r.isDevice() {
 		return true
 	}
@@ -42,7 +42,7 @@ func (r *File) isIntact() bool {
 }
 
 // lost returns the error for a recording that is not intact.
-func (r *File) lost() error {
+func (r *RecordingFile) lost() error {
 	err := fmt.Errorf("%s does not have this run, because another program has removed or changed it", human.ShellWord(r.path))
 	if r.path != r.target {
 		return fmt.Errorf("%w. %s is not replaced", err, human.ShellWord(r.target))
@@ -55,7 +55,7 @@ func (r *File) lost() error {
 //
 // If the file is gone by then, putBack writes it again, and says so on w. It never overwrites another file. It fails unless the
 // recording is where Settle expects it.
-func (r *File) Hold() (putBack func(w io.Writer) error) {
+func (r *RecordingFile) Hold() (putBack func(w io.Writer) error) {
 	if r.isDevice() {
 		return func(io.Writer) error { return nil }
 	}
@@ -70,7 +70,7 @@ func (r *File) Hold() (putBack func(w io.Writer) error) {
 	}
 }
 
-func (r *File) putBack(w io.Writer, held *os.File) error {
+func (r *RecordingFile) putBack(w io.Writer, held *os.File) error {
 	if r.isIntact() {
 		return nil
 	}

@@ -15,7 +15,7 @@ func TestRecordingOfEqualEventsOpens(t *testing.T) {
 	for i := range events {
 		events[i] = sm.Event{Seq: uint64(i + 1), Type: sm.Born, Machine: sm.ID(i + 1), Kind: "entry"}
 	}
-	target := Target{Path: filepath.Join(t.TempDir(), "run.rsc")}
+	target := RecordTarget{Path: filepath.Join(t.TempDir(), "run.rsc")}
 	rec, err := target.Create(1, false, nil)
 	if err == nil {
 		err = errors.Join(rec.Take(events), rec.Close())
@@ -28,7 +28,7 @@ func TestRecordingOfEqualEventsOpens(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	var room frames.Room
+	var room frames.MemoryBudget
 	if err := file.EachFrame(0, func(f frames.Frame) error { return room.Take(&f, file.Size(), 0) }); err != nil {
 		t.Error(err)
 	}

@@ -7,20 +7,20 @@ import (
 	"raftscope/replay/save/kept"
 )
 
-// Remains is what the automatic copy has of a cockpit that has ended.
-type Remains struct {
+// AutosaveResult is what the automatic copy has of a cockpit that has ended.
+type AutosaveResult struct {
 	Path    string
 	Copy    kept.State
 	Outline string // the path of the text with the notes and commands, if the copy lacks some; else ""
 
-	Err  error // why the last update has failed, or nil
-	Lost Loss  // because of that
+	Err  error       // why the last update has failed, or nil
+	Lost UnsavedWork // because of that
 
 	Redacted save.Inventory // what a current copy leaves out because of --payload
 }
 
-// Loss is the work that is in no file.
-type Loss struct {
+// UnsavedWork is the work that is in no file.
+type UnsavedWork struct {
 	save.Inventory
 	Events bool // of a run with only one branch
 	Start  bool // with Events: no file has even the first one
@@ -28,11 +28,11 @@ type Loss struct {
 }
 
 // Empty reports whether files have all the work.
-func (l Loss) Empty() bool { return l.Inventory.Empty() && !l.Events && !l.Other }
+func (l UnsavedWork) Empty() bool { return l.Inventory.Empty() && !l.Events && !l.Other }
 
 // lossOf returns what is neither in the cockpit's files nor in an outdated copy.
-func (s *Saver) lossOf(work save.Investigation, copyPath string) Loss {
-	lost := Loss{Inventory: s.unsaved(work, copyPath), Other: s.IsLeftUnsaved()}
+func (s *Saver) lossOf(work save.Investigation, copyPath string) UnsavedWork {
+	lost := UnsavedWork{Inventory: s.unsaved(work, copyPath), Other: s.IsLeftUnsaved()}
 	if only := work.Main(); len(work.Branches) == 1 && isOwnWork(only) {
 		in := s.search(context.Background(), []save.Branch{only}, copyPath)
 		lost.Events = in.last[only.Number] < only.End.Seq
@@ -54,7 +54,7 @@ func (s *Saver) lossOf(work save.Investigation, copyPath string) Loss {
 // branchRecording is the file of --record for a branch.
 type branchRecording struct {
 	branch int
-	record *recording
+	record *branchRecorder
 }
 
 // recordings returns those that have not failed so far.

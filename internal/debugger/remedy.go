@@ -14,10 +14,10 @@ import (
 // LastOfOldGo names the newest build that repeats the runs of Go 1.26. The changelog says how to make it.
 const LastOfOldGo = "raftscope 1.1.0 built with Go 1.26"
 
-func (o Origin) hasOldGo() bool { return goRelease(o.Versions["go"]) == "go1.26" }
+func (o RunOrigin) hasOldGo() bool { return goRelease(o.Versions["go"]) == "go1.26" }
 
 // Maker names the build that has made the run, as far as the header says. It is empty if that is this program.
-func (o Origin) Maker() string {
+func (o RunOrigin) Maker() string {
 	if otherBuild(o.Versions, engine.Versions()) == "" {
 		return ""
 	}
@@ -41,14 +41,14 @@ func maker(theirs, ours map[string]string) string {
 // WithEarlier adds advice to the error of a run that has diverged. The number of the last event at which the run still repeats
 // completes that advice. Other errors stay as they are, and so do those of a run that differs from its first instant.
 func WithEarlier(err error, advice string) error {
-	if d, ok := errors.AsType[*engine.Divergence](err); ok && d.Repeats > 0 {
+	if d, ok := errors.AsType[*engine.DivergenceError](err); ok && d.Repeats > 0 {
 		return fmt.Errorf("%w. %s %d", err, advice, d.Repeats)
 	}
 	return err
 }
 
 // ExplainResume is Explain for a file that the user has resumed. input names it for a shell. It is "" for a run that was not resumed.
-func (o Origin) ExplainResume(err error, input string) error {
+func (o RunOrigin) ExplainResume(err error, input string) error {
 	if input == "" {
 		return o.explainBranch(err)
 	}
@@ -56,14 +56,14 @@ func (o Origin) ExplainResume(err error, input string) error {
 }
 
 // explainBranch is Explain for a branch in the cockpit.
-func (o Origin) explainBranch(err error) error {
+func (o RunOrigin) explainBranch(err error) error {
 	return WithEarlier(o.Explain(err), "You can still write or inject a fault before that. To go there, type: goto event")
 }
 
 // explainMissing is Explain for a branch that is only stored as commands.
-func (o Origin) explainMissing(err error) error {
+func (o RunOrigin) explainMissing(err error) error {
 	if errors.Is(err, engine.ErrDiverged) && o.hasOldGo() {
-		return fmt.Errorf("%w. To get its events, resume the file in %s, and save it there", o.blame(err), LastOfOldGo)
+		return fmt.Errorf("%w. To get its events, resume the file in %s, and save it there", o.addLikelyReason(err), LastOfOldGo)
 	}
 	return o.Explain(err)
 }

@@ -24,7 +24,7 @@ func TestMaker(t *testing.T) {
 
 func TestMissingBranchOfOldGoNamesTheMigration(t *testing.T) {
 	for goVersion, want := range map[string]bool{"go1.26.8": true, "go1.27.5": false} {
-		from := Origin{Versions: map[string]string{"raftscope": "v0.5.0", "go": goVersion}}
+		from := RunOrigin{Versions: map[string]string{"raftscope": "v0.5.0", "go": goVersion}}
 		got := from.explainMissing(engine.ErrDiverged).Error()
 		if strings.Contains(got, "in raftscope 1.1.0 built with Go 1.26, and save it") != want {
 			t.Errorf("%s: got %q", goVersion, got)

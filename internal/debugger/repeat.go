@@ -19,12 +19,12 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 	if err != nil {
 		return nil, fmt.Errorf("with: %w", err)
 	}
-	from, old, number := d.current, d.current.named(), d.nextNumber()
+	from, old, number := d.current, d.current.comparedRun(), d.nextNumber()
 	typed, staysOpen := slices.Clone(from.typed), !from.empty()
 	if !staysOpen { // it gives its number to the new one
 		old.Name = from.parent.name()
 	}
-	return func(ctx context.Context) Commit {
+	return func(ctx context.Context) TaskCommit {
 		b, err := d.pool.repeat(ctx, old.View, options, number, typed...)
 		if err != nil {
 			return Failed(plainError(fmt.Errorf("cannot re-execute the run: %w", err)))
@@ -32,13 +32,13 @@ func (d *Debugger) With(changes string, compared *Comparison) (Task, error) {
 		if len(b.misfits) > 0 && staysOpen {
 			b.misfits[0].Of, b.misfits[0].Fair = from.number, d.pool.fairOptions(ctx, old.View, options, typed)
 		}
-		return d.enter(b.process, "", func() *Branch {
+		return d.enterBranch(b.process, "", func() *Branch {
 			b.parent = from                            // they have no event in common
 			b.notes = from.notes.Until(notes.Moment{}) // but both have the moment before the first one
 			for _, inherited := range from.misfits {
 				b.misfits = append(b.misfits, save.Misfit{Text: inherited.Text})
 			}
-			*compared = Comparison{Old: old, New: b.named(), Unfair: unfair(from, b)}
+			*compared = Comparison{Old: old, New: b.comparedRun(), Unfair: whyUnfair(from, b)}
 			return b
 		})
 	}, nil
@@ -86,7 +86,7 @@ func (p *Pool) repeat(ctx context.Context, run replay.View, with grammar.Cluster
 		return nil, err
 	}
 	if v.Ended != nil {
-		c.(*cluster).report(v.Ended)
+		c.(*liveCluster).report(v.Ended)
 	}
 	b := newBranch(number, s.Timeline(), c)
 	b.refusals, b.typed = v.Refused, v.Typed

@@ -20,7 +20,7 @@ func TestRepeatIsRecordedAndRestored(t *testing.T) {
 		t.Skip("under the race detector runs are not equal")
 	}
 	dir := t.TempDir()
-	run, p := eventful(t), NewPool(Options{Seed: 7, Record: Target{Path: filepath.Join(dir, "run.rsc")}})
+	run, p := eventful(t), NewPool(PoolOptions{Seed: 7, Record: RecordTarget{Path: filepath.Join(dir, "run.rsc")}})
 	defer p.Close()
 	r, err := p.repeat(t.Context(), run, grammar.Recorded("cluster seed=8 nodes=4").(grammar.Cluster), 2)
 	if err != nil {
@@ -46,7 +46,7 @@ func TestRepeatIsRecordedAndRestored(t *testing.T) {
 }
 
 func TestRepeatNeedsPermission(t *testing.T) {
-	p := NewPool(Options{Refuse: func(replay.View) error { return context.Canceled }})
+	p := NewPool(PoolOptions{Refuse: func(replay.View) error { return context.Canceled }})
 	defer p.Close()
 	if _, err := p.repeat(t.Context(), eventful(t), grammar.DefaultCluster(), 2); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)

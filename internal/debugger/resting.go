@@ -11,13 +11,13 @@ import (
 
 // The recording of a branch outlasts its cluster. The next cluster appends to it, or else the pool closes it.
 
-// rest ends the cluster of a branch that becomes unstarted, if it has one. It returns the process that takes its place.
-func (p *Pool) rest(b *Branch) *unstarted {
-	d := &unstarted{
+// suspend ends the cluster of a branch that becomes unstarted, if it has one. It returns the process that takes its place.
+func (p *Pool) suspend(b *Branch) *unstartedProcess {
+	d := &unstartedProcess{
 		pool: p, number: b.number, stored: b.report, record: recordingOf(b.process), hasRun: !b.OnlyRead(),
 		diskRun: b.diskRun, end: runEnd{at: b.run.View().Now()},
 	}
-	if old, ok := b.process.(*unstarted); ok && !d.hasRun {
+	if old, ok := b.process.(*unstartedProcess); ok && !d.hasRun {
 		d.origin = old.origin
 	}
 	if w := p.resuming.Load(); w.isOf(b.process) {
@@ -42,11 +42,11 @@ func (p *Pool) rest(b *Branch) *unstarted {
 
 // restingIndex returns the position of a process in Pool.resting, or -1. The caller must hold the lock.
 func (p *Pool) restingIndex(of Process) int {
-	return slices.IndexFunc(p.resting, func(d *unstarted) bool { return Process(d) == of })
+	return slices.IndexFunc(p.resting, func(d *unstartedProcess) bool { return Process(d) == of })
 }
 
 // stopResting is stop for a process without a cluster.
-func (p *Pool) stopResting(d *unstarted, work save.Investigation) {
+func (p *Pool) stopResting(d *unstartedProcess, work save.Investigation) {
 	p.stopping.Go(crash.Guard(func() {
 		end := d.end
 		needsIndex := d.record.branch == 0 // the readers of the other files build their own
@@ -64,11 +64,11 @@ func (p *Pool) stopResting(d *unstarted, work save.Investigation) {
 }
 
 // recordingOf returns the recording of a process, or nil.
-func recordingOf(p Process) *recording {
+func recordingOf(p Process) *branchRecorder {
 	switch p := p.(type) {
-	case *cluster:
+	case *liveCluster:
 		return p.record
-	case *unstarted:
+	case *unstartedProcess:
 		return p.record
 	}
 	return nil

@@ -30,12 +30,12 @@ type Restoration struct {
 
 // otherBranch is a branch besides the recorded one.
 type otherBranch struct {
-	unread  bool           // it has nothing but its process: see unread.go
-	events  *engine.Stored // nil if the file has none that are intact
-	lost    uint64         // how many of its events are not among these
-	journal *Journal       // nil unless the branch needs its commands, and they are intact
-	process Process        // nil: it is a recording
-	why     error          // it is missing; only counts if it has no run
+	unread  bool              // it has nothing but its process: see unread.go
+	events  *engine.StoredRun // nil if the file has none that are intact
+	lost    uint64            // how many of its events are not among these
+	journal *Journal          // nil unless the branch needs its commands, and they are intact
+	process Process           // nil: it is a recording
+	why     error             // it is missing; only counts if it has no run
 }
 
 // errNotRun means that a file only has the commands of a branch, and that nobody has run them.
@@ -150,7 +150,7 @@ func (r *Restoration) Continue(ctx context.Context, pool *Pool) {
 			r.runJournal(ctx, pool, &r.Branches[i])
 		case b.Cluster == nil:
 		case other.unread, other.lost == 0 && other.events != nil && other.events.CanContinue():
-			other.process = newUnstarted(pool, other.events, b, Origin(r.file.Header))
+			other.process = newUnstartedProcess(pool, other.events, b, RunOrigin(r.file.Header))
 		}
 	}
 }
@@ -160,7 +160,7 @@ func (r *Restoration) runJournal(ctx context.Context, pool *Pool, b *save.Branch
 	other := r.others[b.Number]
 	run, p, err := pool.Restore(ctx, other.journal, b.Number)
 	if err != nil {
-		other.why = Origin(r.file.Header).explainMissing(err)
+		other.why = RunOrigin(r.file.Header).explainMissing(err)
 		return
 	}
 
@@ -172,12 +172,12 @@ func (r *Restoration) runJournal(ctx context.Context, pool *Pool, b *save.Branch
 		return
 	}
 
-	c := p.(*cluster)
+	c := p.(*liveCluster)
 	c.end() // a file can have many such branches
 	pool.Drop(c)
 	if !b.Recording {
 		b.Cluster = &save.Cluster{}
-		other.process = &unstarted{
+		other.process = &unstartedProcess{
 			pool: pool, events: c.session.Stored(), number: b.Number, stored: c.State(), hasRun: true, record: pool.recording(b.Number),
 		}
 	}

@@ -11,15 +11,15 @@ import (
 	"raftscope/replay/save"
 )
 
-// restoring is the part of a saved investigation that depends on the events.
-type restoring struct {
+// pendingRestore is the part of a saved investigation that depends on the events.
+type pendingRestore struct {
 	save.Investigation      // without its runs; zero if the file had none
 	returns            bool // see Config.Return
 }
 
 // restoreBranches builds the saved branches around the first one, which is the recorded one.
 func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
-	d.restoring = &restoring{withoutRuns(saved.Investigation), returns && len(saved.Branches) > 0}
+	d.pendingRestore = &pendingRestore{withoutRuns(saved.Investigation), returns && len(saved.Branches) > 0}
 	main := d.branches[0]
 	main.number = cmp.Or(saved.Recorded, main.number)
 	for _, s := range saved.Branches {
@@ -29,11 +29,11 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 		case s.Number == saved.Recorded:
 		case other.unread:
 			b = d.add(newBranch(s.Number, nil, other.process))
-			b.unread = &unread{s, returns}
+			b.unread = &unreadBranch{s, returns}
 			b.report.At = s.End.At
 			b.unseen.to = b.Events()
 		case !s.HasRun():
-			d.missing = append(d.missing, missing{s.WithoutEvents(), other.why})
+			d.missing = append(d.missing, missingBranch{s.WithoutEvents(), other.why})
 			continue
 		default:
 			b = d.add(newBranch(s.Number, s.Run.Timeline(), other.process))
@@ -45,7 +45,7 @@ func (d *Debugger) restoreBranches(saved Restoration, returns bool) {
 			b.forkFrom(parent, s.Fork)
 			b.undone = s.Undone && parent.mayActAfter(b.shared)
 		}
-		if _, isUnstarted := other.process.(*unstarted); isUnstarted {
+		if _, isUnstarted := other.process.(*unstartedProcess); isUnstarted {
 			b.unreported = s.Cluster.Unreported
 		}
 		b.notes, b.typed, b.misfits = s.Notes, s.Typed, s.Misfits
@@ -97,7 +97,7 @@ func storedAs(s save.Branch, parentIsMissing bool) (kept save.Branch) {
 // Restore restores the breakpoints, marks and moments. It waits for the events of a recording, so call it whenever more are read.
 // done is true for the one call that does it. The error names breakpoints that are missing.
 func (d *Debugger) Restore() (done bool, err error) {
-	saved := d.restoring
+	saved := d.pendingRestore
 	if saved == nil {
 		return false, nil
 	}
@@ -105,7 +105,7 @@ func (d *Debugger) Restore() (done bool, err error) {
 	if len(saved.Branches) > 0 && d.reading && !caughtUp {
 		return false, nil
 	}
-	d.restoring = nil
+	d.pendingRestore = nil
 	lists := [][]breaks.State{saved.Main().Breaks}
 	if !listsAllBreakpoints(saved.Investigation) {
 		lists = append(lists, d.current.report.Breaks)

@@ -25,9 +25,9 @@ import (
 //
 // If the commands give other events, the branch becomes a recording.
 
-// resuming is an unstarted process that starts its cluster in the background. A pool has at most one.
-type resuming struct {
-	of     *unstarted
+// backgroundResume is an unstarted process that starts its cluster in the background. A pool has at most one.
+type backgroundResume struct {
+	of     *unstartedProcess
 	meter  progress.Meter
 	cancel context.CancelFunc
 
@@ -43,7 +43,7 @@ type resuming struct {
 //   - The file is damaged, or the cache has no room for a private copy. Without that copy, overwriting the file would lose branches.
 //   - The file has no usable index, windows of another size, or other kinds of machines than this build.
 func (r *Restoration) Unstarted(pool *Pool, j *engine.Journal) Process {
-	setsBreakpoints := slices.ContainsFunc(j.Lines, func(l engine.Line) bool { return grammar.AboutBreakpoints(l.Command) })
+	setsBreakpoints := slices.ContainsFunc(j.Lines, func(l engine.JournalLine) bool { return grammar.AboutBreakpoints(l.Command) })
 	lacksBreakpoints := setsBreakpoints && !listsAllBreakpoints(r.Investigation)
 	if r.file == nil || window.AreFew(r.file.Last()) || lacksBreakpoints || pool.opt.Record.Path != "" {
 		return nil
@@ -59,8 +59,8 @@ func (r *Restoration) Unstarted(pool *Pool, j *engine.Journal) Process {
 		return nil
 	}
 
-	pool.opt.Origin = Origin(r.file.Header) // nothing has shown yet that this build repeats the run
-	return &unstarted{pool: pool, events: events, number: r.Recorded, origin: pool.opt.Origin, stored: Report{At: end.Now()}, eager: true}
+	pool.opt.Origin = RunOrigin(r.file.Header) // nothing has shown yet that this build repeats the run
+	return &unstartedProcess{pool: pool, events: events, number: r.Recorded, origin: pool.opt.Origin, stored: ClusterReport{At: end.Now()}, eager: true}
 }
 
 // HasReport reports whether Report has the rules and breakpoints of the branch's cluster. Those in a file do not count for the
@@ -69,7 +69,7 @@ func (b *Branch) HasReport() bool { return !b.IsRecording() && !b.unreported }
 
 // awaitsResuming reports whether it has the process from [Restoration.Unstarted], and no report from that.
 func (b *Branch) awaitsResuming() bool {
-	p, isUnstarted := b.process.(*unstarted)
+	p, isUnstarted := b.process.(*unstartedProcess)
 	return isUnstarted && p.eager && b.unreported
 }
 
@@ -90,15 +90,15 @@ func (d *Debugger) ResumeCluster() Task {
 	}
 
 	b := d.branches[i]
-	w := d.pool.startResuming(b.process.(*unstarted))
-	return func(ctx context.Context) Commit {
+	w := d.pool.startResuming(b.process.(*unstartedProcess))
+	return func(ctx context.Context) TaskCommit {
 		err := w.await(ctx)
 		return func(bool) (string, error) { return d.resumed(b, w.of.origin, err) }
 	}
 }
 
 // resumed is the commit of ResumeCluster.
-func (d *Debugger) resumed(b *Branch, from Origin, err error) (said string, _ error) {
+func (d *Debugger) resumed(b *Branch, from RunOrigin, err error) (said string, _ error) {
 	if errors.Is(err, context.Canceled) || !slices.Contains(d.branches, b) {
 		return "", nil
 	}
@@ -134,9 +134,9 @@ func (d *Debugger) Resuming() (percent int, ok bool) {
 	return w.percent(), true
 }
 
-func (p *Pool) startResuming(d *unstarted) *resuming {
+func (p *Pool) startResuming(d *unstartedProcess) *backgroundResume {
 	ctx, cancel := context.WithCancel(context.Background())
-	w := &resuming{of: d, cancel: cancel, done: make(chan struct{})}
+	w := &backgroundResume{of: d, cancel: cancel, done: make(chan struct{})}
 	p.resuming.Store(w)
 
 	go crash.Guard(func() {
@@ -154,7 +154,7 @@ func (p *Pool) startResuming(d *unstarted) *resuming {
 }
 
 // putBehind keeps a cluster that has resumed by itself from counting as the one that the user has used last. c may be nil.
-func (p *Pool) putBehind(c *cluster) {
+func (p *Pool) putBehind(c *liveCluster) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if n := len(p.all); n > 1 && p.all[n-1] == c {
@@ -193,9 +193,9 @@ func (p *Pool) awaitCheckpoints(ctx context.Context, at sm.Time) {
 }
 
 // isOf reports whether w resumes a process. w may be nil.
-func (w *resuming) isOf(p Process) bool { return w != nil && Process(w.of) == p }
+func (w *backgroundResume) isOf(p Process) bool { return w != nil && Process(w.of) == p }
 
-func (w *resuming) isOver() bool {
+func (w *backgroundResume) isOver() bool {
 	select {
 	case <-w.done:
 		return true
@@ -204,13 +204,13 @@ func (w *resuming) isOver() bool {
 	}
 }
 
-func (w *resuming) percent() int {
+func (w *backgroundResume) percent() int {
 	stage, _ := w.meter.Read()
 	return stage.Percent
 }
 
 // await returns the result of the resuming, or the error of ctx. It passes the progress on.
-func (w *resuming) await(ctx context.Context) error {
+func (w *backgroundResume) await(ctx context.Context) error {
 	defer progress.Show(ctx, "re-executing the branch", func() float64 { return float64(w.percent()) / 100 })()
 	select {
 	case <-w.done:

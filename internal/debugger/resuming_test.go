@@ -31,8 +31,8 @@ func TestCommandsWhileTheClusterResumes(t *testing.T) {
 	}
 	resuming := u.d.ResumeCluster()
 
-	var result Result
-	task, err := u.d.Command(Request{Command: grammar.Step{N: 1}}, &result)
+	var result CommandResult
+	task, err := u.d.Command(CommandRequest{Command: grammar.Step{N: 1}}, &result)
 	u.must(err)
 	interrupted, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -12,28 +12,28 @@ import (
 )
 
 // Nothing remembers that work is saved, because a file can be replaced, cut or damaged at any time. The debugger only remembers
-// where to look, and a Check reads these files. It decodes them unless their bytes have a receipt.
+// where to look, and a SaveCheck reads these files. It decodes them unless their bytes have a receipt.
 
-// Check finds out what files have of an investigation. It can run on any goroutine.
-type Check struct {
+// SaveCheck finds out what files have of an investigation. It can run on any goroutine.
+type SaveCheck struct {
 	saver    *Saver // nil: nothing can be saved
 	work     save.Investigation
-	branches []checked
+	branches []checkedBranch
 	given    notes.List
 }
 
-// checked is a branch at the start of a Check.
-type checked struct {
+// checkedBranch is a branch at the start of a SaveCheck.
+type checkedBranch struct {
 	branch         *Branch // only for its identity, because its fields can change meanwhile
 	stored         save.Branch
 	savedScenarios []savedScenario
-	recorded       bool       // according to its last report
-	record         *recording // may be nil
+	recorded       bool            // according to its last report
+	record         *branchRecorder // may be nil
 	recordedIn     string
 }
 
-// Saved is the result of a Check. Its methods are for the goroutine that owns the Debugger.
-type Saved struct {
+// SaveStatus is the result of a SaveCheck. Its methods are for the goroutine that owns the Debugger.
+type SaveStatus struct {
 	events   map[*Branch]int
 	opened   map[*Branch]bool // it comes from an unchanged file, also the events that are read after the check
 	recorded map[*Branch]bool // its events and notes are going into an intact recording
@@ -43,14 +43,14 @@ type Saved struct {
 }
 
 // CheckFiles returns the check for the investigation as it is now.
-func (d *Debugger) CheckFiles() Check {
-	c := Check{saver: d.saver, work: d.Snapshot(), given: d.givenNotes}
+func (d *Debugger) CheckFiles() SaveCheck {
+	c := SaveCheck{saver: d.saver, work: d.Snapshot(), given: d.givenNotes}
 	if d.saver != nil {
 		d.saver.work.take(c.work)
 	}
 
 	for _, b := range d.branches {
-		c.branches = append(c.branches, checked{
+		c.branches = append(c.branches, checkedBranch{
 			branch: b, stored: c.work.Branch(b.number), savedScenarios: b.savedScenarios,
 			recorded: b.report.Recorded(), record: recordingOf(b.process), recordedIn: b.report.Recording,
 		})
@@ -62,7 +62,7 @@ func (d *Debugger) CheckFiles() Check {
 const quickBytes = 2 << 20
 
 // IsQuick reports whether the check is too short to need the background.
-func (c Check) IsQuick() bool {
+func (c SaveCheck) IsQuick() bool {
 	if c.saver == nil {
 		return true
 	}
@@ -86,7 +86,7 @@ func (c Check) IsQuick() bool {
 
 // wanted returns the branches whose events must be looked for. A recording is in the files that it was read from, unless these
 // have changed.
-func (c Check) wanted() (all []save.Branch) {
+func (c SaveCheck) wanted() (all []save.Branch) {
 	isUnchanged := !c.saver.openedHasReceipt && c.saver.openedIsUnchanged() // a receipt is the better proof
 	for _, b := range c.branches {
 		if !b.stored.Recording || !isUnchanged {
@@ -97,8 +97,8 @@ func (c Check) wanted() (all []save.Branch) {
 }
 
 // Run reads the files. If ctx ends, what it has not found counts as unsaved.
-func (c Check) Run(ctx context.Context) Saved {
-	s := Saved{events: map[*Branch]int{}, opened: map[*Branch]bool{}, recorded: map[*Branch]bool{}, unmarked: map[*Branch]bool{}, notes: c.given}
+func (c SaveCheck) Run(ctx context.Context) SaveStatus {
+	s := SaveStatus{events: map[*Branch]int{}, opened: map[*Branch]bool{}, recorded: map[*Branch]bool{}, unmarked: map[*Branch]bool{}, notes: c.given}
 	if c.saver == nil {
 		s.notes = c.work.Notes()
 		for _, b := range c.branches {
@@ -129,7 +129,7 @@ func (c Check) Run(ctx context.Context) Saved {
 }
 
 // eventsUpTo counts the events of a branch up to a number.
-func (b checked) eventsUpTo(last uint64) int {
+func (b checkedBranch) eventsUpTo(last uint64) int {
 	if !b.stored.HasRun() { // an unread one lacks none
 		return int(last)
 	}
@@ -153,7 +153,7 @@ func sumOf(path string) (sum [sha256.Size]byte) {
 }
 
 // inSavedScenarios returns how many events of a branch its scenarios still have, and whether they have all marks that they had.
-func (b checked) inSavedScenarios() (events int, hasMarks bool) {
+func (b checkedBranch) inSavedScenarios() (events int, hasMarks bool) {
 	var marks, marksOnce int
 	for _, s := range b.savedScenarios {
 		marksOnce = max(marksOnce, s.marks)
@@ -165,16 +165,16 @@ func (b checked) inSavedScenarios() (events int, hasMarks bool) {
 	return events, marks == marksOnce
 }
 
-// found is what the files of a cockpit have.
-type found struct {
+// savedContents lists the events and notes that the cockpit's files contain.
+type savedContents struct {
 	last   map[int]uint64 // by the number of a wanted branch: see save.File.Has
 	notes  notes.List
 	newest notes.List // those of the file that was opened or saved last
 }
 
 // search looks for branches and notes in the opened file, the saved ones and some more. It skips what it cannot read.
-func (s *Saver) search(ctx context.Context, wanted []save.Branch, more ...string) found {
-	all := found{last: map[int]uint64{}}
+func (s *Saver) search(ctx context.Context, wanted []save.Branch, more ...string) savedContents {
+	all := savedContents{last: map[int]uint64{}}
 	for _, b := range wanted {
 		all.last[b.Number] = 0
 	}
@@ -241,7 +241,7 @@ func (s *Saver) unsaved(work save.Investigation, more ...string) save.Inventory 
 func isOwnWork(b save.Branch) bool { return b.HasEvents() && !b.Recording && !b.Empty() }
 
 // Events returns how many of a branch's first events need no saving.
-func (s Saved) Events(b *Branch) int {
+func (s SaveStatus) Events(b *Branch) int {
 	if s.opened[b] {
 		return b.Events()
 	}
@@ -254,29 +254,29 @@ func (s Saved) Events(b *Branch) int {
 }
 
 // Recorded reports whether all that happens in a branch goes into a file, or cannot be saved anyway.
-func (s Saved) Recorded(b *Branch) bool { return s.recorded[b] }
+func (s SaveStatus) Recorded(b *Branch) bool { return s.recorded[b] }
 
 // LacksEvents reports whether a branch has events of its own that are in no file.
-func (s Saved) LacksEvents(b *Branch) bool {
+func (s SaveStatus) LacksEvents(b *Branch) bool {
 	return !s.recorded[b] && !s.opened[b] && !b.empty() && b.Events() > s.Events(b)
 }
 
 // LacksActions is LacksEvents, but letting time pass does not count.
-func (s Saved) LacksActions(b *Branch) bool {
+func (s SaveStatus) LacksActions(b *Branch) bool {
 	if b.Unread() {
 		return s.LacksEvents(b)
 	}
-	return slices.ContainsFunc(b.commands(s.Events(b), b.run.Events()), func(c window.Command) bool {
+	return slices.ContainsFunc(b.commands(s.Events(b), b.run.Events()), func(c window.CommandEvent) bool {
 		_, acts := b.action(c)
 		return acts
 	})
 }
 
 // LacksMarks reports whether a branch has marks that are in no scenario.
-func (s Saved) LacksMarks(b *Branch) bool { return b.newMarks > 0 || s.unmarked[b] }
+func (s SaveStatus) LacksMarks(b *Branch) bool { return b.newMarks > 0 || s.unmarked[b] }
 
 // LacksNotes reports whether one of some notes is in no file.
-func (s Saved) LacksNotes(some notes.List) bool { return len(some.Without(s.notes...)) > 0 }
+func (s SaveStatus) LacksNotes(some notes.List) bool { return len(some.Without(s.notes...)) > 0 }
 
 // HasRemovedNotes reports whether the user has deleted or edited a note of the newest file.
-func (s Saved) HasRemovedNotes() bool { return s.outdated }
+func (s SaveStatus) HasRemovedNotes() bool { return s.outdated }

@@ -9,7 +9,7 @@ type savedRecording struct {
 }
 
 // rememberRecordings tells the branches about their new files. A file is the recording of only one branch.
-func (d *Debugger) rememberRecordings(all []saving) {
+func (d *Debugger) rememberRecordings(all []branchSave) {
 	for _, s := range all {
 		if s.savedScenario {
 			continue

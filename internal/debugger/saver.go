@@ -22,9 +22,9 @@ import (
 // Saver writes the recordings that the user asks for in the cockpit. That of a Pool also lists scenarios and shared lines.
 type Saver struct {
 	Header  recorder.Header
-	Opened  Opened
+	Opened  OpenedFile
 	payload recorder.Payload
-	work    work
+	work    sharedWork
 
 	autosaver *Autosaver // may be nil
 	securing  sync.Once  // see secureOpened
@@ -39,12 +39,12 @@ type Saver struct {
 	stored    []int64            // the serials of the recordings that are read from the opened file
 	annotated save.Investigation // its branches, with the notes that it was opened or last saved with
 
-	receipts         receipts
+	receipts         receiptCache
 	openedHasReceipt bool // it never changes once the debugger is open
 }
 
-// Opened is the recording that a cockpit shows or continues. It is zero if there is none.
-type Opened struct {
+// OpenedFile is the recording that a cockpit shows or continues. It is zero if there is none.
+type OpenedFile struct {
 	File   *save.File // nil for traces and the recordings of servers
 	Follow bool       // another process may append to it
 
@@ -218,7 +218,7 @@ func (s *Saver) replace(ctx context.Context, path string, opt replace.Options, w
 	aside, err := replace.File(ctx, path, opt, write)
 	if aside.Path != "" {
 		s.work.savedTo(aside.Path)
-		s.remark(human.Capital(aside.String()))
+		s.noteOverwritten(human.Capital(aside.String()))
 	}
 	return err
 }
@@ -230,8 +230,8 @@ type knownFile struct {
 	opened bool
 }
 
-// own notes that a file was saved. As long as nobody else changes it, saving the same branches there again needs no force.
-func (s *Saver) own(path string, only int) {
+// noteSaved notes that a file was saved. As long as nobody else changes it, saving the same branches there again needs no force.
+func (s *Saver) noteSaved(path string, only int) {
 	if info, err := os.Stat(path); err == nil {
 		s.known = append(s.known, knownFile{FileInfo: info, only: only})
 	}
@@ -319,8 +319,8 @@ func (s *Saver) payloadWarning(what string) string {
 	return what + " has keys and values, despite --payload.\n"
 }
 
-// remark says what became of an overwritten file, both in the cockpit and after it.
-func (s *Saver) remark(text string) {
+// noteOverwritten says what became of an overwritten file, both in the cockpit and after it.
+func (s *Saver) noteOverwritten(text string) {
 	s.remarks = append(s.remarks, text)
 	s.saved(text + ".")
 }

@@ -65,7 +65,7 @@ func (d *Debugger) Save(c SaveRequest) (Task, error) {
 		}
 	}
 	noted := d.Notes().Own()
-	return func(ctx context.Context) Commit {
+	return func(ctx context.Context) TaskCommit {
 		var err error
 		for i := 0; i < len(all); i++ {
 			if err = d.write(ctx, &all[i], c); err != nil {
@@ -102,11 +102,11 @@ func (d *Debugger) recordsInto(path string) bool {
 }
 
 // filesFor returns the files that a request writes.
-func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
+func (d *Debugger) filesFor(c SaveRequest) (all []branchSave) {
 	work := d.Snapshot()
 	d.saver.work.take(work)
 	for _, b := range d.branches {
-		s := saving{branch: b, work: work, path: c.File, savedScenario: c.IsScenario()}
+		s := branchSave{branch: b, work: work, path: c.File, savedScenario: c.IsScenario()}
 		if s.savedScenario && (c.All || b == d.current) {
 			s.source = ScenarioSource{marks: slices.Clone(b.marks), opened: d.scenario.file, slides: d.slidesOn(b), earlier: b.savedScenarios}
 		}
@@ -129,7 +129,7 @@ func (d *Debugger) filesFor(c SaveRequest) (all []saving) {
 }
 
 // write writes one file. It is a part of a task.
-func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err error) {
+func (d *Debugger) write(ctx context.Context, s *branchSave, c SaveRequest) (err error) {
 	work, err := s.withRun(ctx)
 	if err != nil {
 		return err
@@ -153,14 +153,14 @@ func (d *Debugger) write(ctx context.Context, s *saving, c SaveRequest) (err err
 		if err == nil && d.scenario.stored.Text != work.Scenario.Text {
 			d.saver.busy.Lock()
 			defer d.saver.busy.Unlock()
-			d.saver.remark("The file lacks the slides of " + d.scenario.stored.Name + ", which is too large")
+			d.saver.noteOverwritten("The file lacks the slides of " + d.scenario.stored.Name + ", which is too large")
 		}
 	}
 	if c.Force = true; errors.Is(err, fs.ErrExist) {
 		return Exists(s.path, c.String())
 	}
 	if err == nil {
-		d.saver.own(s.path, s.only)
+		d.saver.noteSaved(s.path, s.only)
 	}
 	return err
 }
@@ -178,8 +178,8 @@ func (d *Debugger) WithUnusedName(c SaveRequest) SaveRequest {
 	return c
 }
 
-// saving is a branch on its way into a file.
-type saving struct {
+// branchSave is a branch on its way into a file.
+type branchSave struct {
 	branch        *Branch
 	work          save.Investigation // its recorded branch is this one; later events are not in the file
 	path          string
@@ -188,13 +188,13 @@ type saving struct {
 	source        ScenarioSource // for the scenario
 	written       WrittenScenario
 
-	read   reader // nil unless the branch is unread
-	events int    // of the file
-	advice string // see howToOpen
+	read   branchReader // nil unless the branch is unread
+	events int          // of the file
+	advice string       // see howToOpen
 }
 
 // withRun returns the work with the run of its recorded branch. An unread one stays so, because all of them would not fit.
-func (s *saving) withRun(ctx context.Context) (save.Investigation, error) {
+func (s *branchSave) withRun(ctx context.Context) (save.Investigation, error) {
 	if s.read == nil {
 		return s.work, nil
 	}
@@ -210,8 +210,8 @@ func (s *saving) withRun(ctx context.Context) (save.Investigation, error) {
 	return work, nil
 }
 
-// rememberSavedScenarios tells the branches of their new scenarios. A Check cannot find a run in a scenario, but it sees any change.
-func rememberSavedScenarios(all []saving) {
+// rememberSavedScenarios tells the branches of their new scenarios. A SaveCheck cannot find a run in a scenario, but it sees any change.
+func rememberSavedScenarios(all []branchSave) {
 	for _, s := range all {
 		if !s.savedScenario {
 			continue
@@ -237,7 +237,7 @@ func howToOpen(work save.Investigation, redacted bool) string {
 }
 
 // savedText returns what to say about new files. It fails if marks are missing there.
-func savedText(all []saving, c SaveRequest) (text string, err error) {
+func savedText(all []branchSave, c SaveRequest) (text string, err error) {
 	var paths []string
 	var left []Mark
 	for _, s := range all {
@@ -264,7 +264,7 @@ func savedText(all []saving, c SaveRequest) (text string, err error) {
 }
 
 // leftOutNotes names the notes that are in none of the new scenarios, or returns "".
-func leftOutNotes(all []saving, noted notes.List) string {
+func leftOutNotes(all []branchSave, noted notes.List) string {
 	if len(all) == 0 || !all[0].savedScenario {
 		return ""
 	}

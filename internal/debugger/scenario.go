@@ -87,7 +87,7 @@ func (d *Debugger) slidesOn(b *Branch) notes.List {
 		return all
 	}
 
-	for _, other := range d.Those(func(other *Branch) bool { return other != b && !other.Unread() }) {
+	for _, other := range d.BranchesWhere(func(other *Branch) bool { return other != b && !other.Unread() }) {
 		for _, slide := range other.Slides().Until(b.lastMomentWith(other)) {
 			if !slices.ContainsFunc(all, func(n notes.Note) bool { return n.Slide == slide.Slide }) {
 				all = all.With(slide)
@@ -122,7 +122,7 @@ func (p *Pool) SavedScenario(ctx context.Context, s ScenarioSource, path string,
 	p.busy.Lock()
 	defer p.busy.Unlock()
 
-	var obstacle scenario.Obstacle
+	var obstacle scenario.AmendError
 	whyKeep := func(old string) string { return s.whyKeep(old, w) }
 	err = p.replace(ctx, path, replace.Options{Force: force, WhyKeep: whyKeep}, func(name string) error {
 		j, err := p.journal(s.Run)
@@ -150,7 +150,7 @@ func (p *Pool) SavedScenario(ctx context.Context, s ScenarioSource, path string,
 	}
 
 	if obstacle != "" {
-		p.remark(fmt.Sprintf("The new file lacks the rest of %s, because %s", filepath.Base(s.opened.Name), obstacle))
+		p.noteOverwritten(fmt.Sprintf("The new file lacks the rest of %s, because %s", filepath.Base(s.opened.Name), obstacle))
 	}
 	advice := "Saved. To run the scenario, type: raftscope run "
 	if w.slides > 0 {

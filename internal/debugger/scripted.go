@@ -11,25 +11,25 @@ import (
 // A scenario must give the same events as a run of its file, and a command that has stopped halfway cannot continue. So only the
 // scenario's own breakpoints stop its commands. The user's breakpoints stop the playback of what these commands have done.
 
-// Author says who has given a command.
-type Author int
+// CommandAuthor says who has given a command.
+type CommandAuthor int
 
 // The authors.
 const (
-	ByUser     Author = iota
-	ByReader          // the user, while a scenario has more to run
-	ByScenario        // a page of a scenario or a lesson
+	ByUser     CommandAuthor = iota
+	ByReader                 // the user, while a scenario has more to run
+	ByScenario               // a page of a scenario or a lesson
 )
 
-// scripted is a breakpoint that a scenario has set.
-type scripted struct {
+// scenarioBreakpoint is a breakpoint that a scenario has set.
+type scenarioBreakpoint struct {
 	command grammar.Break
 	n       int // its number in the list, which may no longer have it
 }
 
 // numberInScenario returns what the scenario calls breakpoint n, or 0 if that is the user's.
 func (k *Breakpoints) numberInScenario(n int) int {
-	return 1 + slices.IndexFunc(k.script, func(s scripted) bool { return s.n == n })
+	return 1 + slices.IndexFunc(k.script, func(s scenarioBreakpoint) bool { return s.n == n })
 }
 
 // byOwner returns the numbers of the user's breakpoints, and of the scenario's.
@@ -45,7 +45,7 @@ func (k *Breakpoints) byOwner() (users, scenarios []int) {
 }
 
 // mutedFor returns the numbers of the breakpoints that must not stop an author's commands.
-func (k *Breakpoints) mutedFor(by Author) []int {
+func (k *Breakpoints) mutedFor(by CommandAuthor) []int {
 	if by != ByScenario {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (k *Breakpoints) mutedFor(by Author) []int {
 }
 
 // seenBy returns the breakpoints that an author knows, with that author's numbers.
-func (k *Breakpoints) seenBy(by Author) []breaks.State {
+func (k *Breakpoints) seenBy(by CommandAuthor) []breaks.State {
 	all := k.States()
 	if by != ByScenario {
 		return all
@@ -67,7 +67,7 @@ func (k *Breakpoints) seenBy(by Author) []breaks.State {
 }
 
 // amendScripted is amend for a scenario, which numbers its breakpoints as if the user had none.
-func (k *Breakpoints) amendScripted(r Request, at replay.View) (said string, err error) {
+func (k *Breakpoints) amendScripted(r CommandRequest, at replay.View) (said string, err error) {
 	inList := func(n int) int {
 		if n > len(k.script) {
 			return n
@@ -101,9 +101,9 @@ func (k *Breakpoints) amendScripted(r Request, at replay.View) (said string, err
 // breakpoint replaces its older one.
 func (k *Breakpoints) claimNewest(c grammar.Break) {
 	all := k.List()
-	newest := scripted{c, all[len(all)-1].N}
+	newest := scenarioBreakpoint{c, all[len(all)-1].N}
 
-	i := slices.IndexFunc(k.script, func(s scripted) bool { return s.command.Pos == c.Pos && s.command.String() == c.String() })
+	i := slices.IndexFunc(k.script, func(s scenarioBreakpoint) bool { return s.command.Pos == c.Pos && s.command.String() == c.String() })
 	if i < 0 {
 		k.script = append(k.script, newest)
 		return
@@ -113,7 +113,7 @@ func (k *Breakpoints) claimNewest(c grammar.Break) {
 }
 
 // reclaim finds a scenario's breakpoints again, in a list that is rebuilt from the copies in a process.
-func (k *Breakpoints) reclaim(script []scripted) {
+func (k *Breakpoints) reclaim(script []scenarioBreakpoint) {
 	const gone = -1
 
 	all := k.List()
@@ -141,10 +141,10 @@ func (d *Debugger) SkipScripted() Seek {
 	}
 
 	c := d.Cursor()
-	return c.searchForward(pass, tail{checked: c.At.Events()})
+	return c.searchForward(pass, tailSearch{checked: c.At.Events()})
 }
 
-func (k *Breakpoints) usersPass() *pass {
+func (k *Breakpoints) usersPass() *breakpointPass {
 	_, scenarios := k.byOwner()
 	return k.passWithout(scenarios)
 }

@@ -91,7 +91,7 @@ func (b *Branch) storedCluster() *save.Cluster {
 // Keep makes the investigation outlast the program: see [Saver.Autosave]. Call it at the start, and after each change. It returns
 // at once.
 func (d *Debugger) Keep() {
-	if d.saver != nil && d.restoring == nil {
+	if d.saver != nil && d.pendingRestore == nil {
 		d.saver.work.take(d.Snapshot())
 		d.saver.work.setRecordings(d.recordings())
 	}

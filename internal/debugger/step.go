@@ -92,7 +92,7 @@ func (c Cursor) Finish() Seek {
 		fate := c.Part.View().Outcome(w.Machine).Fate
 		endsInLaterPart := fate == replay.FateUndecided || fate == replay.FateCommitted
 		if !c.hasEnd() && endsInLaterPart {
-			return c.beyond(1, nil, Cursor.Finish)
+			return c.seekBeyond(1, nil, Cursor.Finish)
 		}
 		events = c.pauseAhead(w.Machine, Ended(c.Part, w.Machine))
 	}
@@ -134,7 +134,7 @@ func (c Cursor) replay(cmd grammar.Command) Seek {
 		for ; cmd.N > 0; cmd.N-- {
 			to, ok := c.Part.NextVisible(here, 1)
 			if !ok && !c.hasEnd() {
-				return c.beyond(1, nil, func(c Cursor) Seek { return c.replay(cmd) })
+				return c.seekBeyond(1, nil, func(c Cursor) Seek { return c.replay(cmd) })
 			}
 			if !ok && c.canRun(cmd) {
 				return runAtPresent(cmd)

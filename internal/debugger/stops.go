@@ -10,7 +10,7 @@ import (
 // Step advances to the next stop. At the present, the cluster runs until there.
 func (c Cursor) Step() Seek {
 	if !c.Present {
-		return c.Hop(1)
+		return c.HopToStop(1)
 	}
 
 	step := grammar.Step{N: 1}
@@ -26,14 +26,14 @@ func (c Cursor) Step() Seek {
 // Followed returns the write on which the next step stays, or the zero view.
 func (c Cursor) Followed() replay.MachineView { return c.finder().Followed(c.At) }
 
-// Hop moves the cursor to the next stop, or with -1 to the previous one. The end of the run is the last stop. A breakpoint ends a
+// HopToStop moves the cursor to the next stop, or with -1 to the previous one. The end of the run is the last stop. A breakpoint ends a
 // hop that would skip its hit.
-func (c Cursor) Hop(dir int) Seek {
+func (c Cursor) HopToStop(dir int) Seek {
 	if dir > 0 && c.Moment.End { // even if a running cluster has added events that the views lack
 		return c.Edge(true)
 	}
 
-	var breaks *pass
+	var breaks *breakpointPass
 	if c.breakpoints != nil && c.breakpoints.Active() {
 		breaks = c.breakpoints.pass()
 	}
@@ -44,7 +44,7 @@ func (c Cursor) Hop(dir int) Seek {
 	return c.hopForward(breaks)
 }
 
-// IsNearEdge reports whether so little is left in a direction that Hop is cheap.
+// IsNearEdge reports whether so little is left in a direction that HopToStop is cheap.
 func (c Cursor) IsNearEdge(dir int) bool {
 	if dir > 0 {
 		return c.Moment.End || c.At.Events() >= c.Run.Events()
@@ -55,7 +55,7 @@ func (c Cursor) IsNearEdge(dir int) bool {
 }
 
 // hopForward and hopBack take nil if no breakpoint is enabled.
-func (c Cursor) hopForward(breaks *pass) Seek {
+func (c Cursor) hopForward(breaks *breakpointPass) Seek {
 	stop, ok := c.finder().Next(c.At)
 	if breaks == nil || !c.finder().Skims(c.At) {
 		return c.hopTo(stop, ok, breaks)
@@ -77,7 +77,7 @@ func (c Cursor) hopForward(breaks *pass) Seek {
 }
 
 // hopTo takes the result of looking for the next stop in the loaded part.
-func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *pass) Seek {
+func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *breakpointPass) Seek {
 	hasTimeLeft := c.Live || !c.Cluster && c.At.Now() < c.End.Now()
 	switch {
 	case ok && c.isEnd(stop):
@@ -85,7 +85,7 @@ func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *pass) Seek {
 	case ok:
 		return SeekTo(momentAt(stop.In(c.Part)))
 	case !c.hasEnd():
-		return c.beyond(1, nil, func(c Cursor) Seek { return c.hopForward(breaks) })
+		return c.seekBeyond(1, nil, func(c Cursor) Seek { return c.hopForward(breaks) })
 	case c.At.Events() < c.Part.Events() || hasTimeLeft && !c.Moment.End:
 		return c.Jump(c.Run.Events())
 	}
@@ -93,9 +93,9 @@ func (c Cursor) hopTo(stop stops.Stop, ok bool, breaks *pass) Seek {
 }
 
 // hopBack goes to the last stop before a moment.
-func (c Cursor) hopBack(from Moment, breaks *pass) Seek {
+func (c Cursor) hopBack(from Moment, breaks *breakpointPass) Seek {
 	v := from.In(c.Part)
-	border := min(window.Own(c.Part), from.Events)
+	border := min(window.ExactFrom(c.Part), from.Events)
 	stop, ok := c.finder().Previous(v)
 	if hit := c.lastHit(breaks, max(stop.To, border), v); hit != nil {
 		return breaks.seek(c.momentOf(hit), hit)
@@ -108,11 +108,11 @@ func (c Cursor) hopBack(from Moment, breaks *pass) Seek {
 		return c.Edge(false)
 	}
 	rest := Moment{Events: border, Later: v.Now()}
-	return c.via(LoadBeyond(c.whole(), border, -1), func(c Cursor) Seek { return c.hopBack(rest, breaks) })
+	return c.seekVia(LoadBeyond(c.whole(), border, -1), func(c Cursor) Seek { return c.hopBack(rest, breaks) })
 }
 
 // lastHit returns the last hit that steps skip between a position and the time of a view, or nil.
-func (c Cursor) lastHit(breaks *pass, from int, v replay.View) *Stop {
+func (c Cursor) lastHit(breaks *breakpointPass, from int, v replay.View) *Stop {
 	if breaks == nil || !c.finder().Skims(c.Part.At(from)) {
 		return nil
 	}

@@ -6,9 +6,9 @@ import (
 	"raftscope/replay/window"
 )
 
-// tail is the search through the new events of a followed recording, while the user is at its end. A hit only stops the cursor:
+// tailSearch is the search through the new events of a followed recording, while the user is at its end. A hit only stops the cursor:
 // the process that records keeps running.
-type tail struct {
+type tailSearch struct {
 	checked int       // how many events
 	until   cond.Cond // also stops it; may be nil
 	awaited bool      // a command waits for the stop
@@ -20,7 +20,7 @@ type tail struct {
 const tailEventsMax = 1 << 15
 
 // waitAt ends the pass at the end of a followed recording, where the search continues.
-func (p *pass) waitAt(rest tail) Seek {
+func (p *breakpointPass) waitAt(rest tailSearch) Seek {
 	t := p.seek(Moment{End: true}, nil)
 	t.tail = &rest
 	return t
@@ -32,7 +32,7 @@ func (d *Debugger) moveTail(t Seek) {
 	case t.tail != nil:
 		d.tail = *t.tail
 	case !t.To.End || !d.current.moment.End:
-		d.tail = tail{checked: d.current.run.Events()}
+		d.tail = tailSearch{checked: d.current.run.Events()}
 	}
 }
 
@@ -50,7 +50,7 @@ func (d *Debugger) CheckTail() (t Seek, ok bool) {
 	b.followRun()
 	end, rest := b.run.View(), d.tail
 	if rest.until == nil && !d.breakpoints.Active() {
-		d.tail = tail{checked: end.Events()}
+		d.tail = tailSearch{checked: end.Events()}
 		return Seek{}, false
 	}
 
@@ -58,12 +58,12 @@ func (d *Debugger) CheckTail() (t Seek, ok bool) {
 	c.Part = b.run
 	c.End = end
 	switch {
-	case rest.checked < window.Own(b.run):
-		return c.via(LoadBeyond(c.whole(), rest.checked, 1), func(c Cursor) Seek { return c.searchForward(pass, rest) }), true
+	case rest.checked < window.ExactFrom(b.run):
+		return c.seekVia(LoadBeyond(c.whole(), rest.checked, 1), func(c Cursor) Seek { return c.searchForward(pass, rest) }), true
 	case end.Events()-rest.checked > tailEventsMax:
 		return c.searchForward(pass, rest), true
 	case !d.reading && rest.awaited:
-		d.tail = tail{checked: end.Events()}
+		d.tail = tailSearch{checked: end.Events()}
 		return c.searchForward(pass, rest), true
 	}
 
@@ -86,5 +86,5 @@ func (c Cursor) Stay() Seek { return SeekTo(momentAt(c.At)) }
 
 // Resume is the opposite of Stay. Unlike a jump to the end, it misses no hit.
 func (c Cursor) Resume() Seek {
-	return Seek{Moves: true, To: Moment{End: true}, tail: &tail{checked: c.At.Events()}}
+	return Seek{Moves: true, To: Moment{End: true}, tail: &tailSearch{checked: c.At.Events()}}
 }

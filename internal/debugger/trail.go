@@ -5,9 +5,9 @@ import (
 	"raftscope/replay"
 )
 
-// Trail keeps an undo quick where there are no checkpoints: see [engine.Standby]. Call it after each change, and from time to time
+// UpdateStandby keeps an undo quick where there are no checkpoints: see [engine.Standby]. Call it after each change, and from time to time
 // while a command runs. It returns at once, and runs nothing for a user who only looks at what a file has.
-func (d *Debugger) Trail() {
+func (d *Debugger) UpdateStandby() {
 	b := d.current
 	if d.pool == nil || !d.pool.standby.Needed() || b.OnlyRead() || !b.Live() {
 		return

@@ -70,7 +70,7 @@ type traveler struct {
 
 func newTraveler(b *testing.B, checkpoints bool) *traveler {
 	u := &traveler{b: b}
-	pool := NewPool(Options{Seed: 7})
+	pool := NewPool(PoolOptions{Seed: 7})
 	b.Cleanup(func() { u.must(pool.Close()) })
 
 	opt := pool.SessionOptions()
@@ -111,8 +111,8 @@ func (u *traveler) truncate() { u.enter("truncate entries=1 wait=off") }
 
 func (u *traveler) enter(line string) {
 	for _, c := range u.parse(line) {
-		var result Result
-		task, err := u.d.Command(Request{Command: c}, &result)
+		var result CommandResult
+		task, err := u.d.Command(CommandRequest{Command: c}, &result)
 		u.must(err)
 		u.await(task, u.frame)
 		u.must(result.Err)
@@ -127,7 +127,7 @@ func (u *traveler) undo() {
 
 // await runs a task in the background, and calls frame meanwhile.
 func (u *traveler) await(task Task, frame func()) {
-	done := make(chan Commit)
+	done := make(chan TaskCommit)
 	go func() { done <- task(u.b.Context()) }()
 
 	for frames := time.Tick(40 * time.Millisecond); ; {
@@ -145,7 +145,7 @@ func (u *traveler) await(task Task, frame func()) {
 
 func (u *traveler) frame() {
 	u.d.Window().Look()
-	u.d.Trail()
+	u.d.UpdateStandby()
 	u.d.Keep()
 }
 

@@ -17,11 +17,11 @@ func (c Cursor) FinishTruncation(in truncation.Injection) Seek {
 	isOver := func(v replay.View) bool { return in.IsFinished(c.At, facts.AfterInstant(c.Last, v.Events()-1)) }
 	switch {
 	case !c.Present && isOver(c.Last):
-		end := facts.First(c.Last, c.At.Events(), isOver)
+		end := facts.FirstView(c.Last, c.At.Events(), isOver)
 		hasEnded := func(v replay.View) bool { return in.IsFinished(c.At, v) }
 		return c.Jump(c.beforeActions(narrate.EndOfStep(c.Part, end.Events()-1), hasEnded))
 	case !c.hasEnd():
-		return c.beyond(1, nil, func(c Cursor) Seek { return c.FinishTruncation(in) })
+		return c.seekBeyond(1, nil, func(c Cursor) Seek { return c.FinishTruncation(in) })
 	}
 
 	script := in.Finish(c.End)

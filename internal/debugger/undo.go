@@ -30,7 +30,7 @@ func (d *Debugger) Undo(n int) (Task, error) {
 		return nil, err
 	}
 	doubtful := slices.ContainsFunc(actions, seen.mayBeRefused) && d.CanFork(at) == nil
-	return func(ctx context.Context) Commit {
+	return func(ctx context.Context) TaskCommit {
 		if doubtful { // a refused command is no action, and only running it again tells
 			refused, err := d.pool.Refused(ctx, at)
 			if err == nil {
@@ -58,7 +58,7 @@ func (d *Debugger) HasNothingToUndo() bool {
 	b, at := d.current, d.window.views.At
 	if !b.hasAction && b.passive < at.Events() {
 		all := window.Commands(at, b.passive)
-		first := slices.IndexFunc(all, func(c window.Command) bool {
+		first := slices.IndexFunc(all, func(c window.CommandEvent) bool {
 			_, isAction := b.action(c)
 			return isAction
 		})
@@ -73,7 +73,7 @@ func (d *Debugger) HasNothingToUndo() bool {
 }
 
 // lastActions returns the last n actions up to a moment, the newest one first. It fails if there are fewer.
-func (b *Branch) lastActions(at replay.View, n int) ([]action, error) {
+func (b *Branch) lastActions(at replay.View, n int) ([]userAction, error) {
 	all := slices.Collect(b.actions(b.commands(0, at.Events())))
 	switch {
 	case len(all) == 0:
@@ -114,10 +114,10 @@ func (d *Debugger) Redo() (Task, error) {
 	if len(actions) > 1 {
 		return d.forkUndone(parent, actions[1], d.nextNumber(), said), d.CanFork(actions[1].before)
 	}
-	return d.switching(parent, said, func() { parent.moveTo(Moment{End: true}) }), nil
+	return d.switchTask(parent, said, func() { parent.moveTo(Moment{End: true}) }), nil
 }
 
 // forkUndone starts a branch just before an action of another one.
-func (d *Debugger) forkUndone(from *Branch, a action, number int, said string) Task {
+func (d *Debugger) forkUndone(from *Branch, a userAction, number int, said string) Task {
 	return d.fork(from, a.before, number, said, func(b *Branch) { b.undone = len(from.actionsAfter(b.shared, 1)) > 0 })
 }

@@ -10,7 +10,7 @@ import (
 
 // undoneWords returns what to call an action after "undid" or "redid". A user who chose it from a menu has never typed its
 // command, and may not be able to read that.
-func (b *Branch) undoneWords(a action) string {
+func (b *Branch) undoneWords(a userAction) string {
 	const clauseMax = 80 // characters
 
 	position := a.before.Events()

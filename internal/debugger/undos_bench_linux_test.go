@@ -40,7 +40,7 @@ func BenchmarkOneBranch(b *testing.B) {
 }
 
 func (u *traveler) unloadSpare() {
-	for _, b := range u.d.Spare() {
+	for _, b := range u.d.Unloadable() {
 		u.await(u.d.Unload(b), func() {})
 	}
 	runtime.GC()

@@ -28,12 +28,12 @@ func (d *Debugger) noteShown(b *Branch) {
 	d.cannotUnload = false
 }
 
-// Spare returns the branches that the client should unload, unless it needs them.
-func (d *Debugger) Spare() []*Branch {
-	if d.cannotUnload || d.restoring != nil || d.pool == nil {
+// Unloadable returns the branches that the client should unload, unless it needs them.
+func (d *Debugger) Unloadable() []*Branch {
+	if d.cannotUnload || d.pendingRestore != nil || d.pool == nil {
 		return nil
 	}
-	return d.Those(d.isSpare)
+	return d.BranchesWhere(d.isSpare)
 }
 
 func (d *Debugger) isSpare(b *Branch) bool {
@@ -53,7 +53,7 @@ func (d *Debugger) Unload(b *Branch) Task {
 	b.followRun()
 	end := b.End()
 	shared := d.longestDiskRun(b)
-	return func(context.Context) Commit {
+	return func(context.Context) TaskCommit {
 		diskRun, err := window.MoveToDisk(end, shared)
 		if err != nil {
 			return func(bool) (string, error) {
@@ -65,7 +65,7 @@ func (d *Debugger) Unload(b *Branch) Task {
 		journal := journalText(end)
 		return func(canceled bool) (string, error) {
 			b.diskRun = diskRun
-			if !canceled && slices.Contains(d.Spare(), b) && b.End() == end {
+			if !canceled && slices.Contains(d.Unloadable(), b) && b.End() == end {
 				d.takeRun(b, journal)
 			}
 			return "", nil
@@ -74,7 +74,7 @@ func (d *Debugger) Unload(b *Branch) Task {
 }
 
 // longestDiskRun returns the most events of a branch that are on a disk run already. That may be its own earlier one.
-func (d *Debugger) longestDiskRun(b *Branch) (longest window.Shared) {
+func (d *Debugger) longestDiskRun(b *Branch) (longest window.SharedPrefix) {
 	for _, other := range d.branches {
 		if other.diskRun == nil {
 			continue
@@ -82,7 +82,7 @@ func (d *Debugger) longestDiskRun(b *Branch) (longest window.Shared) {
 
 		shared := min(b.sharedWith(other), other.diskRun.End().Events)
 		if shared > longest.Events {
-			longest = window.Shared{DiskRun: other.diskRun, Events: shared}
+			longest = window.SharedPrefix{DiskRun: other.diskRun, Events: shared}
 		}
 	}
 	return longest
@@ -96,10 +96,10 @@ func (d *Debugger) takeRun(b *Branch, journal []byte) {
 
 	stored := b.snapshotOfRun()
 	if !b.IsRecording() {
-		b.process = d.pool.rest(b)
+		b.process = d.pool.suspend(b)
 	}
 
-	b.unread = &unread{
+	b.unread = &unreadBranch{
 		Number: b.number, End: stored.End, Cursor: stored.Cursor, Focus: stored.Focus, DiskRun: b.diskRun, Journal: journal}
 	b.run = nil
 	b.outline = Branch{}.outline

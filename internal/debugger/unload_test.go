@@ -22,7 +22,7 @@ import (
 
 // unloadSpare does what the cockpit does in the background.
 func (u *user) unloadSpare() {
-	for _, b := range u.d.Spare() {
+	for _, b := range u.d.Unloadable() {
 		u.try(u.d.Unload(b), nil)
 	}
 }
@@ -174,7 +174,7 @@ func TestManyBranches(t *testing.T) {
 
 			u := &collector{user: idleUser(t, uint64(seed)), records: seed%2 == 0, digests: map[int]sm.Digest{}}
 			u.lazy = true
-			var record Target
+			var record RecordTarget
 			if u.records {
 				record.Path = "recorded.rsc"
 			}
@@ -240,8 +240,8 @@ func (u *collector) fillDisk() {
 		defer os.Setenv(name, was)
 	}
 	_, err := u.d.Unload(left)(u.t.Context())(false)
-	if !errors.Is(err, window.ErrDisk) || left.Unread() || len(u.d.Spare()) > 0 {
-		u.t.Fatalf("got %v. It is unread: %t, and %d branches are spare", err, left.Unread(), len(u.d.Spare()))
+	if !errors.Is(err, window.ErrDisk) || left.Unread() || len(u.d.Unloadable()) > 0 {
+		u.t.Fatalf("got %v. It is unread: %t, and %d branches are spare", err, left.Unread(), len(u.d.Unloadable()))
 	}
 }
 
@@ -301,7 +301,7 @@ func (u *collector) finish() {
 	u.enter("advance 1ms")
 	u.remember()
 	u.unloadSpare()
-	if read := len(u.d.branches) - len(u.d.Those((*Branch).Unread)); read > RecentMax+3 {
+	if read := len(u.d.branches) - len(u.d.BranchesWhere((*Branch).Unread)); read > RecentMax+3 {
 		u.t.Errorf("%d branches are read", read)
 	}
 	if !u.records {

@@ -31,8 +31,8 @@ import (
 // ErrUnread means that the client must call [Debugger.Read] first.
 var ErrUnread = errors.New("the branch is not read yet")
 
-// unread is what a Branch has in place of its run. It never changes.
-type unread struct {
+// unreadBranch is what a Branch has in place of its run. It never changes.
+type unreadBranch struct {
 	save.Branch
 	returns bool // see Config.Return
 }
@@ -76,7 +76,7 @@ func (b *Branch) momentAt(events int, at sm.Time) notes.Moment {
 func (d *Debugger) Read(b *Branch) Task {
 	read := d.reader(b)
 	was := b.unread
-	return func(ctx context.Context) Commit {
+	return func(ctx context.Context) TaskCommit {
 		events, err := read(ctx)
 		if err != nil {
 			return Failed(err)
@@ -91,20 +91,20 @@ func (d *Debugger) Read(b *Branch) Task {
 	}
 }
 
-// reader gives the run of an unread branch. It may run on any goroutine.
-type reader func(context.Context) (*engine.Stored, error)
+// branchReader gives the run of an unread branch. It may run on any goroutine.
+type branchReader func(context.Context) (*engine.StoredRun, error)
 
-func (d *Debugger) reader(b *Branch) reader {
+func (d *Debugger) reader(b *Branch) branchReader {
 	stored := b.unread.Branch
 	if stored.DiskRun != nil {
-		return func(ctx context.Context) (*engine.Stored, error) {
+		return func(ctx context.Context) (*engine.StoredRun, error) {
 			events, err := engine.LoadStored(ctx, fmt.Sprint("reading branch ", stored.Number), stored.DiskRun)
 			return events, readError(stored, err)
 		}
 	}
 
 	past := d.longestPast(b)
-	return func(ctx context.Context) (*engine.Stored, error) {
+	return func(ctx context.Context) (*engine.StoredRun, error) {
 		events, err := readAfter(ctx, past, stored)
 		return events, readError(stored, err)
 	}
@@ -135,7 +135,7 @@ func (d *Debugger) longestPast(b *Branch) replay.View {
 }
 
 // readAfter reads a branch that begins with the events up to a view. It fails if the file has promised something else.
-func readAfter(ctx context.Context, past replay.View, b save.Branch) (*engine.Stored, error) {
+func readAfter(ctx context.Context, past replay.View, b save.Branch) (*engine.StoredRun, error) {
 	events, err := engine.BranchStored(ctx, past, b.Kinds(), func(take func([]sm.Event) error) error {
 		take, end := progress.Count(ctx, fmt.Sprint("reading branch ", b.Number), int(b.End.Seq)-past.Events(), take)
 		defer end()
@@ -162,19 +162,19 @@ func readsFiles(run *replay.Timeline) bool {
 }
 
 // giveRun makes an unread branch an ordinary one.
-func (d *Debugger) giveRun(b *Branch, events *engine.Stored) {
+func (d *Debugger) giveRun(b *Branch, events *engine.StoredRun) {
 	stored := b.unread
 	b.unread = nil
 	b.run = events.Timeline()
 	shareOldCounts(b.End(), b.report.Rules)
 
-	if p, ok := b.process.(*unstarted); ok && events.CanContinue() {
+	if p, ok := b.process.(*unstartedProcess); ok && events.CanContinue() {
 		p.events = events
 	} else {
 		b.becomeRecording()
 	}
 	isFromFile := stored.DiskRun == nil
-	if isFromFile && d.restoring == nil { // else it has kept its marks and its moment, or Restore does it
+	if isFromFile && d.pendingRestore == nil { // else it has kept its marks and its moment, or Restore does it
 		b.restore(stored.Branch, stored.returns)
 	}
 	for _, child := range d.Children(b) {

@@ -39,7 +39,7 @@ func savedTree(t *testing.T) *user {
 func (u *user) mustHaveUnread(want ...int) {
 	u.t.Helper()
 	var got []int
-	for _, b := range u.d.Those((*Branch).Unread) {
+	for _, b := range u.d.BranchesWhere((*Branch).Unread) {
 		got = append(got, b.number)
 	}
 	if !slices.Equal(got, want) {
@@ -104,7 +104,7 @@ func TestUnreadBranchIsSavedWhole(t *testing.T) {
 			c.change(maker)
 			for _, path := range []string{"killed.rsc", "saved.rsc"} {
 				u.must(u.resume(path))
-				if read := len(u.d.branches) - len(u.d.Those((*Branch).Unread)); read != 1 {
+				if read := len(u.d.branches) - len(u.d.BranchesWhere((*Branch).Unread)); read != 1 {
 					t.Errorf("%s lacks events, so %d branches are read or repeated", path, read)
 				}
 				u.mustHave(maker.investigation())

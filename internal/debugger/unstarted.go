@@ -14,31 +14,31 @@ import (
 	"raftscope/sm"
 )
 
-// unstarted is the Process of a branch that comes from a file, was unloaded, or has had an accident. It starts a cluster for the
+// unstartedProcess is the Process of a branch that comes from a file, was unloaded, or has had an accident. It starts a cluster for the
 // first command, unless [Debugger.ResumeCluster] has done so.
-type unstarted struct {
+type unstartedProcess struct {
 	pool   *Pool
-	events *engine.Stored // nil while the branch is unread
+	events *engine.StoredRun // nil while the branch is unread
 	number int
-	origin Origin // of the file
-	stored Report // as the branch's last process has left it
-	eager  bool   // it is for [Debugger.ResumeCluster]
-	hasRun bool   // an earlier cluster of this cockpit has run for the branch
+	origin RunOrigin     // of the file
+	stored ClusterReport // as the branch's last process has left it
+	eager  bool          // it is for [Debugger.ResumeCluster]
+	hasRun bool          // an earlier cluster of this cockpit has run for the branch
 
-	record  *recording      // may be nil
+	record  *branchRecorder // may be nil
 	diskRun *window.DiskRun // for closing that
 	end     runEnd          // likewise
 
-	awake atomic.Pointer[cluster] // nil until it has started
+	awake atomic.Pointer[liveCluster] // nil until it has started
 }
 
-func newUnstarted(pool *Pool, events *engine.Stored, b save.Branch, origin Origin) *unstarted {
-	stored := Report{At: b.End.At, Rules: b.Cluster.Rules, Breaks: b.Cluster.Breaks}
-	return &unstarted{pool: pool, events: events, number: b.Number, origin: origin, stored: stored, record: pool.recording(b.Number)}
+func newUnstartedProcess(pool *Pool, events *engine.StoredRun, b save.Branch, origin RunOrigin) *unstartedProcess {
+	stored := ClusterReport{At: b.End.At, Rules: b.Cluster.Rules, Breaks: b.Cluster.Breaks}
+	return &unstartedProcess{pool: pool, events: events, number: b.Number, origin: origin, stored: stored, record: pool.recording(b.Number)}
 }
 
 // Do implements Process.
-func (d *unstarted) Do(ctx context.Context, cmd grammar.Command) Report {
+func (d *unstartedProcess) Do(ctx context.Context, cmd grammar.Command) ClusterReport {
 	if r, ok := d.await(ctx); !ok {
 		return r
 	}
@@ -46,7 +46,7 @@ func (d *unstarted) Do(ctx context.Context, cmd grammar.Command) Report {
 }
 
 // await returns the report of its cluster, once that runs. Otherwise the report says why it does not.
-func (d *unstarted) await(ctx context.Context) (r Report, ok bool) {
+func (d *unstartedProcess) await(ctx context.Context) (r ClusterReport, ok bool) {
 	if err := d.resumeCluster(ctx); err != nil {
 		r = d.stored
 		r.Err = cmp.Or(accidentError(err), plainError(fmt.Errorf("this branch cannot continue: %w", d.origin.explainBranch(err))))
@@ -56,7 +56,7 @@ func (d *unstarted) await(ctx context.Context) (r Report, ok bool) {
 	return d.State(), true
 }
 
-func (d *unstarted) resumeCluster(ctx context.Context) error {
+func (d *unstartedProcess) resumeCluster(ctx context.Context) error {
 	if d.awake.Load() != nil {
 		return nil
 	}
@@ -74,7 +74,7 @@ func (d *unstarted) resumeCluster(ctx context.Context) error {
 	return d.start(ctx) // the cause may have passed, like a full disk
 }
 
-func (d *unstarted) start(ctx context.Context) error {
+func (d *unstartedProcess) start(ctx context.Context) error {
 	opt := d.pool.SessionOptions()
 	opt.Out = d.record.sink()
 	s, err := d.events.Continue(ctx, d.stored.At, opt)
@@ -86,12 +86,12 @@ func (d *unstarted) start(ctx context.Context) error {
 		return err
 	}
 
-	d.awake.Store(p.(*cluster))
+	d.awake.Store(p.(*liveCluster))
 	return nil
 }
 
 // State implements Process.
-func (d *unstarted) State() Report {
+func (d *unstartedProcess) State() ClusterReport {
 	if c := d.awake.Load(); c != nil {
 		return c.State()
 	}
@@ -99,7 +99,7 @@ func (d *unstarted) State() Report {
 }
 
 // Now implements Process.
-func (d *unstarted) Now() sm.Time {
+func (d *unstartedProcess) Now() sm.Time {
 	if c := d.awake.Load(); c != nil {
 		return c.Now()
 	}
@@ -107,11 +107,11 @@ func (d *unstarted) Now() sm.Time {
 }
 
 // clusterIn returns the cluster of a process, or nil if it has none.
-func clusterIn(p Process) *cluster {
+func clusterIn(p Process) *liveCluster {
 	switch p := p.(type) {
-	case *cluster:
+	case *liveCluster:
 		return p
-	case *unstarted:
+	case *unstartedProcess:
 		return p.awake.Load()
 	}
 	return nil
@@ -119,6 +119,6 @@ func clusterIn(p Process) *cluster {
 
 // OnlyRead reports whether its events come from a recording, and no cluster has run for it.
 func (b *Branch) OnlyRead() bool {
-	d, isUnstarted := b.process.(*unstarted)
+	d, isUnstarted := b.process.(*unstartedProcess)
 	return b.IsRecording() || isUnstarted && !d.hasRun && d.awake.Load() == nil
 }

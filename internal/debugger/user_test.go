@@ -42,7 +42,7 @@ type user struct {
 // newUser opens a cluster that has a leader.
 func newUser(t *testing.T, seed uint64) *user {
 	u := idleUser(t, seed)
-	u.must(u.start(seed, Target{}))
+	u.must(u.start(seed, RecordTarget{}))
 	return u
 }
 
@@ -63,7 +63,7 @@ func userOf(t *testing.T, kind runtest.Kind, source load.Source, seed uint64) *u
 		return u
 	}
 
-	u.must(u.start(seed, Target{}))
+	u.must(u.start(seed, RecordTarget{}))
 	u.enter(strings.Join(runtest.Past, " ; "))
 	switch kind {
 	case runtest.Replayed:
@@ -79,10 +79,10 @@ func userOf(t *testing.T, kind runtest.Kind, source load.Source, seed uint64) *u
 func (u *user) canAct() bool { return u.d.CanFork(u.d.current.End()) == nil }
 
 // start opens a new cluster. It fails if that cannot be recorded.
-func (u *user) start(seed uint64, record Target) error {
+func (u *user) start(seed uint64, record RecordTarget) error {
 	options := grammar.DefaultCluster()
 	options.Seed = seed
-	pool := NewPool(Options{Seed: seed, Record: record})
+	pool := NewPool(PoolOptions{Seed: seed, Record: record})
 	s, err := engine.Start(options, pool.SessionOptions())
 	u.must(err)
 
@@ -118,7 +118,7 @@ func (u *user) resumeCluster() {
 }
 
 func (u *user) readAll() {
-	for _, b := range u.d.Those((*Branch).Unread) {
+	for _, b := range u.d.BranchesWhere((*Branch).Unread) {
 		u.try(u.d.Read(b), nil)
 	}
 }
@@ -176,11 +176,11 @@ func (u *user) resume(path string) error {
 	if err != nil {
 		return err
 	}
-	j, err := Origin(r.file.Header).Journal(end.Later(max(r.saved.Main().End.At, end.Now())))
+	j, err := RunOrigin(r.file.Header).Journal(end.Later(max(r.saved.Main().End.At, end.Now())))
 	if err != nil {
 		return err
 	}
-	pool := NewPool(Options{Seed: j.Cluster.Seed})
+	pool := NewPool(PoolOptions{Seed: j.Cluster.Seed})
 	pool.Opened.File = r.file
 	if p := r.saved.Unstarted(pool, j); p != nil {
 		r.saved.Continue(ctx, pool)
@@ -217,8 +217,8 @@ func (u *user) replay(path string) error {
 
 func (u *user) show(r reading) {
 	header := r.reader.Header()
-	pool := NewPool(Options{Seed: header.Seed, Origin: Origin(header)})
-	pool.Opened = Opened{File: r.file, Run: r.reader.Run(), Header: r.reader.Header, Loading: r.reader.Progress}
+	pool := NewPool(PoolOptions{Seed: header.Seed, Origin: RunOrigin(header)})
+	pool.Opened = OpenedFile{File: r.file, Run: r.reader.Run(), Header: r.reader.Header, Loading: r.reader.Progress}
 	u.open(Config{Timeline: r.run, Pool: pool, Saved: r.saved})
 }
 
@@ -231,7 +231,7 @@ func (u *user) mayQuit() bool {
 // settle does what follows each change. The kept copy is written at once, and not on a timer.
 func (u *user) settle() {
 	u.look()
-	u.d.Trail()
+	u.d.UpdateStandby()
 	u.d.Keep()
 	u.must(u.d.TakeAutosaveError())
 	work, _ := u.d.saver.work.newest()
@@ -285,7 +285,7 @@ func (u *user) take(t Seek) {
 		u.d.Travel(t)
 	}
 	if u.see(t.Stop); t.Command != nil {
-		u.request(Request{Command: t.Command})
+		u.request(CommandRequest{Command: t.Command})
 	}
 	u.settle()
 }
@@ -307,7 +307,7 @@ func (u *user) enter(line string) {
 		commands, err := grammar.Parser{Nodes: u.d.current.End().Roster(), Kinds: grammar.Kinds(), Roles: true}.Line(1, typed)
 		u.must(err)
 		for i, c := range commands {
-			standard, _ := Request{Command: c, Typed: typed, Continues: i > 0}.Resolve(u.d.window.views.At) // a role may have no node
+			standard, _ := CommandRequest{Command: c, Typed: typed, Continues: i > 0}.Resolve(u.d.window.views.At) // a role may have no node
 			for _, r := range standard {
 				if !u.request(r) {
 					return
@@ -317,13 +317,13 @@ func (u *user) enter(line string) {
 	}
 }
 
-func (u *user) request(r Request) (ok bool) {
+func (u *user) request(r CommandRequest) (ok bool) {
 	switch d := u.d; {
 	case d.current.AtPresent():
 	case grammar.Waits(r.Command):
 		var rest grammar.Command
 		u.take(d.Replay(r.Command, &rest))
-		return rest == nil || u.request(Request{Command: rest})
+		return rest == nil || u.request(CommandRequest{Command: rest})
 	case grammar.AboutBreakpoints(r.Command):
 		_, err := d.AmendBreakpoints(r, d.window.views.At)
 		return err == nil
@@ -333,7 +333,7 @@ func (u *user) request(r Request) (ok bool) {
 	if u.beforeCommand != nil {
 		u.beforeCommand(u)
 	}
-	var result Result
+	var result CommandResult
 	if u.try(u.d.Command(r, &result)); result.Dead != nil {
 		u.t.Fatal(result.Dead.Reason)
 	}
@@ -346,7 +346,7 @@ func (u *user) request(r Request) (ok bool) {
 
 // otherRuns returns the branches of a file besides the recorded one. It runs those that only have commands.
 func (r *reading) otherRuns(ctx context.Context) []replay.View {
-	pool := NewPool(Options{})
+	pool := NewPool(PoolOptions{})
 	defer pool.Close()
 
 	for _, b := range r.saved.Branches {

@@ -15,7 +15,7 @@ import (
 )
 
 // A key that waits for something must not spend the user's time if that never comes. No rule can tell an idle cluster from one
-// that is about to act, so the key tries: see [engine.Trial]. A typed command has no Wait, and its time always passes.
+// that is about to act, so the key tries: see [engine.Trial]. A typed command has no KeyWait, and its time always passes.
 
 const (
 	// notableMax is how long a search for a notable event waits.
@@ -28,20 +28,20 @@ const (
 	expiryMax = sm.Time(5 * time.Minute)
 )
 
-// Wait is what a key waits for. The zero value waits for nothing.
-type Wait struct {
+// KeyWait is what a key waits for. The zero value waits for nothing.
+type KeyWait struct {
 	Late string // what it means if that does not come, as a clause that "within 30 s" can follow
 	Of   sm.ID  // the machine that it waits for; may be 0
 
 	limit  time.Duration            // the command repeats for at least so long
 	single bool                     // it does not repeat, because its own timeout matters
 	found  func(replay.View) bool   // nil: it has come unless the command times out
-	why    func(replay.View) string // gives Miss.Why for the end of the wait; may be nil
+	why    func(replay.View) string // gives MissedWait.Why for the end of the wait; may be nil
 	back   *Moment                  // where the user has pressed the key; nil at the present
 }
 
-// Miss says that what a key has waited for has not come.
-type Miss struct {
+// MissedWait says that what a key has waited for has not come.
+type MissedWait struct {
 	Within time.Duration // how far the cluster has run for it
 	Stays  bool          // the run is as if the key had not been pressed. On the wall clock, it never is
 	Why    string        // what only shows after that time, as sentences; may be empty
@@ -61,7 +61,7 @@ func (c Cursor) RunToNotable() Seek {
 }
 
 // deadline returns when a wait that begins at a moment gives up.
-func (w Wait) deadline(from replay.View) sm.Time {
+func (w KeyWait) deadline(from replay.View) sm.Time {
 	takesRealTime := from.Records().RunsBetweenCommands && w.found == nil
 	if w.single || takesRealTime {
 		return from.Now()
@@ -82,45 +82,47 @@ func (w Wait) deadline(from replay.View) sm.Time {
 	return settled + patience
 }
 
-// runner runs the commands of a wait.
-type runner interface {
-	Do(context.Context, grammar.Command) Report
+// waitRunner runs the commands of a wait.
+type waitRunner interface {
+	Do(context.Context, grammar.Command) ClusterReport
 	// end returns the run after a command that has ended at a time.
 	end(at sm.Time) (replay.View, error)
 }
 
-// forReal is the runner for a process that cannot take anything back.
-type forReal struct {
+// directRunner is the runner for a process that cannot take anything back.
+type directRunner struct {
 	Process
 	run *window.Run
 }
 
-func (p forReal) end(at sm.Time) (replay.View, error) { return p.run.Newest().View().Later(at), nil }
+func (p directRunner) end(at sm.Time) (replay.View, error) {
+	return p.run.Newest().View().Later(at), nil
+}
 
-// waited is how a wait has ended.
-type waited struct {
-	Report
+// waitResult is how a wait has ended.
+type waitResult struct {
+	ClusterReport
 	copies []breaks.State // the breakpoints in the process before it, for counting their hits
-	miss   *Miss          // may be nil
+	miss   *MissedWait    // may be nil
 }
 
 // after runs the commands of a request from a moment on. Those before the last one insert breakpoints, next to some copies.
-func (w Wait) after(ctx context.Context, in runner, from replay.View, copies []breaks.State, commands []grammar.Command) waited {
+func (w KeyWait) after(ctx context.Context, in waitRunner, from replay.View, copies []breaks.State, commands []grammar.Command) waitResult {
 	last := len(commands) - 1
 	for _, c := range commands[:last] {
 		r := in.Do(ctx, c)
 		if r.Err != nil || r.Interrupted {
-			return waited{Report: r, copies: copies}
+			return waitResult{ClusterReport: r, copies: copies}
 		}
 		copies = r.Breaks
 	}
 
 	r, miss := w.repeat(ctx, in, from, commands[last])
-	return waited{r, copies, miss}
+	return waitResult{r, copies, miss}
 }
 
 // repeat runs a command from a moment on, until the wait is over.
-func (w Wait) repeat(ctx context.Context, in runner, from replay.View, cmd grammar.Command) (Report, *Miss) {
+func (w KeyWait) repeat(ctx context.Context, in waitRunner, from replay.View, cmd grammar.Command) (ClusterReport, *MissedWait) {
 	var deadline sm.Time // most waits end before they need it
 	for reached := from.Now(); ; {
 		r := in.Do(ctx, cmd)
@@ -144,8 +146,8 @@ func (w Wait) repeat(ctx context.Context, in runner, from replay.View, cmd gramm
 }
 
 // miss describes a wait between two times.
-func (w Wait) miss(in runner, from, to sm.Time) *Miss {
-	miss := &Miss{Within: time.Duration(max(0, to-from))}
+func (w KeyWait) miss(in waitRunner, from, to sm.Time) *MissedWait {
+	miss := &MissedWait{Within: time.Duration(max(0, to-from))}
 	if miss.Within > time.Second { // the last step runs a little too far
 		miss.Within = miss.Within.Truncate(time.Second)
 	}
@@ -160,17 +162,17 @@ func (w Wait) miss(in runner, from, to sm.Time) *Miss {
 }
 
 // endsWait reports whether a breakpoint, the user or an error other than a timeout has ended a command.
-func (r Report) endsWait() bool {
+func (r ClusterReport) endsWait() bool {
 	hasFailed := r.Err != nil && !r.TimedOut
 	atBreak := r.Stop != nil && (r.Stop.Break > 0 || len(r.Stop.Also) > 0)
 	return hasFailed || atBreak || r.Interrupted
 }
 
 // run runs a key's commands, and then the commands of its script, which may be nil. Only the wait that misses is taken back.
-func (w Wait) run(ctx context.Context, p Process, whole *window.Run, commands []grammar.Command, next Script) waited {
-	if resting, ok := p.(*unstarted); ok {
+func (w KeyWait) run(ctx context.Context, p Process, whole *window.Run, commands []grammar.Command, next CommandScript) waitResult {
+	if resting, ok := p.(*unstartedProcess); ok {
 		if r, ok := resting.await(ctx); !ok {
-			return waited{Report: r, copies: r.Breaks}
+			return waitResult{ClusterReport: r, copies: r.Breaks}
 		}
 	}
 
@@ -193,44 +195,44 @@ func (w Wait) run(ctx context.Context, p Process, whole *window.Run, commands []
 }
 
 // once is after at the end of a run, on trial where that is possible.
-func (w Wait) once(ctx context.Context, p Process, whole *window.Run, commands []grammar.Command) waited {
+func (w KeyWait) once(ctx context.Context, p Process, whole *window.Run, commands []grammar.Command) waitResult {
 	state, from := p.State(), whole.Newest().View()
 	from = from.Later(max(from.Now(), state.At))
 	if c := clusterIn(p); c != nil && !from.Timeline().WallClock() {
 		return c.try(ctx, w, from, commands)
 	}
-	return w.after(ctx, forReal{p, whole}, from, state.Breaks, commands)
+	return w.after(ctx, directRunner{p, whole}, from, state.Breaks, commands)
 }
 
-// misses has the waits that have missed at the end of a branch. The same commands give the same events, so they would miss again,
+// missCache has the waits that have missed at the end of a branch. The same commands give the same events, so they would miss again,
 // and a key that is held down gets its answer at once.
-type misses struct {
+type missCache struct {
 	events int
 	breaks []breaks.State
-	all    map[missKey]Miss
+	all    map[missKey]MissedWait
 }
 
 type missKey struct{ command, late string }
 
-func missKeyOf(r Request) missKey { return missKey{r.Command.String(), r.Late} }
+func missKeyOf(r CommandRequest) missKey { return missKey{r.Command.String(), r.Late} }
 
 // knownMiss returns how a request has missed before at the end of the current branch. It forgets the misses that no longer hold.
-func (d *Debugger) knownMiss(r Request) (miss Miss, ok bool) {
+func (d *Debugger) knownMiss(r CommandRequest) (miss MissedWait, ok bool) {
 	if r.Late == "" {
-		return Miss{}, false
+		return MissedWait{}, false
 	}
 
 	m := &d.current.misses
 	events, list := d.current.Whole().Newest().Events(), d.breakpoints.States()
 	if m.events != events || !slices.EqualFunc(m.breaks, list, isCopy) {
-		*m = misses{events, list, map[missKey]Miss{}}
+		*m = missCache{events, list, map[missKey]MissedWait{}}
 	}
 	miss, ok = m.all[missKeyOf(r)]
 	return miss, ok
 }
 
-// stay ends a request whose wait has left the run as it was.
-func (b *Branch) stay(r Request) {
+// endMissedWait ends a request whose wait has left the run as it was.
+func (b *Branch) endMissedWait(r CommandRequest) {
 	if r.back != nil && b.moment.End {
 		b.moveTo(*r.back)
 	}

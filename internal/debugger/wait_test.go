@@ -13,9 +13,9 @@ import (
 )
 
 // press runs the command of a key's seek.
-func (u *user) press(ctx context.Context, t Seek) (r Result) {
+func (u *user) press(ctx context.Context, t Seek) (r CommandResult) {
 	u.t.Helper()
-	task, err := u.d.Command(Request{Command: t.Command, More: t.More, Wait: t.Wait}, &r)
+	task, err := u.d.Command(CommandRequest{Command: t.Command, More: t.More, KeyWait: t.KeyWait}, &r)
 	u.must(err)
 	_, err = task(ctx)(false)
 	u.must(err)
@@ -35,7 +35,7 @@ func TestRecordingOnlyHasWaitsThatSucceed(t *testing.T) {
 	t.Setenv(window.SizeEnv, "3000")
 	record := func(misses bool) sm.Digest {
 		path, u := filepath.Join(t.TempDir(), "run.rsc"), idleUser(t, 7)
-		u.must(u.start(7, Target{Path: path}))
+		u.must(u.start(7, RecordTarget{Path: path}))
 		for _, line := range []string{"client rate=40 set=1", "advance 8s"} {
 			u.enter(line)
 		}

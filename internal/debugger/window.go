@@ -9,8 +9,8 @@ import (
 	"raftscope/sm"
 )
 
-// Views are the states of a run that a client shows. At is not after Last, and Last is not after End.
-type Views struct {
+// WindowViews are the states of a run that a client shows. At is not after Last, and Last is not after End.
+type WindowViews struct {
 	At      replay.View       // at the moment. While that is loading, it is the last one that was loaded
 	Last    replay.View       // at the end of the loaded part
 	End     replay.View       // at the end of the run
@@ -20,7 +20,7 @@ type Views struct {
 // Window is the loaded part of the current branch. A short run is its only part. The moment may move anywhere, so the part can
 // lack it until a client has run the leg from Around.
 type Window struct {
-	views  Views            // as of the last Look
+	views  WindowViews      // as of the last Look
 	part   *replay.Timeline // never nil
 	failed bool             // loading has failed or was canceled. Nothing is loaded until the moment changes
 
@@ -38,7 +38,7 @@ func newWindow(b *Branch) Window {
 }
 
 // Views returns the views as of the last Look.
-func (w *Window) Views() Views { return w.views }
+func (w *Window) Views() WindowViews { return w.views }
 
 // Part returns the timeline that is loaded. While the moment is loading, that is the one before, or else the end of the run.
 func (w *Window) Part() *replay.Timeline { return w.part }
@@ -82,7 +82,7 @@ func (w *Window) HasMoment() bool {
 		w.Show(b.run)
 		return true
 	}
-	return has || w.part == b.run && window.Own(b.run) == 0
+	return has || w.part == b.run && window.ExactFrom(b.run) == 0
 }
 
 // Covers reports whether the part answers for a moment.
@@ -97,7 +97,7 @@ func (w *Window) Show(t *replay.Timeline) {
 
 // Lacks reports whether the tree of a machine needs a load.
 func (w *Window) Lacks(id sm.ID) bool {
-	return !w.failed && id != w.pinned && lacks(w.part, id)
+	return !w.failed && id != w.pinned && lacksMachine(w.part, id)
 }
 
 // NearsBorder reports whether it is time to load ahead. playing means that the moment keeps moving forward.
@@ -110,7 +110,7 @@ func (w *Window) NearsBorder(playing bool) bool {
 		return false
 	}
 	margin := b.Whole().Margin()
-	if own := window.Own(w.part); own > 0 && here-own < margin || w.grew && w.part != b.run {
+	if own := window.ExactFrom(w.part); own > 0 && here-own < margin || w.grew && w.part != b.run {
 		return true
 	}
 	if playing {
@@ -121,7 +121,7 @@ func (w *Window) NearsBorder(playing bool) bool {
 }
 
 // Around returns the leg that loads the moment, with the tree of a subject. That may be 0.
-func (w *Window) Around(subject sm.ID, playing bool) Leg {
+func (w *Window) Around(subject sm.ID, playing bool) SeekLeg {
 	b := w.branch
 	whole, here := b.Whole(), b.moment.In(b.run).Events()
 	var has *replay.Timeline
@@ -135,7 +135,7 @@ func (w *Window) Around(subject sm.ID, playing bool) Leg {
 				return Seek{Err: err}
 			}
 		}
-		if !lacks(t, subject) {
+		if !lacksMachine(t, subject) {
 			return Seek{in: t}
 		}
 		v, err := WithMachine(ctx, subject)(t.At(here), nil)

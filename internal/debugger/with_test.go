@@ -97,7 +97,7 @@ func TestAnotherExperimentHasNoFigures(t *testing.T) {
 			u.repeatWith("inflight=3")
 			u.must(u.resume(u.kept.Path))
 			for _, b := range u.d.branches[1:] {
-				if unfair(u.d.branches[0], b) == nil || unfair(u.d.branches[1], b) != nil {
+				if whyUnfair(u.d.branches[0], b) == nil || whyUnfair(u.d.branches[1], b) != nil {
 					t.Errorf("branch %d must compare with branch 2, but not with branch 1: %v", b.number, b.misfits)
 				}
 			}
@@ -123,7 +123,7 @@ func TestAPickedNodeStandsForItsRole(t *testing.T) {
 	t.Parallel()
 	u, leader, follower := experimenter(t, 7)
 	for _, c := range []grammar.Command{grammar.Crash{Node: leader}, grammar.Restart{Node: leader}} {
-		u.request(Request{Command: c, Typed: c.String(), Picked: true})
+		u.request(CommandRequest{Command: c, Typed: c.String(), Picked: true})
 		u.enter("advance 4s")
 	}
 	for _, first := range []string{follower, leader} {

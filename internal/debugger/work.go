@@ -11,8 +11,8 @@ import (
 	"raftscope/replay/window"
 )
 
-// work passes the investigation from the Debugger to the goroutines that write it.
-type work struct {
+// sharedWork passes the investigation from the Debugger to the goroutines that write it.
+type sharedWork struct {
 	discarded   atomic.Bool
 	leftUnsaved atomic.Bool
 
@@ -55,7 +55,7 @@ func withoutRuns(v save.Investigation) save.Investigation {
 }
 
 // take takes the investigation when it opens, and after each change.
-func (w *work) take(now save.Investigation) {
+func (w *sharedWork) take(now save.Investigation) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
@@ -69,7 +69,7 @@ func (w *work) take(now save.Investigation) {
 }
 
 // failure returns each failure to write the investigation once.
-func (w *work) failure() error {
+func (w *sharedWork) failure() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
@@ -78,49 +78,49 @@ func (w *work) failure() error {
 	return err
 }
 
-func (w *work) removals() save.Inventory {
+func (w *sharedWork) removals() save.Inventory {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.removed
 }
 
 // savedTo remembers where to look for saved work.
-func (w *work) savedTo(path string) {
+func (w *sharedWork) savedTo(path string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.paths = append(slices.DeleteFunc(w.paths, func(other string) bool { return other == path }), path)
 }
 
 // files returns the paths from savedTo, the newest one last.
-func (w *work) files() []string {
+func (w *sharedWork) files() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Clone(w.paths)
 }
 
-func (w *work) hasSaved() bool { return len(w.files()) > 0 }
+func (w *sharedWork) hasSaved() bool { return len(w.files()) > 0 }
 
-func (w *work) setRecordings(all []branchRecording) {
+func (w *sharedWork) setRecordings(all []branchRecording) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.recorded = all
 }
 
-func (w *work) recordings() []branchRecording {
+func (w *sharedWork) recordings() []branchRecording {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.recorded
 }
 
 // markChanged makes the investigation worth a copy, even if the user has only looked around.
-func (w *work) markChanged() {
+func (w *sharedWork) markChanged() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.changed = true
 }
 
 // report takes the result of an autosave.
-func (w *work) report(err error) {
+func (w *sharedWork) report(err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if err != nil && !w.failing {
@@ -132,7 +132,7 @@ func (w *work) report(err error) {
 	w.failing = err != nil
 }
 
-func (w *work) isFailing() bool {
+func (w *sharedWork) isFailing() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.failing
@@ -140,7 +140,7 @@ func (w *work) isFailing() bool {
 
 // newest returns the investigation, with the events that the cockpit has not shown yet. changed is false as long as the user has
 // only looked around. Such a cockpit must not displace a kept run.
-func (w *work) newest() (now save.Investigation, changed bool) {
+func (w *sharedWork) newest() (now save.Investigation, changed bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	now = w.now

@@ -9,7 +9,7 @@
 // [Tree], sequence for [Messages], and logdiff for [Logs]. The words are those of package narrate, so
 // the pictures say the same as the cockpit.
 //
-// A [Scene] holds a picture as a list of shapes, and writes it as SVG or PNG. Its files begin with scene.
+// A [Scene] holds a picture as a list of shapes, and writes it as SVG or PNG.
 //
 // Shapes have roles, not colors, so the same scene can be light, dark or gray. Lengths are in
 // pixels at 100%, from the top left corner.

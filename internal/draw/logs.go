@@ -23,7 +23,7 @@ func Logs(moments []replay.View, opt Options) *Scene {
 	if p.last > 0 {
 		note += " Bold numbers are terms."
 	}
-	y := head(p.Scene, narrate.Headline{Text: title.Text}, "", note, opt.File) + 14
+	y := drawHeading(p.Scene, narrate.Headline{Text: title.Text}, "", note, opt.File) + 14
 	for i := range p.panels {
 		p.header(&p.panels[i], y)
 	}
@@ -59,11 +59,11 @@ type logsPicture struct {
 // logsPanel has the logs at one moment.
 type logsPanel struct {
 	logdiff.Logs
-	time   string                          // "3.330 s"
-	won    victory                         // only if there are several moments
-	stateW float64                         // room for the states of the nodes, which are before their boxes
-	x      float64                         // of the first box
-	gone   map[*logdiff.Node]catalog.Range // what each node has no longer
+	time   string                             // "3.330 s"
+	won    wonElection                        // only if there are several moments
+	stateW float64                            // room for the states of the nodes, which are before their boxes
+	x      float64                            // of the first box
+	gone   map[*logdiff.NodeLog]catalog.Range // what each node has no longer
 }
 
 // read reads the logs at all moments.
@@ -83,7 +83,7 @@ func (p *logsPicture) read(moments []replay.View, names []string) {
 	}
 	for i := range p.panels {
 		l := &p.panels[i]
-		l.time, l.gone = seconds(moments[i].Now(), decimals), make(map[*logdiff.Node]catalog.Range)
+		l.time, l.gone = seconds(moments[i].Now(), decimals), make(map[*logdiff.NodeLog]catalog.Range)
 		if len(moments) > 1 {
 			l.won = victoryAt(moments[i])
 		}
@@ -97,7 +97,7 @@ func (p *logsPicture) read(moments []replay.View, names []string) {
 }
 
 // nodes yields the nodes of the picture, at each moment.
-func (p *logsPicture) nodes(yield func(*logsPanel, *logdiff.Node) bool) {
+func (p *logsPicture) nodes(yield func(*logsPanel, *logdiff.NodeLog) bool) {
 	for i := range p.panels {
 		for _, name := range p.names {
 			if n := p.panels[i].Find(name); n != nil && !yield(&p.panels[i], n) {

@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// cell is a box in the log of a node. It stands for an entry, or for several.
-type cell struct {
+// logCell is a box in the log of a node. It stands for an entry, or for several.
+type logCell struct {
 	catalog.Range
 	replay.MachineView        // the entry; unknown for several, and if the node has never started
 	term               uint64 // of the entry; 0 for several
@@ -20,16 +20,16 @@ type cell struct {
 }
 
 // isEntry reports whether a cell stands for one entry. In a trace, its term can be unknown.
-func (c *cell) isEntry() bool { return c.term > 0 || c.Known() }
+func (c *logCell) isEntry() bool { return c.term > 0 || c.Known() }
 
 // cells returns the boxes of a node: one for what is before the window, one for each entry, one for all
 // entries in a row that only a snapshot has, and one for what is after the window.
-func (p *logsPicture) cells(l *logsPanel, n *logdiff.Node) (all []cell) {
+func (p *logsPicture) cells(l *logsPanel, n *logdiff.NodeLog) (all []logCell) {
 	first := p.from
 	if text, _ := n.Before(p.from - 1); p.from > 1 && text != "" {
 		first = 1
 		if text != logdiff.Snapshot || !cellAt(&l.Logs, n, p.from).snapshot {
-			all = append(all, cell{First: 1, Last: p.from - 1, text: text})
+			all = append(all, logCell{First: 1, Last: p.from - 1, text: text})
 			first = p.from
 		}
 	}
@@ -47,30 +47,30 @@ func (p *logsPicture) cells(l *logsPanel, n *logdiff.Node) (all []cell) {
 		first = index + 1
 	}
 	if last := n.Last(); last > p.to {
-		all = append(all, cell{First: p.to + 1, Last: last, text: "up to " + strconv.FormatUint(last, 10)})
+		all = append(all, logCell{First: p.to + 1, Last: last, text: "up to " + strconv.FormatUint(last, 10)})
 	}
 	return all
 }
 
 // cellAt returns what a node has at a loaded index.
-func cellAt(l *logdiff.Logs, n *logdiff.Node, index uint64) cell {
+func cellAt(l *logdiff.Logs, n *logdiff.NodeLog, index uint64) logCell {
 	if e, _ := l.At(n, index); e.Known() && e.StateName() != catalog.Replaced {
 		return cellOf(e)
 	}
 	term := n.Forged.At(index)
-	return cell{term: term, snapshot: term == 0 && index <= n.Span.Covered()}
+	return logCell{term: term, snapshot: term == 0 && index <= n.Span.Covered()}
 }
 
 // cellOf returns the cell of an entry, or the zero cell.
-func cellOf(e replay.MachineView) cell {
+func cellOf(e replay.MachineView) logCell {
 	if !e.Known() {
-		return cell{}
+		return logCell{}
 	}
 	term, _, _ := e.Position()
-	return cell{MachineView: e, term: term, text: clean(logdiff.Contents(e.Machine))}
+	return logCell{MachineView: e, term: term, text: clean(logdiff.Contents(e.Machine))}
 }
 
 // tip says which entry a cell stands for, and what it does.
-func (c *cell) tip() string {
+func (c *logCell) tip() string {
 	return fmt.Sprintf("entry %d of term %s", c.Last, replay.TermText(c.term)) + narrate.Colon(c.text)
 }

@@ -8,14 +8,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// victory is an election that was won at the moment of a panel. The zero value is none.
-type victory struct {
+// wonElection is an election that was won at the moment of a panel. The zero value is none.
+type wonElection struct {
 	text   string   // "n3 wins term 3"
 	voters []string // the other nodes whose votes have counted
 }
 
 // victoryAt returns the election that was won in the last instant of a view.
-func victoryAt(v replay.View) (won victory) {
+func victoryAt(v replay.View) (won wonElection) {
 	leader := v.Node(v.NewestLeader())
 	life := v.Newest(catalog.Node, leader.Name)
 	if leader.Name == "" || !life.Known() {

@@ -33,7 +33,7 @@ func (p *logsPicture) header(l *logsPanel, y float64) {
 }
 
 // state returns what a node is, in lines. A low row has room for one.
-func (p *logsPicture) state(n *logdiff.Node) []string {
+func (p *logsPicture) state(n *logdiff.NodeLog) []string {
 	lines := stateOf(n)
 	if len(p.names) > rowsMax {
 		return []string{strings.Join(lines, ", ")}
@@ -66,20 +66,20 @@ func (p *logsPicture) row(panel int, name string, y float64) (below float64) {
 		b := rect(l.x+p.left(c.First)+1, y, p.left(c.Last+1)-p.left(c.First)-2, p.boxH)
 		p.box(b, n, &c)
 		if l.Conflicts(n, c.MachineView, c.Last) {
-			p.corner(b)
+			p.markConflict(b)
 		}
-		p.words(b, n, &c)
+		p.drawCellText(b, n, &c)
 	}
 	if last := n.Committed; last > 0 && last+1 >= p.from && (last <= p.to || last == p.last) {
 		p.marks.committed = true
 		x := l.x + p.left(last+1)
 		p.Upright(Ink, 3, x, y-4, y+p.boxH+4)
 	}
-	return p.gone(panel, n, y+p.boxH+3)
+	return p.drawRemoved(panel, n, y+p.boxH+3)
 }
 
 // box draws the box of a cell, without its words.
-func (p *logsPicture) box(b Box, n *logdiff.Node, c *cell) {
+func (p *logsPicture) box(b Box, n *logdiff.NodeLog, c *logCell) {
 	committed := n.Committed >= min(n.Last(), c.Last)
 	tip := c.tip()
 	switch {
@@ -103,8 +103,8 @@ func (p *logsPicture) box(b Box, n *logdiff.Node, c *cell) {
 // cachedSign precedes the term of an entry that is not synced, as in the cockpit.
 const cachedSign = "°"
 
-// words writes the term of an entry and what it does, or a word about several.
-func (p *logsPicture) words(b Box, n *logdiff.Node, c *cell) {
+// drawCellText writes the term of an entry and what it does, or a word about several.
+func (p *logsPicture) drawCellText(b Box, n *logdiff.NodeLog, c *logCell) {
 	x, middle := b.X+b.W/2, b.Y+b.H/2
 	text, term := doesStyle.Cut(c.text, b.W-4), replay.TermText(c.term)
 	if c.isEntry() && n.Cached.Has(c.Last) {
@@ -128,15 +128,15 @@ func (p *logsPicture) dashes(b Box, role Role) {
 	p.Dashed(role, 1, append(corners, corners[0])...)
 }
 
-// corner marks a box whose entries conflict with the leader's.
-func (p *logsPicture) corner(b Box) {
+// markConflict marks a box whose entries conflict with the leader's.
+func (p *logsPicture) markConflict(b Box) {
 	p.marks.conflict = true
 	x := b.X + b.W
 	p.Polygon(Bad, Pt(x-9, b.Y), Pt(x, b.Y), Pt(x, b.Y+9))
 }
 
-// gone draws the entries that a node has no longer, struck out. It returns the height.
-func (p *logsPicture) gone(panel int, n *logdiff.Node, y float64) (height float64) {
+// drawRemoved draws the entries that a node has no longer, struck out. It returns the height.
+func (p *logsPicture) drawRemoved(panel int, n *logdiff.NodeLog, y float64) (height float64) {
 	l := &p.panels[panel]
 	gone := l.gone[n]
 	for index := max(gone.First, p.from); index <= min(gone.Last, p.to) && gone.First > 0; index++ {

@@ -37,7 +37,7 @@ func (p *logsPicture) finding() narrate.Headline {
 
 // says adds the time to a sentence about the logs: "At 3.987 s, all logs are the same."
 func (l *logsPanel) says(text string) string {
-	isName := func(n logdiff.Node) bool { return strings.HasPrefix(text, n.Name) }
+	isName := func(n logdiff.NodeLog) bool { return strings.HasPrefix(text, n.Name) }
 	if text != "" && !slices.ContainsFunc(l.Nodes, isName) {
 		text = strings.ToLower(text[:1]) + text[1:]
 	}
@@ -107,7 +107,7 @@ func (p *logsPicture) describe() string {
 }
 
 // has lists the entries of a node: "entry 1 of term 1, entries 2–6 of term 2".
-func (p *logsPicture) has(l *logsPanel, n *logdiff.Node) string {
+func (p *logsPicture) has(l *logsPanel, n *logdiff.NodeLog) string {
 	var parts []string
 	cells := p.cells(l, n)
 	for i := 0; i < len(cells); i++ {
@@ -137,7 +137,7 @@ func (p *logsPicture) legend(y float64) float64 {
 	if len(p.panels) > 0 {
 		left = p.panels[0].x
 	}
-	l, marks := legend{p.Scene, left, left, y}, &p.marks
+	l, marks := legendLayout{p.Scene, left, left, y}, &p.marks
 	box := func(x, y float64) Box { return rect(x, y-12, 22, 16) }
 	l.add(marks.committed, 3, "committed up to here, as far as the node knows", func(x, y float64) {
 		p.Upright(Ink, 3, x+1.5, y-13, y+5)
@@ -153,7 +153,7 @@ func (p *logsPicture) legend(y float64) float64 {
 	l.add(marks.voted, 14, "voted for the winner", func(x, y float64) { p.checkMark(Pt(x+7, y-4)) })
 	l.add(marks.conflict, 22, "conflicts with the leader's entry", func(x, y float64) {
 		p.Outline(box(x, y), 2, Paper, Edge, "")
-		p.corner(box(x, y))
+		p.markConflict(box(x, y))
 	})
 	l.add(marks.writing, 22, "being written to disk", func(x, y float64) { p.dashes(box(x, y), Edge) })
 	l.add(marks.cached, 8, "only cached", func(x, y float64) { p.Text(x+4, y, cachedSign, termStyle) })

@@ -25,10 +25,10 @@ const (
 type messagesPicture struct {
 	*Scene
 	*sequence.Sequence
-	start  replay.View       // before the picture
-	v      replay.View       // at the end of the picture
-	nodes  []string          // of the lanes
-	looks  [][]sequence.Role // of each lane: the roles that change how it looks
+	start  replay.View             // before the picture
+	v      replay.View             // at the end of the picture
+	nodes  []string                // of the lanes
+	looks  [][]sequence.RoleChange // of each lane: the roles that change how it looks
 	gap    float64
 	notes  []laneNote
 	faults []faultLine
@@ -92,7 +92,7 @@ func newMessages(v replay.View, from, to sm.Time, opt Options) *messagesPicture 
 	if p.counted > 0 {
 		note += " Left out: " + human.Plural(p.counted, "call") + " of clients in the background."
 	}
-	top := head(p.Scene, opt.title(p.finding()), "", note, opt.File) + namesHeight
+	top := drawHeading(p.Scene, opt.title(p.finding()), "", note, opt.File) + namesHeight
 	p.layLanes()
 	p.layNotes()
 	p.layClock(top)
@@ -101,10 +101,10 @@ func newMessages(v replay.View, from, to sm.Time, opt Options) *messagesPicture 
 
 // keep removes what is not about the nodes of the picture, or not in its time.
 func (p *messagesPicture) keep() {
-	p.Notes = slices.DeleteFunc(p.Notes, func(n sequence.Note) bool {
+	p.Notes = slices.DeleteFunc(p.Notes, func(n sequence.NodeNote) bool {
 		return p.lane(n.Node) < 0 || n.At < p.From || n.At > p.To || p.isCounted(&n)
 	})
-	p.Work = slices.DeleteFunc(p.Work, func(w sequence.Work) bool { return p.lane(w.Node) < 0 })
+	p.Work = slices.DeleteFunc(p.Work, func(w sequence.DiskWork) bool { return p.lane(w.Node) < 0 })
 	p.Messages = slices.DeleteFunc(p.Messages, func(m sequence.Message) bool {
 		ended := m.Sent < p.From && (m.Fate == sequence.Lost || m.Fate == sequence.Unseen) || m.Arrives > 0 && m.Arrives <= p.From
 		return p.lane(m.From) < 0 || p.lane(m.To) < 0 || m.From == m.To || ended
@@ -119,7 +119,7 @@ func (p *messagesPicture) keep() {
 }
 
 // isCounted reports whether a note is about a call that is only counted: clients in the background make hundreds.
-func (p *messagesPicture) isCounted(n *sequence.Note) bool {
+func (p *messagesPicture) isCounted(n *sequence.NodeNote) bool {
 	state := ""
 	switch n.Sign {
 	case sequence.Asks:

@@ -25,7 +25,7 @@ func (p *messagesPicture) drawEnd(until sm.Time) {
 
 // legend explains the marks that occur. It returns its lower edge.
 func (p *messagesPicture) legend(y float64) float64 {
-	l := legend{p.Scene, margin, margin, y}
+	l := legendLayout{p.Scene, margin, margin, y}
 	p.explainLanes(&l)
 	for _, sign := range []struct {
 		text string
@@ -40,20 +40,20 @@ func (p *messagesPicture) legend(y float64) float64 {
 		l.add(i >= 0, 8, sign.text, func(x, y float64) { p.drawSign(&p.notes[i], Pt(x+4, y-4)) })
 	}
 	for _, fate := range []struct {
-		sequence.Fate
+		sequence.MessageFate
 		text string
 	}{{sequence.Flying, "still on its way"}, {sequence.Held, "held"}, {sequence.Lost, "dropped"}, {sequence.Unseen, "arrival not recorded"}} {
-		occurs := slices.ContainsFunc(p.arrows, func(a laneArrow) bool { return a.Fate == fate.Fate })
+		occurs := slices.ContainsFunc(p.arrows, func(a laneArrow) bool { return a.Fate == fate.MessageFate })
 		l.add(occurs, 28, fate.text, func(x, y float64) {
-			p.drawArrow(&laneArrow{Message: &sequence.Message{Fate: fate.Fate}, from: Pt(x, y-4), to: Pt(x+22, y-4)})
+			p.drawArrow(&laneArrow{Message: &sequence.Message{Fate: fate.MessageFate}, from: Pt(x, y-4), to: Pt(x+22, y-4)})
 		})
 	}
 	return l.y
 }
 
 // explainLanes explains what can be in a lane, besides words.
-func (p *messagesPicture) explainLanes(l *legend) {
-	leads := func(r sequence.Role) bool { return r.Role == catalog.Leader && p.lane(r.Node) >= 0 }
+func (p *messagesPicture) explainLanes(l *legendLayout) {
+	leads := func(r sequence.RoleChange) bool { return r.Role == catalog.Leader && p.lane(r.Node) >= 0 }
 	l.add(slices.ContainsFunc(p.Roles, leads), 22, "leader", func(x, y float64) {
 		p.Fill(rect(x, y-11, 22, 14), 0, Band, "")
 		for _, x := range []float64{x, x + 22 - edgeWidth} {
@@ -65,9 +65,9 @@ func (p *messagesPicture) explainLanes(l *legend) {
 			p.Fill(rect(x, y-11, 22, 14), 0, Tint(term), "")
 		})
 	}
-	removes := func(w sequence.Work) bool { return w.Machine.Kind().Ordinary() == catalog.Truncate }
+	removes := func(w sequence.DiskWork) bool { return w.Machine.Kind().Ordinary() == catalog.Truncate }
 	bar := func(x, y float64) Box { return rect(x, y-11, workWidth, 14) }
-	l.add(slices.ContainsFunc(p.Work, func(w sequence.Work) bool { return !removes(w) }), workWidth, "disk at work", func(x, y float64) {
+	l.add(slices.ContainsFunc(p.Work, func(w sequence.DiskWork) bool { return !removes(w) }), workWidth, "disk at work", func(x, y float64) {
 		p.Fill(bar(x, y), 1, Disk, "")
 	})
 	l.add(slices.ContainsFunc(p.Work, removes), workWidth, "disk removes entries", func(x, y float64) {

@@ -39,7 +39,7 @@ func (p *messagesPicture) drawNames() {
 
 // layLanes collects how each lane looks over time.
 func (p *messagesPicture) layLanes() {
-	p.looks = make([][]sequence.Role, len(p.nodes))
+	p.looks = make([][]sequence.RoleChange, len(p.nodes))
 	for _, r := range p.Roles {
 		if lane := p.lane(r.Node); lane >= 0 {
 			if looks := p.looks[lane]; len(looks) == 0 || !sameLook(looks[len(looks)-1], r) {
@@ -52,7 +52,7 @@ func (p *messagesPicture) layLanes() {
 // drawLanes draws the lane of each node in the color of its term. Lanes cover the arrows between other nodes.
 func (p *messagesPicture) drawLanes() {
 	for lane, looks := range p.looks {
-		y, last := p.clock.top, sequence.Role{} // of a node that has never started
+		y, last := p.clock.top, sequence.RoleChange{} // of a node that has never started
 		for i, next := range looks {
 			if i > 0 {
 				end := p.clock.height(next.At)
@@ -65,12 +65,12 @@ func (p *messagesPicture) drawLanes() {
 	}
 }
 
-func sameLook(a, b sequence.Role) bool {
+func sameLook(a, b sequence.RoleChange) bool {
 	return a.Term == b.Term && isDown(a) == isDown(b) && (a.Role == catalog.Leader) == (b.Role == catalog.Leader)
 }
 
 // drawLane draws a part of a lane: solid if the node is up, with strong edges if it leads, dashed if it is down.
-func (p *messagesPicture) drawLane(lane int, r sequence.Role, from, to float64) {
+func (p *messagesPicture) drawLane(lane int, r sequence.RoleChange, from, to float64) {
 	left, right := p.left(lane), p.left(lane)+laneWidth
 	box := rect(left, from, laneWidth, to-from)
 	if isDown(r) {

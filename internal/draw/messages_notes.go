@@ -12,7 +12,7 @@ import (
 
 // laneNote is a line of words in a lane.
 type laneNote struct {
-	sequence.Note
+	sequence.NodeNote
 	lane     int
 	bold     bool
 	sentence string // the same for the description of the picture
@@ -21,7 +21,7 @@ type laneNote struct {
 
 // faultLine is a command across all lanes.
 type faultLine struct {
-	sequence.Command
+	sequence.FaultCommand
 	words []string // in lines that fit between two lanes
 	y     float64
 }
@@ -34,13 +34,13 @@ func (p *messagesPicture) layNotes() {
 			continue // a line across all lanes shows it, or where the term begins
 		}
 		n.Text = clean(n.Text)
-		p.notes = append(p.notes, laneNote{Note: n, lane: p.lane(n.Node), bold: isNode, sentence: noteSentence(&n)})
+		p.notes = append(p.notes, laneNote{NodeNote: n, lane: p.lane(n.Node), bold: isNode, sentence: noteSentence(&n)})
 	}
 	for lane, looks := range p.looks {
 		for i := 1; i < len(looks); i++ {
 			if r, was := looks[i], looks[i-1]; r.Term > 0 && !isDown(r) && (r.Term != was.Term || isDown(was)) {
-				n := sequence.Note{At: r.At, Node: r.Node, Text: termText(r.Term)}
-				p.notes = append(p.notes, laneNote{Note: n, lane: lane, bold: true, sentence: clean(r.Node) + " enters " + n.Text})
+				n := sequence.NodeNote{At: r.At, Node: r.Node, Text: termText(r.Term)}
+				p.notes = append(p.notes, laneNote{NodeNote: n, lane: lane, bold: true, sentence: clean(r.Node) + " enters " + n.Text})
 			}
 		}
 	}
@@ -49,7 +49,7 @@ func (p *messagesPicture) layNotes() {
 	p.foldNotes()
 	for _, c := range p.Commands {
 		c.Text = clean(c.Text)
-		p.faults = append(p.faults, faultLine{Command: c, words: boldStyle.Wrap(c.Text, p.gap-20)})
+		p.faults = append(p.faults, faultLine{FaultCommand: c, words: boldStyle.Wrap(c.Text, p.gap-20)})
 	}
 }
 
@@ -109,7 +109,7 @@ func (p *messagesPicture) foldNotes() {
 }
 
 // isNewTerm reports whether a node begins to store a term.
-func isNewTerm(n *sequence.Note) bool {
+func isNewTerm(n *sequence.NodeNote) bool {
 	if n.Machine == nil || n.Machine.Kind().Ordinary() != catalog.Meta {
 		return false
 	}
@@ -157,6 +157,6 @@ func (p *messagesPicture) failed(n *laneNote) bool {
 	return p.v.Of(n.Machine).StateName() == catalog.Failed
 }
 
-func isDown(r sequence.Role) bool {
+func isDown(r sequence.RoleChange) bool {
 	return r.Role == "" || r.Role == catalog.Crashed || r.Role == catalog.Stopped || r.Role == catalog.Unseen
 }

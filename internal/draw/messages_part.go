@@ -62,7 +62,7 @@ func loadPart(ctx context.Context, v replay.View, from, to sm.Time) (_ replay.Vi
 		to = v.Now()
 	}
 	from = min(from, to)
-	if err != nil || window.Has(v, v.Timeline().AtTime(from-1).Events()) {
+	if err != nil || window.IsExactFrom(v, v.Timeline().AtTime(from-1).Events()) {
 		return v, from, to, err
 	}
 	before, err := window.RunOf(v.Timeline()).AtTime(ctx, from-1)
@@ -116,7 +116,7 @@ func beginsToLead(t *replay.Timeline, i int) bool {
 func eachNotable(ctx context.Context, v replay.View, dir int, more func(*replay.Timeline, int) bool) error {
 	type span struct{ from, to int }
 	var spans []span
-	own := min(window.Own(v.Timeline()), v.Events())
+	own := min(window.ExactFrom(v.Timeline()), v.Events())
 	rest := span{0, v.Events()}
 	for _, w := range window.RunOf(v.Timeline()).Windows() {
 		if w.From.Events >= own {

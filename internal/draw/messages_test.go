@@ -108,7 +108,7 @@ func TestMessagesDoNotDependOnWindows(t *testing.T) {
 	} {
 		whole := scenariotest.Lines(t, load+lines)
 		end := windowtest.Roll(t, whole, 2000, nil).Newest().View()
-		if window.Own(end.Timeline()) == 0 {
+		if window.ExactFrom(end.Timeline()) == 0 {
 			t.Fatalf("%s: the run is short", name)
 		}
 		for _, part := range [][2]sm.Time{{0, 0}, {2e9, 0}, {0, 15e8}, {64e8, 65e8}} {

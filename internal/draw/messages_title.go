@@ -52,7 +52,7 @@ func (p *messagesPicture) finding() narrate.Headline {
 		return sequence.Headline(p.v)
 	}
 	h := narrate.HeadlineOf(p.v, best)
-	switch flapping := new(health.Tracker).Leadership(p.v, 0).Last(health.Flapping); {
+	switch flapping := new(health.IncidentTracker).Leadership(p.v, 0).Last(health.Flapping); {
 	case flapping.Count > 0 && flapping.To >= p.From: // the single event would hide that it repeats
 		h.More = narrate.Sentence(p.v, health.TextOf(p.v, flapping))
 	case rank == rankCrash && elected != nil:

@@ -58,7 +58,7 @@ func (p *messagesPicture) describe() string {
 }
 
 // noteSentence returns a note as a sentence.
-func noteSentence(n *sequence.Note) string {
+func noteSentence(n *sequence.NodeNote) string {
 	node := clean(n.Node)
 	switch n.Sign {
 	case sequence.Asks:

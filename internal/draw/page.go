@@ -27,9 +27,9 @@ var (
 // titleMax is the largest number of characters of a title. A violation with its cause and its remedy fits.
 const titleMax = 1000
 
-// head draws the title, why it is so, and a note on how to read the picture. The title includes its second sentence if
+// drawHeading draws the title, why it is so, and a note on how to read the picture. The title includes its second sentence if
 // there is room. head returns where the picture can begin.
-func head(s *Scene, title narrate.Headline, why, note, file string) (y float64) {
+func drawHeading(s *Scene, title narrate.Headline, why, note, file string) (y float64) {
 	width := s.W - 2*margin
 	s.Title = human.Clean(human.Clip(title.Text, titleMax))
 	if both := s.Title + " " + human.Clean(title.More); title.More != "" && titleStyle.Width(both) <= width {
@@ -58,15 +58,15 @@ func head(s *Scene, title narrate.Headline, why, note, file string) (y float64) 
 	return y + 20
 }
 
-// legend explains the marks of a picture, below it.
-type legend struct {
+// legendLayout explains the marks of a picture, below it.
+type legendLayout struct {
 	*Scene
 	left float64 // where each line begins
 	x, y float64 // of the next mark
 }
 
 // add explains a mark if it occurs. mark draws it above and to the right of a point.
-func (l *legend) add(occurs bool, width float64, text string, mark func(x, y float64)) {
+func (l *legendLayout) add(occurs bool, width float64, text string, mark func(x, y float64)) {
 	if !occurs {
 		return
 	}

@@ -24,21 +24,21 @@ type Scene struct {
 	W, H   float64
 	Title  string // the finding, in a sentence
 	Desc   string // the whole picture in words, for those who cannot see it
-	shapes []shape
+	shapes []sceneShape
 }
 
-type form uint8
+type shapeKind uint8
 
 const (
-	formBox form = iota
+	formBox shapeKind = iota
 	formLine
 	formPolygon
 	formText
 )
 
-// shape is any shape. Which fields count depends on its form.
-type shape struct {
-	form   form
+// sceneShape is any shape. Which fields count depends on its form.
+type sceneShape struct {
+	kind   shapeKind
 	box    Box
 	radius float64
 	points []Point
@@ -52,18 +52,18 @@ type shape struct {
 
 // Fill draws a filled box with rounded corners. The tip is shown when the reader points at it.
 func (s *Scene) Fill(b Box, radius float64, fill Role, tip string) {
-	s.shapes = append(s.shapes, shape{form: formBox, box: b, radius: radius, fill: fill, tip: tip})
+	s.shapes = append(s.shapes, sceneShape{kind: formBox, box: b, radius: radius, fill: fill, tip: tip})
 }
 
 // Outline draws a box with an edge of 1, which lies inside the box.
 func (s *Scene) Outline(b Box, radius float64, fill, edge Role, tip string) {
 	inner := Box{b.X + 0.5, b.Y + 0.5, max(b.W-1, 0.1), max(b.H-1, 0.1)}
-	s.shapes = append(s.shapes, shape{form: formBox, box: inner, radius: radius, fill: fill, edge: edge, width: 1, tip: tip})
+	s.shapes = append(s.shapes, sceneShape{kind: formBox, box: inner, radius: radius, fill: fill, edge: edge, width: 1, tip: tip})
 }
 
 // Line draws a line through the points.
 func (s *Scene) Line(role Role, width float64, points ...Point) {
-	s.shapes = append(s.shapes, shape{form: formLine, points: points, edge: role, width: width})
+	s.shapes = append(s.shapes, sceneShape{kind: formLine, points: points, edge: role, width: width})
 }
 
 // Upright draws a line from the top down.
@@ -73,12 +73,12 @@ func (s *Scene) Upright(role Role, width, x, top, bottom float64) {
 
 // Dashed draws a dashed line through the points.
 func (s *Scene) Dashed(role Role, width float64, points ...Point) {
-	s.shapes = append(s.shapes, shape{form: formLine, points: points, edge: role, width: width, dashed: true})
+	s.shapes = append(s.shapes, sceneShape{kind: formLine, points: points, edge: role, width: width, dashed: true})
 }
 
 // Polygon draws a filled polygon.
 func (s *Scene) Polygon(fill Role, points ...Point) {
-	s.shapes = append(s.shapes, shape{form: formPolygon, points: points, fill: fill})
+	s.shapes = append(s.shapes, sceneShape{kind: formPolygon, points: points, fill: fill})
 }
 
 // Text draws a text on one line, and returns where it ends. The point is on the baseline.
@@ -87,7 +87,7 @@ func (s *Scene) Text(x, y float64, text string, style Style) (end float64) {
 		return x
 	}
 	t := newText(x, y, text, style)
-	s.shapes = append(s.shapes, shape{form: formText, text: t})
+	s.shapes = append(s.shapes, sceneShape{kind: formText, text: t})
 	b := t.box()
 	return b.X + b.W
 }
@@ -96,7 +96,7 @@ func (s *Scene) Text(x, y float64, text string, style Style) (end float64) {
 func (s *Scene) Texts() iter.Seq[Text] {
 	return func(yield func(Text) bool) {
 		for i := range s.shapes {
-			if x := &s.shapes[i]; x.form == formText && !yield(x.text) {
+			if x := &s.shapes[i]; x.kind == formText && !yield(x.text) {
 				return
 			}
 		}

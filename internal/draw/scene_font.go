@@ -13,21 +13,21 @@ import (
 // em is the size at which the font is read. Lengths are then divided by it.
 const em = 1000
 
-// face is a font with the widths of its letters.
-type face struct {
+// fontFace is a font with the widths of its letters.
+type fontFace struct {
 	font   *sfnt.Font
 	widths [0x2600]float64 // of one letter at size 1; the font has little after these
 }
 
-var regular = sync.OnceValue(func() *face { return newFace(liberationsansregular.TTF) })
-var bold = sync.OnceValue(func() *face { return newFace(liberationsansbold.TTF) })
+var regular = sync.OnceValue(func() *fontFace { return newFace(liberationsansregular.TTF) })
+var bold = sync.OnceValue(func() *fontFace { return newFace(liberationsansbold.TTF) })
 
-func newFace(ttf []byte) *face {
+func newFace(ttf []byte) *fontFace {
 	parsed, err := sfnt.Parse(ttf)
 	if err != nil {
 		panic("scene: the font is part of the program: " + err.Error())
 	}
-	f, buf := &face{font: parsed}, new(sfnt.Buffer)
+	f, buf := &fontFace{font: parsed}, new(sfnt.Buffer)
 	for r := range f.widths {
 		f.widths[r] = 1
 		if glyph, _ := parsed.GlyphIndex(buf, rune(r)); glyph != 0 {
@@ -38,7 +38,7 @@ func newFace(ttf []byte) *face {
 	return f
 }
 
-func faceOf(isBold bool) *face {
+func faceOf(isBold bool) *fontFace {
 	if isBold {
 		return bold()
 	}
@@ -47,7 +47,7 @@ func faceOf(isBold bool) *face {
 
 // width returns the width of a letter at size 1. A letter that the font lacks counts as a square,
 // because most of these are Chinese, Japanese, Korean or pictures.
-func (f *face) width(r rune) float64 {
+func (f *fontFace) width(r rune) float64 {
 	if int(r) < len(f.widths) {
 		return f.widths[r]
 	}

@@ -27,7 +27,7 @@ func (s *Scene) PNG(w io.Writer, theme Theme, scale float64) error {
 	if !(width >= 1 && height >= 1 && width*height <= pixelsMax) { // also if the scale is not a number
 		return fmt.Errorf("the PNG would have %.0fx%.0f pixels, expected 1 to %d in all: use another scale, or write an SVG", width, height, pixelsMax)
 	}
-	p := painter{theme: theme, scale: scale, image: image.NewRGBA(image.Rect(0, 0, int(width), int(height)))}
+	p := pngPainter{theme: theme, scale: scale, image: image.NewRGBA(image.Rect(0, 0, int(width), int(height)))}
 	draw.Draw(p.image, p.image.Bounds(), image.NewUniform(theme.color(Paper)), image.Point{}, draw.Src)
 	for i := range s.shapes {
 		p.shape(&s.shapes[i])
@@ -36,16 +36,16 @@ func (s *Scene) PNG(w io.Writer, theme Theme, scale float64) error {
 	return encoder.Encode(w, p.image)
 }
 
-// painter fills polygons.
-type painter struct {
+// pngPainter fills polygons.
+type pngPainter struct {
 	image  *image.RGBA
 	theme  Theme
 	scale  float64
 	raster vector.Rasterizer
 }
 
-func (p *painter) shape(x *shape) {
-	switch x.form {
+func (p *pngPainter) shape(x *sceneShape) {
+	switch x.kind {
 	case formBox:
 		if x.fill != None {
 			p.fill(x.fill, rounded(x.box, x.radius))
@@ -67,20 +67,20 @@ func (p *painter) shape(x *shape) {
 	}
 }
 
-func (p *painter) text(t *Text) {
+func (p *pngPainter) text(t *Text) {
 	if t.Halo != None {
 		p.fill(t.Halo, t.corners[:])
-		p.line(&shape{edge: t.Halo, width: haloWidth, points: append(t.corners[:], t.corners[0])})
+		p.line(&sceneShape{edge: t.Halo, width: haloWidth, points: append(t.corners[:], t.corners[0])})
 	}
 	p.fill(t.Role, outlines(t)...)
 	if t.Struck {
 		b, y := t.box(), t.At.Y-t.Size*0.27
-		p.line(&shape{edge: t.Role, width: t.Size * 0.07, points: []Point{{b.X, y}, {b.X + b.W, y}}})
+		p.line(&sceneShape{edge: t.Role, width: t.Size * 0.07, points: []Point{{b.X, y}, {b.X + b.W, y}}})
 	}
 }
 
 // line fills a box for each part of a line.
-func (p *painter) line(x *shape) {
+func (p *pngPainter) line(x *sceneShape) {
 	for i := 1; i < len(x.points); i++ {
 		a, b := x.points[i-1], x.points[i]
 		length := math.Hypot(b.X-a.X, b.Y-a.Y)
@@ -107,7 +107,7 @@ func (p *painter) line(x *shape) {
 }
 
 // fill paints the area inside closed outlines.
-func (p *painter) fill(role Role, outlines ...[]Point) {
+func (p *pngPainter) fill(role Role, outlines ...[]Point) {
 	lo, hi := Point{math.Inf(1), math.Inf(1)}, Point{math.Inf(-1), math.Inf(-1)}
 	for _, outline := range outlines {
 		for _, q := range outline {

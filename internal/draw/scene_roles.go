@@ -62,18 +62,18 @@ var Themes = [...]string{Auto: "auto", Light: "light", Dark: "dark", Gray: "gray
 
 func (t Theme) String() string { return Themes[t] }
 
-type palette [roles]uint32 // 0xRRGGBB
+type themePalette [roles]uint32 // 0xRRGGBB
 
 // The colors of Light and Dark. A test checks their contrast.
-var palettes = [...]palette{
-	Light: withPale(palette{
+var palettes = [...]themePalette{
+	Light: withPale(themePalette{
 		Paper: 0xffffff, Ink: 0x1a1f26, Soft: 0x525c69, Rule: 0xd5dae1, Band: 0xf3f5f8, Edge: 0x818f9f,
 		Disk: 0x1f4e79, OnDisk: 0xffffff, Compute: 0xc77d00, OnCompute: 0x1a1f26, Network: 0x4a8a5f, OnWait: 0x49525e,
 		Bad: 0xb3261e, Good: 0x197545, Client: 0x7b3fa0, Gone: 0xf6dcd9,
 		tints: 0xa8d1e8, 0xfde0a0, 0xcdb4e4, 0xd3f0d2, 0xf2a9ba, 0xf0efcf, 0xa3bfea, 0xfadcc0,
 		lines: 0x3b88b0, 0xc68800, 0x8a55b5, 0x2e9150, 0xc7476f, 0x85853c, 0x3e66b0, 0xc46a1e,
 	}),
-	Dark: withPale(palette{
+	Dark: withPale(themePalette{
 		Paper: 0x12161c, Ink: 0xe8ecf1, Soft: 0x9aa5b3, Rule: 0x2c343f, Band: 0x1a2029, Edge: 0x5f6b7a,
 		Disk: 0x6ea6e8, OnDisk: 0x0b1420, Compute: 0xffcf7d, OnCompute: 0x1a1400, Network: 0x6fcf97, OnWait: 0xb8c2ce,
 		Bad: 0xff7a70, Good: 0x5fd38d, Client: 0xd3a6f2, Gone: 0x3d2224,
@@ -83,7 +83,7 @@ var palettes = [...]palette{
 }
 
 // withPale adds the pale tints: 40% tint and 60% paper.
-func withPale(p palette) palette {
+func withPale(p themePalette) themePalette {
 	for i := range Role(terms) {
 		for shift := 0; shift < 24; shift += 8 {
 			tint, paper := p[tints+i]>>shift&0xff, p[Paper]>>shift&0xff

@@ -26,13 +26,13 @@ func contrast(theme Theme, a, b Role) float64 {
 
 // Mistakes says which texts have too little contrast to what is behind them, or leave their box.
 func (s *Scene) Mistakes(theme Theme) (all []string) {
-	boxes := []*shape{{box: Box{W: s.W, H: s.H}, fill: Paper}} // so far
+	boxes := []*sceneShape{{box: Box{W: s.W, H: s.H}, fill: Paper}} // so far
 	for i := range s.shapes {
 		x := &s.shapes[i]
-		if x.form == formBox && x.fill != None {
+		if x.kind == formBox && x.fill != None {
 			boxes = append(boxes, x)
 		}
-		if x.form != formText {
+		if x.kind != formText {
 			continue
 		}
 		behind := x.text.Halo

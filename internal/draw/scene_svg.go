@@ -107,8 +107,8 @@ func (w *svgWriter) color(attribute string, role Role) string {
 	return " " + class
 }
 
-func (w *svgWriter) shape(x *shape) {
-	switch x.form {
+func (w *svgWriter) shape(x *sceneShape) {
+	switch x.kind {
 	case formBox:
 		w.WriteString("<rect")
 		w.numbers("x y width height", x.box.X, x.box.Y, x.box.W, x.box.H)

@@ -13,7 +13,7 @@ import (
 // Tree draws a machine and everything that it caused. Each machine has a row, which
 // shows what it did over time. Machines of other nodes have another background.
 func Tree(v replay.View, root *replay.Machine, opt Options) *Scene {
-	t := &treePicture{Scene: &Scene{W: pageWidth}, steps: stepsOf(v, v.Of(root), opt)}
+	t := &treePicture{Scene: &Scene{W: pageWidth}, treeRows: treeRowsOf(v, v.Of(root), opt)}
 	t.measure()
 	note := "Each row is a step, below the one that caused it."
 	switch {
@@ -23,7 +23,7 @@ func Tree(v replay.View, root *replay.Machine, opt Options) *Scene {
 		note += " Time 0 is " + seconds(root.Born(), 3) + " into the run."
 	}
 	h, why := narrate.Describe(v, root, t.path)
-	y := head(t.Scene, opt.title(h), why, note, opt.File)
+	y := drawHeading(t.Scene, opt.title(h), why, note, opt.File)
 	t.top = t.waits(y) + 34
 	t.background()
 	t.ticks()
@@ -40,12 +40,12 @@ func Tree(v replay.View, root *replay.Machine, opt Options) *Scene {
 // treePicture is a picture of a tree while it is drawn.
 type treePicture struct {
 	*Scene
-	*steps
-	size        sizes
+	*treeRows
+	size        rowSizes
 	labels      float64 // left edge of the labels
 	left, right float64 // edges of the time axis
 	top         float64 // of the first row
-	axis        latency.Axis
+	axis        latency.TimeAxis
 	used        [latency.Network + 1]bool // what the legend explains
 	hasFlight   bool                      // it explains messages without a head
 	hasLoss     bool                      // it explains lost messages
@@ -53,8 +53,8 @@ type treePicture struct {
 	words       strings.Builder           // the picture in words
 }
 
-// sizes are the sizes of a row, its text and its bar. Large trees are drawn smaller.
-type sizes struct{ row, text, bar float64 }
+// rowSizes are the sizes of a row, its text and its bar. Large trees are drawn smaller.
+type rowSizes struct{ row, text, bar float64 }
 
 // The columns of a tree.
 const (
@@ -73,11 +73,11 @@ const (
 func (t *treePicture) measure() {
 	switch n := len(t.rows); {
 	case n <= 16:
-		t.size = sizes{34, 14, 20}
+		t.size = rowSizes{34, 14, 20}
 	case n <= 40:
-		t.size = sizes{25, 12.5, 15.5}
+		t.size = rowSizes{25, 12.5, 15.5}
 	default:
-		t.size = sizes{17, 10.5, 10.5}
+		t.size = rowSizes{17, 10.5, 10.5}
 	}
 	node, label := 0.0, labelMin
 	plain, bold := Style{Size: t.size.text}, Style{Size: t.size.text, Bold: true}
@@ -102,7 +102,7 @@ func (t *treePicture) makeRoom(i int) {
 	if reason == "" {
 		return
 	}
-	_, end := t.life(t.rows[i].last())
+	_, end := t.finishTime(t.rows[i].last())
 	part := t.axis.Place(end)                                               // of the axis, up to the words
 	words := min((Style{Size: t.size.text - 2}).Width(reason)+1, reasonMax) // 1 more, because of rounding
 	room := t.W - margin - tookWidth - besideBar - words - t.left
@@ -113,8 +113,8 @@ func (t *treePicture) indent(i int) float64 {
 	return indent * float64(min(t.rows[i].Depth, depthShown))
 }
 
-// life returns whether a machine has finished, and when.
-func (t *treePicture) life(m replay.MachineView) (replay.Motion, sm.Time) {
+// finishTime returns whether a machine has finished, and when.
+func (t *treePicture) finishTime(m replay.MachineView) (replay.Motion, sm.Time) {
 	return latency.BarEnd(t.v, m, t.rows[0].Born())
 }
 
@@ -129,8 +129,8 @@ func (t *treePicture) isLate(m replay.MachineView) bool { return m.Born()-t.axis
 // middle returns the height of a row's middle.
 func (t *treePicture) middle(i int) float64 { return t.top + t.size.row*(float64(i)+0.5) }
 
-// back returns the color behind a row.
-func (t *treePicture) back(i int) Role {
+// rowBackground returns the color behind a row.
+func (t *treePicture) rowBackground(i int) Role {
 	if t.rows[i].Node() != t.rows[0].Node() {
 		return Band
 	}
@@ -146,7 +146,7 @@ func (t *treePicture) background() {
 			to++
 		}
 		y, end := t.top+t.size.row*float64(from), t.top+t.size.row*float64(to)
-		if t.back(from) == Band {
+		if t.rowBackground(from) == Band {
 			t.Fill(rect(margin-8, y+1, t.W-2*margin+16, end-y-2), 4, Band, "")
 		}
 		name := style.Cut(clean(t.rows[from].Node()), nodeMax)

@@ -13,8 +13,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// bar draws what the machine of a row did over time.
-type bar struct {
+// rowBar draws what the machine of a row did over time.
+type rowBar struct {
 	*treePicture
 	row   int
 	m     replay.MachineView
@@ -47,7 +47,7 @@ func (t *treePicture) bar(i int) {
 		t.waitBar(i)
 		return
 	}
-	b := &bar{treePicture: t, row: i, y: t.middle(i), free: max(t.x(r.Born()), t.left)}
+	b := &rowBar{treePicture: t, row: i, y: t.middle(i), free: max(t.x(r.Born()), t.left)}
 	t.begin(i)
 	if t.isLate(r.MachineView) {
 		b.late(r.Born())
@@ -59,15 +59,15 @@ func (t *treePicture) bar(i int) {
 		}
 		b.machine(m)
 	}
-	motion, end := t.life(r.last())
+	motion, end := t.finishTime(r.last())
 	took := end - r.Born()
 	t.end(r.last(), motion, took)
 	b.finish(motion)
-	b.took(took, motion == replay.Running)
+	b.drawDuration(took, motion == replay.Running)
 }
 
-// took writes how long a row took, or has been running.
-func (b *bar) took(took sm.Time, running bool) {
+// drawDuration writes how long a row took, or has been running.
+func (b *rowBar) drawDuration(took sm.Time, running bool) {
 	if took <= 0 {
 		return
 	}
@@ -79,24 +79,24 @@ func (b *bar) took(took sm.Time, running bool) {
 }
 
 // late says when a machine begins, in place of a bar that is beyond the axis.
-func (b *bar) late(born sm.Time) {
+func (b *rowBar) late(born sm.Time) {
 	text := "later, at " + human.Duration(born-b.rows[0].Born())
-	b.say(" " + text + ",")
+	b.addDescription(" " + text + ",")
 	style := b.remarkStyle(Right)
 	b.Text(b.right, b.y+style.Size*0.35, text, style)
 	b.free = b.right
 }
 
 // machine draws the states of one machine.
-func (b *bar) machine(m replay.MachineView) {
+func (b *rowBar) machine(m replay.MachineView) {
 	b.m = m
-	if _, b.stop = b.life(m); b.isLate(m) {
+	if _, b.stop = b.finishTime(m); b.isLate(m) {
 		return
 	}
 	latency.SpansOf(b.v, m, b.stop, func(s latency.BarSpan) {
 		means := ""
 		if !s.Held {
-			means = meaning(b.v, m, s.State)
+			means = stateTooltip(b.v, m, s.State)
 		}
 		if s.Class == latency.Network {
 			b.message(s, means)
@@ -110,7 +110,7 @@ func (b *bar) machine(m replay.MachineView) {
 }
 
 // piece draws a part of a state.
-func (b *bar) piece(class latency.Class, name, means string, from, to sm.Time) {
+func (b *rowBar) piece(class latency.ResourceClass, name, means string, from, to sm.Time) {
 	x, end := max(b.free, b.x(from)), min(b.x(to), b.right)
 	if class != latency.Waiting && to > from {
 		end = max(end, b.x(from)+workMin)
@@ -139,12 +139,12 @@ func (b *bar) piece(class latency.Class, name, means string, from, to sm.Time) {
 	}
 }
 
-func (b *bar) box(x, end float64) Box {
+func (b *rowBar) box(x, end float64) Box {
 	return rect(x, b.y-b.size.bar/2, max(end-x-1, 1), b.size.bar)
 }
 
 // waiting draws a hollow box. It reports whether that has room for the name.
-func (b *bar) waiting(x, end float64, name, took, tip string) bool {
+func (b *rowBar) waiting(x, end float64, name, took, tip string) bool {
 	b.used[latency.Waiting] = true
 	b.Outline(b.box(x, end), 2, Paper, Edge, tip)
 	if len(b.rows[b.row].more) > 0 {
@@ -154,14 +154,14 @@ func (b *bar) waiting(x, end float64, name, took, tip string) bool {
 }
 
 // openEdge dashes the left edge of a bar that begins before the axis.
-func (b *bar) openEdge() {
+func (b *rowBar) openEdge() {
 	x, y, height := b.left-older, b.y-b.size.bar/2, b.size.bar
-	b.Fill(rect(x-1, y-1, 4, height+2), 0, b.back(b.row), "")
+	b.Fill(rect(x-1, y-1, 4, height+2), 0, b.rowBackground(b.row), "")
 	b.Dashed(Edge, 1, Pt(x+3, y), Pt(x+3, y+height))
 }
 
 // work draws a solid box. It reports whether that has room for the name.
-func (b *bar) work(x, end float64, class latency.Class, name, took, tip string) bool {
+func (b *rowBar) work(x, end float64, class latency.ResourceClass, name, took, tip string) bool {
 	ink := OnCompute
 	if class == latency.Disk {
 		ink = OnDisk
@@ -175,7 +175,7 @@ func (b *bar) work(x, end float64, class latency.Class, name, took, tip string) 
 }
 
 // inside writes a state into a part of the bar, with its duration if that fits. It reports whether there is room for the name.
-func (b *bar) inside(x, end float64, role Role, name, took string) bool {
+func (b *rowBar) inside(x, end float64, role Role, name, took string) bool {
 	style := Style{Size: b.size.text - 1.5, Role: role}
 	room := end - x - 1 - 2*pad
 	text := strings.TrimSpace(name + " " + took)
@@ -191,7 +191,7 @@ func (b *bar) inside(x, end float64, role Role, name, took string) bool {
 }
 
 // message draws the way of a request or an answer. It only has a head if it has arrived.
-func (b *bar) message(s latency.BarSpan, means string) {
+func (b *rowBar) message(s latency.BarSpan, means string) {
 	x := max(b.free, b.x(s.From))
 	if x > b.right || s.To < b.rows[0].Born() {
 		return
@@ -224,7 +224,7 @@ func (b *bar) message(s latency.BarSpan, means string) {
 }
 
 // loss draws a cross where a message was lost.
-func (b *bar) loss() {
+func (b *rowBar) loss() {
 	const size = 3.5
 	b.hasLoss = true
 	b.Cross(Bad, Pt(b.free+size, b.y), size)
@@ -232,7 +232,7 @@ func (b *bar) loss() {
 }
 
 // finish draws how the machine ended, and says why it failed.
-func (b *bar) finish(motion replay.Motion) {
+func (b *rowBar) finish(motion replay.Motion) {
 	ending, why := latency.EndingOf(b.v, b.m)
 	later := ending != latency.BarLost && (motion == replay.Running || b.x(b.stop) > b.right+1 && !b.isLate(b.rows[b.row].MachineView))
 	room := b.W - margin - tookWidth - b.free - besideBar
@@ -274,8 +274,8 @@ func (t *treePicture) ellipsis(x, y float64) {
 }
 
 // mark draws a check mark or a cross after the bar, so that no line runs through it.
-func (b *bar) mark(good bool) {
-	b.Fill(rect(b.free+3, b.y-7, 14, 14), 0, b.back(b.row), "")
+func (b *rowBar) mark(good bool) {
+	b.Fill(rect(b.free+3, b.y-7, 14, 14), 0, b.rowBackground(b.row), "")
 	if at := Pt(b.free+10, b.y); good {
 		b.Check(Good, at, 4.8)
 	} else {
@@ -284,6 +284,6 @@ func (b *bar) mark(good bool) {
 }
 
 // remarkStyle is that of the small words next to a bar, or on an arrow.
-func (b *bar) remarkStyle(align Align) Style {
-	return Style{Size: b.size.text - 2, Role: Soft, Align: align, Halo: b.back(b.row)}
+func (b *rowBar) remarkStyle(align Align) Style {
+	return Style{Size: b.size.text - 2, Role: Soft, Align: align, Halo: b.rowBackground(b.row)}
 }

@@ -36,8 +36,8 @@ func timed(m replay.MachineView, visit states.Visit) string {
 	return stateName(m, visit.State) + " " + human.Duration(visit.Took())
 }
 
-// strip returns the states of a machine with their durations, and the usual way onward.
-func (t *treePicture) strip(m replay.MachineView) string {
+// stateSequence returns the states of a machine with their durations, and the usual way onward.
+func (t *treePicture) stateSequence(m replay.MachineView) string {
 	var way, onward []string
 	visits, more := t.lastVisits(m)
 	if more {
@@ -60,7 +60,7 @@ func arrows(names []string) string { return strings.Join(names, " → ") }
 
 // unnamed returns the states after the last one that the bar has named. If they are too wide, it drops their durations, and then
 // the first ones.
-func (b *bar) unnamed(motion replay.Motion, room float64) string {
+func (b *rowBar) unnamed(motion replay.Motion, room float64) string {
 	var long, brief []string
 	visits, _ := b.lastVisits(b.m)
 	for _, visit := range visits {

@@ -66,9 +66,9 @@ type partLabel struct {
 
 // partLabels finds room for the texts above the parts, the longest parts first. A text without room
 // is only in the tooltip of its part.
-func (t *treePicture) partLabels(parts []latency.Stretch) (placed []partLabel) {
+func (t *treePicture) partLabels(parts []latency.PathStretch) (placed []partLabel) {
 	parts = slices.Clone(parts)
-	slices.SortStableFunc(parts, func(a, b latency.Stretch) int { return cmp.Compare(b.Took, a.Took) })
+	slices.SortStableFunc(parts, func(a, b latency.PathStretch) int { return cmp.Compare(b.Took, a.Took) })
 	total := t.right - t.left
 	for _, p := range parts {
 		from, end := t.x(p.From), t.x(p.From+p.Took)
@@ -101,7 +101,7 @@ func (l partLabel) hits(other partLabel) bool {
 }
 
 // addWaits gives each wait of the root that matters a row below it.
-func (s *steps) addWaits() {
+func (s *treeRows) addWaits() {
 	if len(s.rows) == 0 {
 		return
 	}
@@ -113,19 +113,19 @@ func (s *steps) addWaits() {
 		}
 	}
 	for i := range waits {
-		s.rows = slices.Insert(s.rows, 1+i, row{MachineView: s.rows[0].MachineView, Depth: 1, Parent: -1, wait: &waits[i]})
+		s.rows = slices.Insert(s.rows, 1+i, treeRow{MachineView: s.rows[0].MachineView, Depth: 1, Parent: -1, wait: &waits[i]})
 	}
 }
 
 // waitBar draws the bar of a row that is a wait.
 func (t *treePicture) waitBar(i int) {
-	w, b := t.rows[i].wait, &bar{treePicture: t, row: i, y: t.middle(i)}
+	w, b := t.rows[i].wait, &rowBar{treePicture: t, row: i, y: t.middle(i)}
 	sentence := clean("It " + w.Sentence() + ".")
-	t.say(sentence + "\n")
+	t.addDescription(sentence + "\n")
 	for _, span := range w.Spans {
 		if x, end := t.x(span.From), min(t.x(span.To), t.right); end-x >= shortest {
 			b.waiting(x, end, clean(w.Name()), "", sentence)
 		}
 	}
-	b.took(w.Took, w.Open)
+	b.drawDuration(w.Took, w.Open)
 }

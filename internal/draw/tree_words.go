@@ -15,10 +15,10 @@ import (
 )
 
 // labelOf returns what a row is about.
-func (t *treePicture) labelOf(i int) narrate.Label {
+func (t *treePicture) labelOf(i int) narrate.MachineLabel {
 	r := &t.rows[i]
 	if r.wait != nil {
-		return narrate.Label{What: clean(r.wait.Label())}
+		return narrate.MachineLabel{What: clean(r.wait.Label())}
 	}
 	l := narrate.RowLabel(t.v, &r.TreeRow)
 	if r.InferredLink {
@@ -29,7 +29,7 @@ func (t *treePicture) labelOf(i int) narrate.Label {
 	case r.Kind().Ordinary() == catalog.Entry:
 		_, first, _ := r.Position()
 		_, last, _ := r.last().Position()
-		return narrate.Label{What: narrate.Entries(first, last)}
+		return narrate.MachineLabel{What: narrate.Entries(first, last)}
 	case catalog.IsMessage(r.Kind().Model()):
 		l.Detail += ", " + strconv.Itoa(1+len(r.more)) + " times"
 	default: // the first write of a vote has the term, the last one the candidate
@@ -82,30 +82,30 @@ func (t *treePicture) label(i int) {
 	}
 
 	if r := &t.rows[i]; r.wait == nil {
-		t.Fill(rect(t.labels, t.middle(i)-t.size.bar/2, end-t.labels, t.size.bar), 0, None, t.strip(r.last()))
+		t.Fill(rect(t.labels, t.middle(i)-t.size.bar/2, end-t.labels, t.size.bar), 0, None, t.stateSequence(r.last()))
 	}
 }
 
-// say adds words to the description of the picture.
-func (t *treePicture) say(text string) { t.words.WriteString(text) }
+// addDescription adds words to the description of the picture.
+func (t *treePicture) addDescription(text string) { t.words.WriteString(text) }
 
 // begin begins the sentence about a row: "set x 10 on n1:".
 func (t *treePicture) begin(i int) {
 	l := t.labelOf(i)
-	t.say(strings.TrimSpace(l.What + " " + l.Detail))
+	t.addDescription(strings.TrimSpace(l.What + " " + l.Detail))
 	if node := t.rows[i].Node(); node != "" {
-		t.say(" on " + clean(node))
+		t.addDescription(" on " + clean(node))
 	}
-	t.say(":")
+	t.addDescription(":")
 }
 
 // end ends the sentence about a machine.
 func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Time) {
-	t.say(" " + t.strip(m))
+	t.addDescription(" " + t.stateSequence(m))
 	how := " done"
 	switch ending, why := latency.EndingOf(t.v, m); {
 	case motion == replay.NeverMoved && !ending.IsBad():
-		t.say(".\n")
+		t.addDescription(".\n")
 		return
 	case motion == replay.Running && ending == latency.BarHeld:
 		how = " still held"
@@ -122,11 +122,11 @@ func (t *treePicture) end(m replay.MachineView, motion replay.Motion, took sm.Ti
 	case ending == latency.BarCached:
 		how = " only cached"
 	}
-	t.say(";" + how + " after " + human.Duration(took) + ".\n")
+	t.addDescription(";" + how + " after " + human.Duration(took) + ".\n")
 }
 
-// meaning returns the first sentence about a state, for a tooltip.
-func meaning(v replay.View, m replay.MachineView, state sm.State) string {
+// stateTooltip returns the first sentence about a state, for a tooltip.
+func stateTooltip(v replay.View, m replay.MachineView, state sm.State) string {
 	doc, _, _ := strings.Cut(narrate.MeaningAt(v, m, state), ". ")
 	if doc == "" {
 		return ""
@@ -136,7 +136,7 @@ func meaning(v replay.View, m replay.MachineView, state sm.State) string {
 
 // legend explains the marks that occur, and says what was left out. It returns its lower edge.
 func (t *treePicture) legend(y float64) float64 {
-	l := legend{t.Scene, margin, margin, y}
+	l := legendLayout{t.Scene, margin, margin, y}
 	box := func(x, y float64) Box { return rect(x, y-10, 26, 12) }
 	l.add(t.used[latency.Disk], 26, "disk at work", func(x, y float64) { t.Fill(box(x, y), 2, Disk, "") })
 	l.add(t.used[latency.Computing], 26, "executing, applying", func(x, y float64) { t.Fill(box(x, y), 2, Compute, "") })
@@ -160,7 +160,7 @@ func (t *treePicture) legend(y float64) float64 {
 		l.y += 22
 		t.Text(margin, l.y, latency.FoldNote, softStyle)
 	}
-	if slices.ContainsFunc(t.rows, func(r row) bool { return r.InferredLink }) {
+	if slices.ContainsFunc(t.rows, func(r treeRow) bool { return r.InferredLink }) {
 		l.y += 22
 		t.Text(margin, l.y, narrate.InferredNote, softStyle)
 	}
@@ -172,7 +172,7 @@ func (t *treePicture) legend(y float64) float64 {
 }
 
 // leftOut says what the picture does not show.
-func (s *steps) leftOut() string {
+func (s *treeRows) leftOut() string {
 	var all []string
 	if s.full {
 		all = append(all, "steps after the first "+strconv.Itoa(treeRowsMax)+" rows")

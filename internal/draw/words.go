@@ -9,7 +9,7 @@ import (
 )
 
 // stateOf says what a node is, in up to three short texts: "leader", "term 3" and "cut off".
-func stateOf(n *logdiff.Node) []string {
+func stateOf(n *logdiff.NodeLog) []string {
 	texts := []string{n.Role}
 	if n.State.Term > 0 {
 		texts = append(texts, termText(n.State.Term))

@@ -18,26 +18,26 @@ import (
 	"raftscope/sm"
 )
 
-// Obstacle says why a scenario cannot take a run, or what the user has added to it.
-type Obstacle string
+// AmendError says why a scenario cannot take a run, or what the user has added to it.
+type AmendError string
 
 // The obstacles.
 const (
-	OtherCourse  Obstacle = "this branch takes another course"
-	MarkInSlide  Obstacle = "an expectation would split a slide"
-	NoteInTask   Obstacle = "a note would split a question or a task"
-	RelativePath Obstacle = "it reads files from another directory"
+	OtherCourse  AmendError = "this branch takes another course"
+	MarkInSlide  AmendError = "an expectation would split a slide"
+	NoteInTask   AmendError = "a note would split a question or a task"
+	RelativePath AmendError = "it reads files from another directory"
 )
 
 // Error returns the reason, as a clause.
-func (o Obstacle) Error() string { return string(o) }
+func (o AmendError) Error() string { return string(o) }
 
 // Amend is [Story] for a run that was opened from a scenario. Each line of that stays as it is, even if it has not run yet. The notes
 // become slides between the others, and the commands that the user gave after its end follow it.
 //
-// It fails with an Obstacle if that is impossible.
+// It fails with an AmendError if that is impossible.
 func Amend(ctx context.Context, f *grammar.File, j *engine.Journal, marks []Mark, opt engine.SessionOptions, noted ...notes.Note) (text string, left []Mark, err error) {
-	kept, err := place(ctx, j, marks)
+	kept, err := placeMarks(ctx, j, marks)
 	if err != nil {
 		return "", nil, err
 	}
@@ -50,12 +50,12 @@ func Amend(ctx context.Context, f *grammar.File, j *engine.Journal, marks []Mark
 	}
 	slides, atMarks := all[:len(all)-len(kept)], all[len(all)-len(kept):]
 
-	a := &amendment{file: f, journal: j, events: instantsOf(all), added: map[int]string{}}
+	a := &amendment{file: f, journal: j, events: slideEventsOf(all), added: map[int]string{}}
 	if err := a.follow(ctx, opt); err != nil {
 		return "", nil, err
 	}
 
-	var later []placed
+	var later []placedMark
 	for i, m := range kept {
 		switch {
 		case a.expect(m, atMarks[i]):
@@ -69,11 +69,11 @@ func Amend(ctx context.Context, f *grammar.File, j *engine.Journal, marks []Mark
 
 	var rest string
 	if a.continues {
-		var stay []placed
+		var stay []placedMark
 		if rest, stay, err = a.continuation(ctx, later, opt, all); err != nil {
 			return "", nil, err
 		}
-		left = leftOf(marks, slices.DeleteFunc(kept, func(m placed) bool { return hasMark(later, m.index) && !hasMark(stay, m.index) }))
+		left = leftOf(marks, slices.DeleteFunc(kept, func(m placedMark) bool { return hasMark(later, m.index) && !hasMark(stay, m.index) }))
 	}
 
 	slides = slices.DeleteFunc(slides, a.insert)
@@ -93,37 +93,37 @@ func Amend(ctx context.Context, f *grammar.File, j *engine.Journal, marks []Mark
 type amendment struct {
 	file    *grammar.File
 	journal *engine.Journal
-	events  instants
+	events  slideEvents
 
-	gaps      []gap
+	gaps      []slideGap
 	continues bool // the run is longer than the scenario
 	next      int  // if so, the first line of the journal that the scenario lacks
 
 	added map[int]string // by the number of the line that they follow
 }
 
-// gap is a place between two slides of the scenario.
-type gap struct {
-	line    int   // that it follows
-	reached point // by the run
-	shown   point // by the slide above it
+// slideGap is a place between two slides of the scenario.
+type slideGap struct {
+	line    int      // that it follows
+	reached runPoint // by the run
+	shown   runPoint // by the slide above it
 }
 
-// point is a moment in the scenario's own run: a time, and how many events of that time have happened. These are only counted at
+// runPoint is a moment in the scenario's own run: a time, and how many events of that time have happened. These are only counted at
 // the times of notes and marks.
-type point struct {
+type runPoint struct {
 	at     sm.Time
 	events int
 }
 
 // afterAll is later than the whole journal.
-var afterAll = point{at: math.MaxInt64}
+var afterAll = runPoint{at: math.MaxInt64}
 
-func (p point) isAfter(other point) bool {
+func (p runPoint) isAfter(other runPoint) bool {
 	return cmp.Or(cmp.Compare(p.at, other.at), cmp.Compare(p.events, other.events)) > 0
 }
 
-func (a *amendment) pointOf(s slide) point { return point{s.At, s.eventsIn(a.events[s.At])} }
+func (a *amendment) pointOf(s noteSlide) runPoint { return runPoint{s.At, s.eventsIn(a.events[s.At])} }
 
 // follow runs the scenario for as long as the journal lasts, and finds its gaps.
 func (a *amendment) follow(ctx context.Context, opt engine.SessionOptions) error {
@@ -140,7 +140,7 @@ func (a *amendment) follow(ctx context.Context, opt engine.SessionOptions) error
 	defer s.Close()
 
 	var stopped error
-	var now point
+	var now runPoint
 	for _, page := range lesson.Of(a.file).Pages {
 		for _, c := range page.Commands {
 			if stopped == nil && !lesson.Silent(c) && a.file.Lines[c.Position().Line-1].Back == nil {
@@ -148,12 +148,12 @@ func (a *amendment) follow(ctx context.Context, opt engine.SessionOptions) error
 			}
 		}
 
-		now = point{s.Now(), len(a.events[s.Now()])}
+		now = runPoint{s.Now(), len(a.events[s.Now()])}
 		if stopped != nil {
 			now = afterAll
 		}
 		if page.End > 0 {
-			a.gaps = append(a.gaps, gap{line: page.End, reached: now, shown: a.shownBy(page, now)})
+			a.gaps = append(a.gaps, slideGap{line: page.End, reached: now, shown: a.shownBy(page, now)})
 		}
 	}
 
@@ -166,7 +166,7 @@ func (a *amendment) follow(ctx context.Context, opt engine.SessionOptions) error
 	}
 
 	a.continues = true
-	a.next = slices.IndexFunc(a.journal.Lines, func(l engine.Line) bool { return l.Start.Events >= same.next && l.Start.At >= now.at })
+	a.next = slices.IndexFunc(a.journal.Lines, func(l engine.JournalLine) bool { return l.Start.Events >= same.next && l.Start.At >= now.at })
 	if a.next < 0 || a.journal.Lines[a.next].Start.At != now.at { // the scenario ends in the middle of one of the user's commands
 		return OtherCourse
 	}
@@ -183,13 +183,13 @@ func runUnseen(ctx context.Context, s *engine.Session, c grammar.Command) error 
 }
 
 // shownBy returns the moment that a page shows, if it ends at one.
-func (a *amendment) shownBy(page lesson.Page, end point) point {
+func (a *amendment) shownBy(page lesson.Page, end runPoint) runPoint {
 	view, ok := page.View()
 	if !ok || view.At == nil {
 		return end
 	}
 
-	shown := point{view.At.At, len(a.events[view.At.At])}
+	shown := runPoint{view.At.At, len(a.events[view.At.At])}
 	if view.At.IsCut {
 		shown.events = min(shown.events, view.At.Events)
 	}
@@ -197,10 +197,10 @@ func (a *amendment) shownBy(page lesson.Page, end point) point {
 }
 
 // expect adds a mark to the first slide that ends at its moment. It returns false if there is none.
-func (a *amendment) expect(m placed, at slide) bool {
+func (a *amendment) expect(m placedMark, at noteSlide) bool {
 	from := a.pointOf(at)
 	isNoCommand := func(e sm.Event) bool { return e.Type != sm.Command }
-	i := slices.IndexFunc(a.gaps, func(g gap) bool {
+	i := slices.IndexFunc(a.gaps, func(g slideGap) bool {
 		return g.reached.at == from.at && g.reached.events >= from.events && !slices.ContainsFunc(a.events[from.at][from.events:g.reached.events], isNoCommand)
 	})
 	if i >= 0 {
@@ -211,9 +211,9 @@ func (a *amendment) expect(m placed, at slide) bool {
 
 // insert adds a slide before the first one that shows a later moment, but not before the run has reached its own. It returns false if
 // no gap is that late.
-func (a *amendment) insert(s slide) bool {
+func (a *amendment) insert(s noteSlide) bool {
 	at := a.pointOf(s)
-	i := slices.IndexFunc(a.gaps, func(g gap) bool { return !at.isAfter(g.reached) })
+	i := slices.IndexFunc(a.gaps, func(g slideGap) bool { return !at.isAfter(g.reached) })
 	if i < 0 {
 		return false
 	}
@@ -221,19 +221,19 @@ func (a *amendment) insert(s slide) bool {
 	for i+1 < len(a.gaps) && !a.gaps[i+1].shown.isAfter(at) {
 		i++
 	}
-	a.added[a.gaps[i].line] += slidesText("", []slide{s}, a.events)
+	a.added[a.gaps[i].line] += slidesText("", []noteSlide{s}, a.events)
 	return true
 }
 
 // continuation returns the commands that follow the scenario, with the marks that they could keep. It collects the events at the
 // times of some slides again.
-func (a *amendment) continuation(ctx context.Context, marks []placed, opt engine.SessionOptions, slides []slide) (commands string, kept []placed, err error) {
+func (a *amendment) continuation(ctx context.Context, marks []placedMark, opt engine.SessionOptions, slides []noteSlide) (commands string, kept []placedMark, err error) {
 	head := a.text("")
 	if !strings.HasSuffix(head, "\n") {
 		head += "\n"
 	}
 
-	told, err := tell(ctx, a.journal, opening{text: head, commands: a.file.Commands(), lines: a.next}, marks, slides, opt)
+	told, err := writeCheckedDraft(ctx, a.journal, draftOpening{text: head, commands: a.file.Commands(), lines: a.next}, marks, slides, opt)
 	if errors.Is(err, errNoScenario) {
 		return "", nil, OtherCourse
 	}

@@ -14,7 +14,7 @@ var errBeyond = errors.New("the scenario is longer than the run")
 // sameActions compares a scenario's events with those of a run, until one of them ends. Unlike sameEvents, it also compares the
 // commands that act, because a fault may have had no effect yet.
 type sameActions struct {
-	matching
+	matchProgress
 	end error // OtherCourse, errBeyond, or nil
 }
 

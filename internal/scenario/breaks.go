@@ -22,10 +22,10 @@ func movesTime(cmd grammar.Command) bool {
 	return grammar.Waits(cmd)
 }
 
-// stop shows which event stopped a command, and what else happened at that instant. It shows
+// printStop shows which event stopped a command, and what else happened at that instant. It shows
 // nothing if a `run until` has reached its condition, unless the condition was only true within the
 // instant.
-func (r *runner) stop(cmd grammar.Command) {
+func (r *scenarioRunner) printStop(cmd grammar.Command) {
 	s, t := r.session.Stop(), r.session.Timeline()
 	if s == nil {
 		return
@@ -50,12 +50,12 @@ func (r *runner) stop(cmd grammar.Command) {
 		r.w.say("also met in this instant: breakpoint %s", human.JoinNumbers(s.Also))
 	}
 	if step, ok := cmd.(grammar.Step); !ok || step.N == 0 { // a step by instants has already shown everything
-		r.rest(next, at)
+		r.printRestOfInstant(next, at)
 	}
 }
 
 // viewFor returns the present, with the machines that a condition names. If they cannot be loaded, a remark is missing at worst.
-func (r *runner) viewFor(c cond.Cond) replay.View {
+func (r *scenarioRunner) viewFor(c cond.Cond) replay.View {
 	now := r.session.Timeline().View()
 	if v, err := window.ForCondition(r.ctx, now, window.NamedIn(c)...); err == nil {
 		return v
@@ -63,8 +63,8 @@ func (r *runner) viewFor(c cond.Cond) replay.View {
 	return now
 }
 
-// rest shows the events of an instant from a position on.
-func (r *runner) rest(from int, at sm.Time) {
+// printRestOfInstant shows the events of an instant from a position on.
+func (r *scenarioRunner) printRestOfInstant(from int, at sm.Time) {
 	t := r.session.Timeline()
 	shown, more := 0, 0
 	for i := from; i < t.Events() && t.Event(i).At == at; i++ {
@@ -86,14 +86,14 @@ func (r *runner) rest(from int, at sm.Time) {
 }
 
 // isSet shows the number of a new breakpoint.
-func (r *runner) isSet(c grammar.Break) {
+func (r *scenarioRunner) isSet(c grammar.Break) {
 	all := r.session.Breaks()
 	if len(all) == 0 {
 		return
 	}
 	text := fmt.Sprintf("breakpoint %d", all[len(all)-1].N)
 	if v := r.viewFor(c.Cond); !cond.AboutEvent(c.Cond) && v.Holds(c.Cond) {
-		text += ": already true, so it is met when it becomes true again; " + v.Saw(c.Cond)
+		text += ": already true, so it is met when it becomes true again; " + v.DescribeActual(c.Cond)
 	}
 	r.w.say("%s", text)
 }

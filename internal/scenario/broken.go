@@ -12,7 +12,7 @@ import (
 )
 
 // tellBroken prints the violations up to a moment that are not printed yet.
-func (r *runner) tellBroken(v replay.View) {
+func (r *scenarioRunner) tellBroken(v replay.View) {
 	if v.CountBroken("") <= r.toldBroken {
 		return
 	}
@@ -22,9 +22,9 @@ func (r *runner) tellBroken(v replay.View) {
 	}
 }
 
-// broken counts the violations, and those that the scenario does not expect, and words the first of these. A scenario can
+// countViolations counts the violations, and those that the scenario does not expect, and words the first of these. A scenario can
 // expect a violation to show a bug in raft.
-func (r *runner) broken() (all, unexpected int, first string) {
+func (r *scenarioRunner) countViolations() (all, unexpected int, first string) {
 	found := r.session.Timeline().BrokenRules()
 	for _, v := range found {
 		if !slices.Contains(r.expects, v.Rule) && !slices.Contains(r.expects, "") {

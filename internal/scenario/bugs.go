@@ -15,36 +15,36 @@ import (
 // election, so a single seed proves nothing.
 const bugSeedMax = 100
 
-// Bug is a known bug with the scenario that shows it.
-type Bug struct {
-	knownbugs.Finding
+// KnownBug is a known bug with the scenario that shows it.
+type KnownBug struct {
+	knownbugs.RaftBug
 	File *grammar.File
 }
 
-// Sighting is the result of a bug's scenario with one seed after another.
-type Sighting struct {
-	Bug
+// BugResult is the result of a bug's scenario with one seed after another.
+type BugResult struct {
+	KnownBug
 	Seen  bool
 	Seed  uint64 // the last one that was tried. If Seen is set, it is the first one that shows the bug
 	Tried int
-	New   []Unexplained // each class once
+	New   []UnexplainedClass // each class once
 }
 
-// Unexplained is a class of violations that no known bug explains, and the first seed that has it.
-type Unexplained struct {
-	Class knownbugs.Class
+// UnexplainedClass is a class of violations that no known bug explains, and the first seed that has it.
+type UnexplainedClass struct {
+	Class knownbugs.ViolationClass
 	Seed  uint64
 }
 
 // Check looks for each bug, on all processors. The results come in the same order, and do not depend on the computer. An
 // error is the last one. Any goroutine may call ran, after each run.
-func Check(ctx context.Context, bugs []Bug, ran func()) iter.Seq2[Sighting, error] {
-	return func(yield func(Sighting, error) bool) {
+func Check(ctx context.Context, bugs []KnownBug, ran func()) iter.Seq2[BugResult, error] {
+	return func(yield func(BugResult, error) bool) {
 		// Most bugs need only their own seed, so those run side by side.
-		own := slices.Collect(inParallel(ctx, len(bugs), func(ctx context.Context, i int) trial {
+		own := slices.Collect(inParallel(ctx, len(bugs), func(ctx context.Context, i int) trialRun {
 			defer ran()
 			b := bugs[i]
-			t := try(ctx, *b.File, b.File.Cluster, b.options())
+			t := runTrial(ctx, *b.File, b.File.Cluster, b.options())
 			t.Kept = nil
 			return t
 		}))
@@ -58,11 +58,11 @@ func Check(ctx context.Context, bugs []Bug, ran func()) iter.Seq2[Sighting, erro
 }
 
 // options ends a run early only if nothing but its expectations can show the bug.
-func (b Bug) options() Options { return Options{Whole: true, failFast: len(b.Rules) == 0} }
+func (b KnownBug) options() Options { return Options{Whole: true, failFast: len(b.Rules) == 0} }
 
 // search takes the trial with the scenario's own seed, and tries others until one shows the bug. It calls ran after each of those.
-func (b Bug) search(ctx context.Context, own trial, ran func()) (Sighting, error) {
-	s := Sighting{Bug: b}
+func (b KnownBug) search(ctx context.Context, own trialRun, ran func()) (BugResult, error) {
+	s := BugResult{KnownBug: b}
 	for t := range seedTrials(ctx, b.File, own, bugSeedMax, b.options()) {
 		if s.Tried > 0 {
 			ran()
@@ -75,12 +75,12 @@ func (b Bug) search(ctx context.Context, own trial, ran func()) (Sighting, error
 }
 
 // Stage looks for a seed with which the scenario runs as it is written up to the exhibit's damage, and shows the bug.
-func (b Bug) Stage(ctx context.Context, e knownbugs.Exhibit) (s Sighting, step knownbugs.Step, err error) {
-	s.Bug = b
+func (b KnownBug) Stage(ctx context.Context, e knownbugs.GalleryEntry) (s BugResult, step knownbugs.CockpitStep, err error) {
+	s.KnownBug = b
 	opt := Options{Whole: true, failFast: true}
-	for t := range seedTrials(ctx, b.File, try(ctx, *b.File, b.File.Cluster, opt), bugSeedMax, opt) {
+	for t := range seedTrials(ctx, b.File, runTrial(ctx, *b.File, b.File.Cluster, opt), bugSeedMax, opt) {
 		if t.err == nil && t.Kept == nil && b.ShownBy(t.Verdict) { // the step needs the timeline
-			t = try(ctx, *b.File, t.cluster, opt)
+			t = runTrial(ctx, *b.File, t.cluster, opt)
 		}
 		if err = s.add(t); s.Seen {
 			step, s.Seen, err = e.StepIn(t.Kept.View())
@@ -93,7 +93,7 @@ func (b Bug) Stage(ctx context.Context, e knownbugs.Exhibit) (s Sighting, step k
 }
 
 // add counts a trial. A command that times out, or a process that dies or hangs, is no error.
-func (s *Sighting) add(t trial) error {
+func (s *BugResult) add(t trialRun) error {
 	s.Seen, s.Seed = t.err == nil && s.ShownBy(t.Verdict), t.cluster.Seed
 	s.Tried++
 	for _, d := range t.Diagnoses {
@@ -104,21 +104,21 @@ func (s *Sighting) add(t trial) error {
 		end = t.Stopped
 	}
 	if errors.Is(end, engine.ErrDied) || errors.Is(end, engine.ErrStuck) {
-		s.note(knownbugs.Class{Rule: knownbugs.ProcessRule})
+		s.note(knownbugs.ViolationClass{Rule: knownbugs.ProcessRule})
 		return nil
 	}
 	return t.err
 }
 
 // note keeps a class of the newest trial, unless a known bug or an earlier trial has it.
-func (s *Sighting) note(c knownbugs.Class) {
-	if c.New() && !slices.ContainsFunc(s.New, func(u Unexplained) bool { return u.Class.Equal(c) }) {
-		s.New = append(s.New, Unexplained{c, s.Seed})
+func (s *BugResult) note(c knownbugs.ViolationClass) {
+	if c.New() && !slices.ContainsFunc(s.New, func(u UnexplainedClass) bool { return u.Class.Equal(c) }) {
+		s.New = append(s.New, UnexplainedClass{c, s.Seed})
 	}
 }
 
 // ShownBy reports whether a run of the scenario shows the bug. If the bug breaks no rule, only the scenario's expectations can tell.
-func (b Bug) ShownBy(v Verdict) bool {
+func (b KnownBug) ShownBy(v Verdict) bool {
 	if len(b.Rules) == 0 {
 		return v.Stopped == nil && v.Failed == 0
 	}

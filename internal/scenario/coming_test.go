@@ -74,10 +74,10 @@ func queueTime(v replay.View, m *replay.Machine) sm.Time {
 // that were there before. The line surprise may come late once.
 func comingStory(t *testing.T, tl *replay.Timeline, surprise string) string {
 	var b strings.Builder
-	var next, before []narrate.Next
+	var next, before []narrate.ForecastItem
 	for at, ok := tl.NextVisible(0, 1); ok; {
 		v := tl.At(at)
-		next, before = narrate.Coming(v, 4), next
+		next, before = narrate.Forecast(v, 4), next
 		fmt.Fprintln(&b, human.Seconds(v.Now()))
 		for _, n := range next {
 			if slices.Contains(before, n) {

@@ -36,7 +36,7 @@ type played struct {
 // player runs a story.
 type player struct {
 	t    *testing.T
-	r    *runner
+	r    *scenarioRunner
 	said error // the error of the last command
 }
 
@@ -53,7 +53,7 @@ func playStory(t *testing.T, cluster string, text []string, pause time.Duration)
 		t.Fatal(err)
 	}
 	defer s.Close()
-	pl := &player{t: t, r: &runner{ctx: context.Background(), session: s, file: &grammar.File{Name: "story"}, w: &transcript{w: io.Discard}}}
+	pl := &player{t: t, r: &scenarioRunner{ctx: context.Background(), session: s, file: &grammar.File{Name: "story"}, w: &transcript{w: io.Discard}}}
 	for _, line := range text {
 		p.refused += pl.do(line)
 	}

@@ -145,7 +145,7 @@ func sameFiles(t *testing.T, s *engine.Session, node string) {
 // crashSentence returns the first sentence that describes a crash.
 func crashSentence(tl *replay.Timeline) string {
 	for from, to := 0, 0; from < tl.Events(); from = to {
-		_, to = narrate.Bounds(tl, from)
+		_, to = narrate.StepBounds(tl, from)
 		for part := range narrate.InstantParts(tl, from, to) {
 			if text := narrate.TellInstant(tl, part.From, part.To); strings.Contains(text, ", crashes") {
 				return text

@@ -309,7 +309,7 @@ func (c *comparison) mainGoroutine() {
 	if named && s.Cause.Resource == latency.OnRestore {
 		c.same("main restores", true, restores)
 	}
-	b := facts.BlockerOf(c.v, c.ours.Name)
+	b := facts.MainBlockerOf(c.v, c.ours.Name)
 	c.same("main has a blocker", b.Main.Known(), restores || main.Wait.On == source.Disk)
 	if main.Wait.On == source.Disk && main.Wait.Machine != 0 {
 		c.same("main waits for its blocker", b.Disk.Known() && b.Disk.ID() == main.Wait.Machine, true)

@@ -16,14 +16,14 @@ import (
 	"raftscope/sm"
 )
 
-// draft writes a journal as a scenario, which Story then checks.
+// scenarioDraft writes a journal as a scenario, which Story then checks.
 //
 // It has no breakpoints. They would stop the commands that replace others, and some of them count
 // commands that are left out.
-type draft struct {
-	events  *window.Cursor // of the journal
+type scenarioDraft struct {
+	events  *window.EventCursor // of the journal
 	journal *engine.Journal
-	head    opening
+	head    draftOpening
 	base    string // the absolute folder in which relative paths begin
 	plain   bool   // prefer advance, which is hard to read but always ends at the right time
 
@@ -32,8 +32,8 @@ type draft struct {
 	expects  map[int]int   // the index of each mark, by its line in the file
 }
 
-// opening is the text that a draft begins with.
-type opening struct {
+// draftOpening is the text that a draft begins with.
+type draftOpening struct {
 	text     string            // ends with a line break
 	commands []grammar.Command // in the text
 	lines    int               // of the journal that the text stands for
@@ -43,21 +43,21 @@ type opening struct {
 const headLines = 2
 
 // openingOf returns the opening of a new scenario.
-func openingOf(j *engine.Journal) opening {
+func openingOf(j *engine.Journal) draftOpening {
 	took := grammar.FormatDuration(time.Duration(j.Past().Now()).Round(time.Millisecond))
-	return opening{text: fmt.Sprintf("# A session of raftscope. It takes %s of virtual time.\n%s\n", took, ClusterLine(j.Cluster))}
+	return draftOpening{text: fmt.Sprintf("# A session of raftscope. It takes %s of virtual time.\n%s\n", took, ClusterLine(j.Cluster))}
 }
 
 // length returns the number of lines in the text.
-func (o opening) length() int { return strings.Count(o.text, "\n") }
+func (o draftOpening) length() int { return strings.Count(o.text, "\n") }
 
 // has reports whether a position is in the text.
-func (o opening) has(at grammar.Pos) bool { return at.Line <= o.length() }
+func (o draftOpening) has(at grammar.Pos) bool { return at.Line <= o.length() }
 
 // write returns the scenario. The marks are sorted.
-func (d *draft) write(lines []engine.Result, marks []placed) string {
+func (d *scenarioDraft) write(lines []engine.LineResult, marks []placedMark) string {
 	d.expects = map[int]int{}
-	of := func(line int) (some []placed) {
+	of := func(line int) (some []placedMark) {
 		for ; len(marks) > 0 && marks[0].line == line; marks = marks[1:] {
 			some = append(some, marks[0])
 		}
@@ -73,7 +73,7 @@ func (d *draft) write(lines []engine.Result, marks []placed) string {
 }
 
 // line adds a line of the journal, and the marks during and after it.
-func (d *draft) line(l engine.Result, marks []placed) {
+func (d *scenarioDraft) line(l engine.LineResult, marks []placedMark) {
 	did := grammar.WithoutWait(l.Command)
 	waits := did != nil || grammar.Waits(l.Command)
 	finished := !l.Failed && !l.Interrupted && !(waits && l.Breakpoint != "")
@@ -108,8 +108,8 @@ func (d *draft) line(l engine.Result, marks []placed) {
 }
 
 // rest returns a command that says what a line waits for, from a moment on. It returns nil if there is none.
-func (d *draft) rest(l engine.Result, from engine.Moment, finished bool) grammar.Command {
-	if d.plain || !window.Has(d.journal.Past(), l.Start.Events) { // early in a long run, only the time remains
+func (d *scenarioDraft) rest(l engine.LineResult, from engine.Moment, finished bool) grammar.Command {
+	if d.plain || !window.IsExactFrom(d.journal.Past(), l.Start.Events) { // early in a long run, only the time remains
 		return nil
 	}
 	cmd := l.Command
@@ -152,11 +152,11 @@ func firstHolds(t *replay.Timeline, c cond.Cond, from, to engine.Moment) bool {
 }
 
 // pass lets the time between two moments of a line pass. Steps remain steps where they can.
-func (d *draft) pass(l engine.Result, from, to engine.Moment) {
+func (d *scenarioDraft) pass(l engine.LineResult, from, to engine.Moment) {
 	took := time.Duration(to.At - from.At)
 	step, _ := l.Command.(grammar.Step)
 	if step.N > 0 && !d.plain || took+d.waited < grammar.DurationMin {
-		if n, last := steps(d.events.Event, from, to); n > 0 && last == to.At {
+		if n, last := countSteps(d.events.Event, from, to); n > 0 && last == to.At {
 			d.add(grammar.Step{N: n})
 			return
 		}
@@ -164,8 +164,8 @@ func (d *draft) pass(l engine.Result, from, to engine.Moment) {
 	d.waited += took
 }
 
-// steps counts the instants between two moments at which step stops. It also returns the time of the last.
-func steps(event func(int) sm.Event, from, to engine.Moment) (n int, last sm.Time) {
+// countSteps counts the instants between two moments at which step stops. It also returns the time of the last.
+func countSteps(event func(int) sm.Event, from, to engine.Moment) (n int, last sm.Time) {
 	last = from.At
 	for i := from.Events; i < to.Events; i++ {
 		if e := event(i); e.At > last && e.Type != sm.Log {
@@ -176,7 +176,7 @@ func steps(event func(int) sm.Event, from, to engine.Moment) (n int, last sm.Tim
 }
 
 // add appends a command. It adds up steps, and advances.
-func (d *draft) add(cmd grammar.Command) {
+func (d *scenarioDraft) add(cmd grammar.Command) {
 	if c, ok := cmd.(grammar.Advance); ok {
 		d.waited += c.Duration
 		return
@@ -197,13 +197,13 @@ func (d *draft) add(cmd grammar.Command) {
 }
 
 // flush appends the time that has passed since the last command.
-func (d *draft) flush() {
+func (d *scenarioDraft) flush() {
 	if d.waited > 0 {
 		d.commands, d.waited = append(d.commands, advances(d.waited)...), 0
 	}
 }
 
-func (d *draft) expect(marks ...placed) {
+func (d *scenarioDraft) expect(marks ...placedMark) {
 	for _, m := range marks {
 		d.add(grammar.Expect{Cond: m.cond})
 		d.expects[d.head.length()+len(d.commands)] = m.index
@@ -211,7 +211,7 @@ func (d *draft) expect(marks ...placed) {
 }
 
 // expectViolations expects the violations that no mark expects. Otherwise they would fail the scenario.
-func (d *draft) expectViolations() {
+func (d *scenarioDraft) expectViolations() {
 	for _, v := range d.journal.Past().BrokenRules() {
 		expect := grammar.Expect{Cond: cond.Violation{Rule: v.Rule}}
 		if !slices.ContainsFunc(slices.Concat(d.head.commands, d.commands), func(c grammar.Command) bool { return c.String() == expect.String() }) {
@@ -221,13 +221,13 @@ func (d *draft) expectViolations() {
 }
 
 // without returns the marks without those that have failed in the scenario.
-func (d *draft) without(marks []placed, failed []grammar.Pos) ([]placed, error) {
+func (d *scenarioDraft) without(marks []placedMark, failed []grammar.Pos) ([]placedMark, error) {
 	for _, at := range failed {
 		index, ok := d.expects[at.Line]
 		if !ok {
 			return nil, errors.New("the scenario does not break the same invariants as the run. Save it as a recording instead")
 		}
-		marks = slices.DeleteFunc(marks, func(m placed) bool { return m.index == index })
+		marks = slices.DeleteFunc(marks, func(m placedMark) bool { return m.index == index })
 	}
 	return marks, nil
 }

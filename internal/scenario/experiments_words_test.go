@@ -71,7 +71,7 @@ func TestNoForecastOfEntriesThatTheLeaderLacks(t *testing.T) {
 
 		got := false
 		for events := range v.Kept.Events() {
-			for _, next := range narrate.Coming(v.Kept.At(events), 5) {
+			for _, next := range narrate.Forecast(v.Kept.At(events), 5) {
 				got = got || strings.HasPrefix(next.Text, "n1 sends entry 3") || strings.HasPrefix(next.Text, "n1 sends entries 3")
 			}
 		}

@@ -85,7 +85,7 @@ func checkSentences(t *testing.T, tl *replay.Timeline) {
 	const tooLong = 440
 	bad := unexplained()
 	for from, to := 0, 0; from < tl.Events(); from = to {
-		if _, to = narrate.Bounds(tl, from); to <= from {
+		if _, to = narrate.StepBounds(tl, from); to <= from {
 			t.Fatalf("the instant of event %d ends at %d", from, to)
 		}
 		for part := range narrate.InstantParts(tl, from, to) {
@@ -186,12 +186,12 @@ func BenchmarkExplain(b *testing.B) {
 		b.Fatal(err)
 	}
 	var starts []int
-	for i := 0; i < v.Kept.Events(); _, i = narrate.Bounds(v.Kept, i) {
+	for i := 0; i < v.Kept.Events(); _, i = narrate.StepBounds(v.Kept, i) {
 		starts = append(starts, i)
 	}
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
-		from, to := narrate.Bounds(v.Kept, starts[i%len(starts)])
+		from, to := narrate.StepBounds(v.Kept, starts[i%len(starts)])
 		narrate.TellInstant(v.Kept, from, to)
 	}
 }

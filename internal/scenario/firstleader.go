@@ -41,7 +41,7 @@ func BlameLeader(ctx context.Context, f *grammar.File, v Verdict) (w WrongLeader
 		c.Leader = node
 		clusters = append(clusters, c)
 	}
-	for t := range trials(ctx, upTo(f, w.At), clusters, Options{failFast: true}) {
+	for t := range runTrials(ctx, upTo(f, w.At), clusters, Options{failFast: true}) {
 		stopped := t.Stopped
 		switch {
 		case t.err != nil, t.cluster.Leader == w.Won && (stopped == nil || stopped.Pos != w.At):

@@ -9,11 +9,11 @@ import (
 	"raftscope/sm"
 )
 
-// Ignored has the paths of App.Ignore that have left out a field.
-type Ignored []string
+// IgnoredPaths has the paths of App.Ignore that have left out a field.
+type IgnoredPaths []string
 
 // Add takes them from the events of a view, from a position on.
-func (paths *Ignored) Add(v replay.View, from int) {
+func (paths *IgnoredPaths) Add(v replay.View, from int) {
 	if v.Timeline().App() == "" {
 		return
 	}

@@ -74,14 +74,14 @@ func TestJumpsBack(t *testing.T) {
 // stateOf returns what a session knows apart from its events.
 func stateOf(s *engine.Session) string {
 	st := s.Status()
-	text, _ := json.Marshal([]any{st.Rules, st.Breaks, st.Stop, st.Stats.Counts})
+	text, _ := json.Marshal([]any{st.Rules, st.Breaks, st.Stop, st.Stats.RunCounts})
 	return string(text)
 }
 
 // act runs commands and closes the session. It returns the run.
 func act(t *testing.T, s *engine.Session, lines []string) replay.View {
 	defer s.Close()
-	p := &player{t: t, r: &runner{ctx: context.Background(), session: s, file: &grammar.File{Name: "story"}, w: &transcript{w: io.Discard}}}
+	p := &player{t: t, r: &scenarioRunner{ctx: context.Background(), session: s, file: &grammar.File{Name: "story"}, w: &transcript{w: io.Discard}}}
 	for _, line := range lines {
 		if !strings.HasPrefix(line, "print ") {
 			p.do(line)

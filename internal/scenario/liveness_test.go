@@ -170,7 +170,7 @@ func TestPatience(t *testing.T) {
 		if err := run.Append([]sm.Event{{Seq: 1, Type: sm.Command, Text: "cluster" + options}}); err != nil {
 			t.Fatal(err)
 		}
-		if got := run.View().Patience(); got != want {
+		if got := run.View().LivenessDeadline(); got != want {
 			t.Errorf("cluster%s: %s, want %s", options, got, want)
 		}
 	}
@@ -180,7 +180,7 @@ func TestPatience(t *testing.T) {
 func TestNoPatienceAfterLostEvents(t *testing.T) {
 	run := replay.NewTimeline()
 	err := run.Append([]sm.Event{{Seq: 1, Type: sm.Command, Text: "cluster"}, {Seq: 3, Type: sm.Note, Text: "after a gap"}})
-	if got := run.View().Patience(); got != 0 || err != nil {
+	if got := run.View().LivenessDeadline(); got != 0 || err != nil {
 		t.Errorf("%s (%v), want 0", got, err)
 	}
 }

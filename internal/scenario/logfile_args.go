@@ -28,20 +28,20 @@ func parseLogArgs(line string) (message string, args []any) {
 		if plain, err := strconv.Unquote(text); err == nil {
 			text = plain
 		}
-		args = append(args, key, typed(message, key, text))
+		args = append(args, key, typedLogValue(message, key, text))
 	}
 	return message, args
 }
 
-// typed returns a value of the type that raft v1.7.3 logs under a key.
-func typed(message, key, text string) any {
+// typedLogValue returns a value of the type that raft v1.7.3 logs under a key.
+func typedLogValue(message, key, text string) any {
 	switch {
 	case strings.HasPrefix(message, "entering ") && strings.HasPrefix(text, "Node at "):
-		return self{text}
+		return raftStandIn{text}
 	case message == "starting leadership transfer" && text == "<nil>":
 		return nil
 	case message == "starting leadership transfer":
-		return pointer(text)
+		return namePointer(text)
 	case key == "peer", key == "target":
 		return server(text)
 	case key == "command":
@@ -79,17 +79,17 @@ func server(text string) any {
 	return raft.ServerID(text)
 }
 
-// self stands for a *raft.Raft. It has no exported fields, so JSON shows {} and loses the server's address.
-type self struct{ text string }
+// raftStandIn stands for a *raft.Raft. It has no exported fields, so JSON shows {} and loses the server's address.
+type raftStandIn struct{ text string }
 
 // String implements fmt.Stringer.
-func (s self) String() string { return s.text }
+func (s raftStandIn) String() string { return s.text }
 
-// pointer stands for a pointer to a name (raft.go, leaderLoop). Text shows a memory address, and JSON shows the name.
-type pointer string
+// namePointer stands for a pointer to a name (raft.go, leaderLoop). Text shows a memory address, and JSON shows the name.
+type namePointer string
 
 // String implements fmt.Stringer.
-func (pointer) String() string { return "0xc000010000" }
+func (namePointer) String() string { return "0xc000010000" }
 
 // MarshalJSON implements json.Marshaler.
-func (p pointer) MarshalJSON() ([]byte, error) { return json.Marshal(string(p)) }
+func (p namePointer) MarshalJSON() ([]byte, error) { return json.Marshal(string(p)) }

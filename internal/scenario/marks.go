@@ -16,8 +16,8 @@ import (
 // Mark is an expectation at a moment.
 type Mark = grammar.ExpectAt
 
-// placed is a mark at a moment at which a scenario can stop.
-type placed struct {
+// placedMark is a mark at a moment at which a scenario can stop.
+type placedMark struct {
 	engine.Moment
 	cond   cond.Cond
 	index  int  // among the marks
@@ -25,9 +25,9 @@ type placed struct {
 	splits bool // the line is still running
 }
 
-// place moves marks to the end of their instants, and sorts them. It leaves out those that are outside the
+// placeMarks moves marks to the end of their instants, and sorts them. It leaves out those that are outside the
 // journal, or that do not hold. It fails like window.LoadBetween.
-func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, err error) {
+func placeMarks(ctx context.Context, j *engine.Journal, marks []Mark) (all []placedMark, err error) {
 	past := j.Past()
 	for i, m := range marks {
 		if m.Cond == nil || m.Events < 0 || m.Events > past.Events() || m.At > past.Now() {
@@ -62,14 +62,14 @@ func place(ctx context.Context, j *engine.Journal, marks []Mark) (all []placed, 
 		if n == end.Events && end.At-at < sm.Time(grammar.DurationMin) { // no command could wait for the rest
 			at = end.At
 		}
-		all = append(all, placed{At: at, Events: n, cond: m.Cond, index: i, line: line, splits: at < end.At})
+		all = append(all, placedMark{At: at, Events: n, cond: m.Cond, index: i, line: line, splits: at < end.At})
 	}
-	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Or(cmp.Compare(a.Events, b.Events), cmp.Compare(a.At, b.At)) })
+	slices.SortStableFunc(all, func(a, b placedMark) int { return cmp.Or(cmp.Compare(a.Events, b.Events), cmp.Compare(a.At, b.At)) })
 	return all, nil
 }
 
 // leftOf returns the marks that were not kept.
-func leftOf(marks []Mark, kept []placed) (left []Mark) {
+func leftOf(marks []Mark, kept []placedMark) (left []Mark) {
 	for i, m := range marks {
 		if !hasMark(kept, i) {
 			left = append(left, m)
@@ -78,6 +78,6 @@ func leftOf(marks []Mark, kept []placed) (left []Mark) {
 	return left
 }
 
-func hasMark(all []placed, index int) bool {
-	return slices.ContainsFunc(all, func(p placed) bool { return p.index == index })
+func hasMark(all []placedMark, index int) bool {
+	return slices.ContainsFunc(all, func(p placedMark) bool { return p.index == index })
 }

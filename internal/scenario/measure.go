@@ -10,8 +10,8 @@ import (
 	"raftscope/replay/window"
 )
 
-// Measured is what Measure has found out about one scenario.
-type Measured struct {
+// Measurement is what Measure has found out about one scenario.
+type Measurement struct {
 	Runs    []health.RunFigures // in the order of their seeds
 	Misfits []Misfit            // each with the first seed that shows it
 }
@@ -20,7 +20,7 @@ type Measured struct {
 //
 // A run that a command stops is a result. The error is ctx's, or says that this computer cannot continue. The runs that have
 // ended are then returned too.
-func Measure(ctx context.Context, original *grammar.File, variants []*grammar.File, seeds int, done func()) (all []Measured, err error) {
+func Measure(ctx context.Context, original *grammar.File, variants []*grammar.File, seeds int, done func()) (all []Measurement, err error) {
 	type result struct {
 		variant int
 		run     health.RunFigures
@@ -30,19 +30,19 @@ func Measure(ctx context.Context, original *grammar.File, variants []*grammar.Fi
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 
-	originals := make([]func() conduct, seeds)
+	originals := make([]func() seedCommands, seeds)
 	for i := range originals {
-		originals[i] = sync.OnceValue(func() conduct { return conductOf(ctx, withLaterSeed(original, i)) })
+		originals[i] = sync.OnceValue(func() seedCommands { return seedCommandsOf(ctx, withLaterSeed(original, i)) })
 	}
 
-	all = make([]Measured, len(variants))
+	all = make([]Measurement, len(variants))
 	// The variants take turns, so that each has about as many runs after an interruption.
 	for r := range inParallel(ctx, len(variants)*seeds, func(ctx context.Context, i int) result {
 		r := result{variant: i % len(variants)}
 		round := i / len(variants)
 		f := withLaterSeed(variants[r.variant], round)
 
-		var own conduct
+		var own seedCommands
 		if r.run, r.err = measure(ctx, f, &own.ran); r.err != nil {
 			return r
 		}
@@ -72,19 +72,19 @@ func withLaterSeed(f *grammar.File, by int) *grammar.File {
 }
 
 // measure also notes what each command stood for.
-func measure(ctx context.Context, f *grammar.File, ran *acts) (health.RunFigures, error) {
+func measure(ctx context.Context, f *grammar.File, ran *fileCommands) (health.RunFigures, error) {
 	tally := new(health.Survey)
-	t := try(ctx, *f, f.Cluster, Options{tally: tally, acts: ran})
+	t := runTrial(ctx, *f, f.Cluster, Options{tally: tally, acts: ran})
 	if t.err != nil {
 		return health.RunFigures{}, t.err
 	}
 	tally.KnownHistory = &t.History
 	end := t.Kept.View().Later(t.Status.At)
-	if err := tally.Add(ctx, window.Part{View: end, From: window.Own(t.Kept), Last: true}); err != nil {
+	if err := tally.Add(ctx, window.Part{View: end, From: window.ExactFrom(t.Kept), Last: true}); err != nil {
 		return health.RunFigures{}, err
 	}
 	r := health.FiguresOf(end, tally)
-	r.Result = t.result()
+	r.RunResult = t.result()
 	r.Seed = f.Cluster.Seed
 	return r, nil
 }

@@ -9,16 +9,16 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// typedAct is the engine.Act of a command in a file.
-type typedAct struct {
-	engine.Act
+// fileCommand is the engine.ResolvedCommand of a command in a file.
+type fileCommand struct {
+	engine.ResolvedCommand
 	typed grammar.Command
 }
 
-// acts has one act for each typed command, however many a short form stands for. So two clusters have them at the same indexes.
-type acts []typedAct
+// fileCommands has one act for each typed command, however many a short form stands for. So two clusters have them at the same indexes.
+type fileCommands []fileCommand
 
-func (all *acts) add(typed grammar.Command, a engine.Act) {
+func (all *fileCommands) add(typed grammar.Command, a engine.ResolvedCommand) {
 	if _, isCluster := typed.(grammar.Cluster); isCluster {
 		return
 	}
@@ -26,13 +26,13 @@ func (all *acts) add(typed grammar.Command, a engine.Act) {
 		(*all)[last].Commands = append((*all)[last].Commands, a.Commands...)
 		return
 	}
-	*all = append(*all, typedAct{a, typed})
+	*all = append(*all, fileCommand{a, typed})
 }
 
 // writtenActs returns a scenario's acts as they are written, and the position of the last one that names a node.
-func writtenActs(f *grammar.File) (written acts, last grammar.Pos) {
+func writtenActs(f *grammar.File) (written fileCommands, last grammar.Pos) {
 	for _, c := range f.Commands() {
-		a := engine.Act{Commands: []grammar.Command{c}, Cluster: &f.Cluster, Roster: f.Cluster.NodeNames()}
+		a := engine.ResolvedCommand{Commands: []grammar.Command{c}, Cluster: &f.Cluster, Roster: f.Cluster.NodeNames()}
 		if written.add(c, a); len(a.Targets()) > 0 {
 			last = c.Position()
 		}
@@ -40,19 +40,19 @@ func writtenActs(f *grammar.File) (written acts, last grammar.Pos) {
 	return written, last
 }
 
-// conduct is what the commands of a scenario do with one seed.
-type conduct struct {
-	written acts
-	ran     acts // it can end early
+// seedCommands is what the commands of a scenario do with one seed.
+type seedCommands struct {
+	written fileCommands
+	ran     fileCommands // it can end early
 }
 
-// conductOf only runs a scenario up to the last command that names a node. It runs nothing on the wall clock, where one run says
+// seedCommandsOf only runs a scenario up to the last command that names a node. It runs nothing on the wall clock, where one run says
 // nothing about the leader of the next.
-func conductOf(ctx context.Context, f *grammar.File) (c conduct) {
+func seedCommandsOf(ctx context.Context, f *grammar.File) (c seedCommands) {
 	var last grammar.Pos
 	c.written, last = writtenActs(f)
 	if last.Line > 0 && !f.Cluster.Wall {
-		try(ctx, *upTo(f, last), f.Cluster, Options{acts: &c.ran})
+		runTrial(ctx, *upTo(f, last), f.Cluster, Options{acts: &c.ran})
 	}
 	return c
 }
@@ -71,17 +71,17 @@ func (m Misfit) String() string {
 // Misfits compares runs with the seed of the changed scenario. Of the commands that differ in the same way, it returns the first.
 func Misfits(ctx context.Context, original grammar.File, changed *grammar.File) []Misfit {
 	original.Cluster.Seed = changed.Cluster.Seed
-	return misfitsBetween(conductOf(ctx, &original), conductOf(ctx, changed), changed.Cluster.Seed)
+	return misfitsBetween(seedCommandsOf(ctx, &original), seedCommandsOf(ctx, changed), changed.Cluster.Seed)
 }
 
-func misfitsBetween(was, is conduct, seed uint64) (all []Misfit) {
-	nodes, said := engine.Counterparts{}, map[string]bool{}
+func misfitsBetween(was, is seedCommands, seed uint64) (all []Misfit) {
+	nodes, said := engine.NodeMapping{}, map[string]bool{}
 	for i := range min(len(was.written), len(is.written)) {
 		then, now := was.written[i], is.written[i]
 		if i < min(len(was.ran), len(is.ran)) {
 			then, now = was.ran[i], is.ran[i]
 		}
-		if what := nodes.Compare(then.Act, now.Act); what != "" && !said[what] {
+		if what := nodes.Compare(then.ResolvedCommand, now.ResolvedCommand); what != "" && !said[what] {
 			said[what] = true
 			all = append(all, Misfit{now.typed, what, seed})
 		}

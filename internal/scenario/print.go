@@ -17,7 +17,7 @@ import (
 )
 
 // print runs a print command.
-func (r *runner) print(c grammar.Print) error {
+func (r *scenarioRunner) print(c grammar.Print) error {
 	s := r.session
 	v, whole, err := window.WithLifetime(r.ctx, s.Timeline().View().Later(s.Now()), inspect.PrintedMachines(c)...)
 	if err != nil {
@@ -28,37 +28,37 @@ func (r *runner) print(c grammar.Print) error {
 	}
 	p := inspect.Printer{View: v, Target: r.target(), Pages: &r.pages, Digest: new(s.Digest()), Breaks: s.Breaks(), Rules: s.Status().Rules}
 	c.Options = c.Options.WithDefaults(r.opt.Print)
-	out := &indenter{to: r.w}
+	out := &indentWriter{to: r.w}
 	defer out.end()
 	if err = p.Print(r.ctx, out, c); err == nil {
 		return nil
 	}
-	if errors.As(err, new(inspect.Refusal)) {
+	if errors.As(err, new(inspect.RefusedError)) {
 		err = &engine.CommandError{Class: "refused", Message: err.Error()}
 	}
 	return cmp.Or(r.ctx.Err(), err)
 }
 
 // target returns what looks into raft.
-func (r *runner) target() source.Target {
+func (r *scenarioRunner) target() source.Target {
 	if r.file.Cluster.Wall {
-		return present{r.stackReader, r.session}
+		return wallClockTarget{r.stackReader, r.session}
 	}
 	return r.stackReader
 }
 
-// present is the target on the wall clock, where only the cluster itself knows its goroutines.
-type present struct {
+// wallClockTarget is the target on the wall clock, where only the cluster itself knows its goroutines.
+type wallClockTarget struct {
 	source.Target
 	session *engine.Session
 }
 
-func (p present) Node(_ context.Context, _ replay.View, name string) (source.Node, error) {
+func (p wallClockTarget) Node(_ context.Context, _ replay.View, name string) (source.Node, error) {
 	return p.session.Present(name)
 }
 
-// indenter prints text below its command, as it comes. A line of JSON can be too long for memory.
-type indenter struct {
+// indentWriter prints text below its command, as it comes. A line of JSON can be too long for memory.
+type indentWriter struct {
 	to      *transcript
 	rest    []byte // of the current line; not printed yet
 	started bool   // the beginning of that line is printed
@@ -68,7 +68,7 @@ type indenter struct {
 const pieceBytes = 4096
 
 // Write never fails, because the transcript keeps its error.
-func (w *indenter) Write(text []byte) (int, error) {
+func (w *indentWriter) Write(text []byte) (int, error) {
 	for line := range bytes.Lines(text) {
 		line, ends := bytes.CutSuffix(line, []byte("\n"))
 		if w.rest = append(w.rest, line...); ends {
@@ -80,7 +80,7 @@ func (w *indenter) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-func (w *indenter) print(end string) {
+func (w *indentWriter) print(end string) {
 	margin := indent
 	if w.started {
 		margin = ""
@@ -90,7 +90,7 @@ func (w *indenter) print(end string) {
 }
 
 // end ends an unfinished line.
-func (w *indenter) end() {
+func (w *indentWriter) end() {
 	if w.started || len(w.rest) > 0 {
 		w.print("\n")
 	}

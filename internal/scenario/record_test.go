@@ -80,7 +80,7 @@ func forest(v replay.View) string {
 	var b bytes.Buffer
 	for _, m := range v.Machines() {
 		if view := v.Of(m); len(view.Causes()) == 0 {
-			v.Tree(m, replay.Options{}).Text(&b, replay.Style{Moves: true})
+			v.Tree(m, replay.Options{}).Text(&b, replay.TreeStyle{Moves: true})
 		}
 	}
 	v.LogsText(&b, 120)

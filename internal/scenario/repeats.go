@@ -68,26 +68,26 @@ func sortOf(t *replay.Timeline, l eventLine) lineSort {
 	return s
 }
 
-// series is the lines of one sort during one command.
-type series struct {
+// lineSeries is the lines of one sort during one command.
+type lineSeries struct {
 	first []eventLine
 	last  eventLine
 	count int
 }
 
-// repeats collects the lines of one command at a time. Only the matches of a rule also count across commands.
-type repeats struct {
-	series  map[lineSort]*series
+// repeatFilter collects the lines of one command at a time. Only the matches of a rule also count across commands.
+type repeatFilter struct {
+	series  map[lineSort]*lineSeries
 	matches map[string]int // by rule, during earlier commands
 }
 
-func (r *repeats) add(sort lineSort, l eventLine) {
+func (r *repeatFilter) add(sort lineSort, l eventLine) {
 	if r.series == nil {
-		r.series, r.matches = map[lineSort]*series{}, map[string]int{}
+		r.series, r.matches = map[lineSort]*lineSeries{}, map[string]int{}
 	}
 	s := r.series[sort]
 	if s == nil {
-		s = new(series)
+		s = new(lineSeries)
 		r.series[sort] = s
 	}
 	if most, _ := sort.limits(); s.count < most || sort == (lineSort{}) {
@@ -98,7 +98,7 @@ func (r *repeats) add(sort lineSort, l eventLine) {
 }
 
 // flush returns the lines to print, in order. A count stands in the place of the last line that it includes.
-func (r *repeats) flush() (lines []eventLine) {
+func (r *repeatFilter) flush() (lines []eventLine) {
 	for sort, s := range r.series {
 		earlier := r.matches[sort.rule]
 		if sort.rule != "" {

@@ -35,7 +35,7 @@ func Reseed(ctx context.Context, f *grammar.File, last uint64, failed func()) (u
 	}
 	opt := Options{failFast: true}
 	none, furthest := &NoSeedError{Last: last}, grammar.Pos{}
-	for t := range seedTrials(ctx, f, try(ctx, *f, f.Cluster, opt), last, opt) {
+	for t := range seedTrials(ctx, f, runTrial(ctx, *f, f.Cluster, opt), last, opt) {
 		if t.err != nil || t.OK() && t.Undecided() == nil {
 			return t.cluster.Seed, t.err
 		}

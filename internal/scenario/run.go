@@ -51,7 +51,7 @@ type Options struct {
 
 	tally *health.Survey // gets all parts of a silent run but the last; may be nil
 
-	acts *acts // gets what each command stood for; may be nil
+	acts *fileCommands // gets what each command stood for; may be nil
 }
 
 // PlaceError is an error with its position in the file.
@@ -81,7 +81,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		return Verdict{}, err
 	}
 	files := filesOf(f)
-	r := &runner{ctx: ctx, stackReader: engine.NewStackReader(files), file: f, opt: opt, w: &transcript{w: out}}
+	r := &scenarioRunner{ctx: ctx, stackReader: engine.NewStackReader(files), file: f, opt: opt, w: &transcript{w: out}}
 	defer r.stackReader.Close()
 	r.pages.UsesBolt = app.UsesBolt
 	defer r.pages.Close()
@@ -103,13 +103,13 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 	err = cmp.Or(err, s.Close())
 	v := r.verdict
 	v.Stopped, _ = errors.AsType[*PlaceError](err)
-	v.Broken, v.Violations, v.firstBroken = r.broken()
+	v.Broken, v.Violations, v.firstBroken = r.countViolations()
 	v.Digest, v.Events, v.Status, v.Kept = s.Digest().String(), s.Timeline().Events(), s.Status(), s.Timeline()
 	if errors.Is(err, context.Canceled) || errors.Is(err, engine.ErrFull) { // the checks below need room too
 		r.w.stopped(err)
 		return v, err
 	}
-	r.review(window.Part{View: v.Kept.View(), From: window.Own(v.Kept), Last: true})
+	r.review(window.Part{View: v.Kept.View(), From: window.ExactFrom(v.Kept), Last: true})
 	v.Anomaly = slices.Contains(r.expects, cond.Linearizability)
 	var unread error
 	if v.History, unread = r.history.Check(history.ScanOf(ctx, v.Kept.View())); unread != nil {
@@ -129,7 +129,7 @@ func Run(ctx context.Context, f *grammar.File, out io.Writer, opt Options) (Verd
 		if opt.silent {
 			return v, nil
 		}
-		r.w.unused(v.Status.Rules)
+		r.w.printUnusedRules(v.Status.Rules)
 		err = r.summarize(v.Status.At)
 	}
 	if err != nil {
@@ -145,19 +145,19 @@ func filesOf(f *grammar.File) engine.SessionOptions {
 	return engine.SessionOptions{Base: filepath.Dir(f.Name), Reads: grammar.FilesRead(f.Commands())}
 }
 
-type runner struct {
+type scenarioRunner struct {
 	ctx         context.Context
 	session     *engine.Session
 	stackReader *engine.StackReader
 	pages       pages.Repeater
 	file        *grammar.File
 	opt         Options
-	paper       paper.Seen // only with Options.Explain
+	paper       paper.SeenDifferences // only with Options.Explain
 	w           *transcript
 	verdict     Verdict
-	repeats     repeats
-	totals      totals
-	history     history.Long
+	repeats     repeatFilter
+	totals      summaryTotals
+	history     history.LongChecker
 	twoLeaders  string // the bug that let two nodes lead at once, if one did
 	told        int    // events printed so far
 	violations  narrate.ViolationList
@@ -168,8 +168,8 @@ type runner struct {
 }
 
 // retire takes what the transcript needs from a timeline that is about to be forgotten.
-func (r *runner) retire(p window.Part) error {
-	r.tell(p.Timeline())
+func (r *scenarioRunner) retire(p window.Part) error {
+	r.printEvents(p.Timeline())
 	r.review(p)
 	switch {
 	case r.opt.tally != nil:
@@ -181,21 +181,21 @@ func (r *runner) retire(p window.Part) error {
 }
 
 // review adds the newest timeline to the checks at the end of the run.
-func (r *runner) review(p window.Part) {
+func (r *scenarioRunner) review(p window.Part) {
 	r.history.Take(p)
 	if bug, happened := knownbugs.LongLease(p.View, r.file.Cluster.LeaderLeaseTimeout); happened {
 		r.twoLeaders = bug.Name
 	}
 }
 
-func (r *runner) run() error {
+func (r *scenarioRunner) run() error {
 	for _, line := range r.file.Lines {
 		r.w.line(line)
 		for i, cmd := range line.Commands {
 			if i == 0 || cmd.Position() != line.Commands[i-1].Position() { // a short form can stand for several
 				r.otherMeaning(cmd, line)
 			}
-			if err := r.typed(cmd, slices.Contains(line.Reworded, cmd.Position())); err != nil {
+			if err := r.runTyped(cmd, slices.Contains(line.Reworded, cmd.Position())); err != nil {
 				return &PlaceError{File: r.file.Name, Pos: cmd.Position(), Err: err}
 			}
 			if r.w.err != nil && r.opt.Out == nil { // the recording continues without a transcript
@@ -207,14 +207,14 @@ func (r *runner) run() error {
 }
 
 // otherMeaning names the line for what else a command may be meant to do.
-func (r *runner) otherMeaning(cmd grammar.Command, line grammar.Line) {
+func (r *scenarioRunner) otherMeaning(cmd grammar.Command, line grammar.Line) {
 	if other, ok := resolve.OtherMeaning(r.session.Timeline().View(), cmd, line.Keyed, ""); ok {
 		r.w.say("to %s instead, type: %s", other.Purpose, other.Line)
 	}
 }
 
-// typed runs a command of the file. If its standard form differs, the transcript shows that first.
-func (r *runner) typed(cmd grammar.Command, reworded bool) error {
+// runTyped runs a command of the file. If its standard form differs, the transcript shows that first.
+func (r *scenarioRunner) runTyped(cmd grammar.Command, reworded bool) error {
 	now := r.session.Timeline().View()
 	all, err := resolve.Command(now, cmd)
 	if r.opt.acts != nil && err == nil {
@@ -231,7 +231,7 @@ func (r *runner) typed(cmd grammar.Command, reworded bool) error {
 	return err
 }
 
-func (r *runner) command(cmd grammar.Command) error {
+func (r *scenarioRunner) command(cmd grammar.Command) error {
 	switch c := cmd.(type) {
 	case grammar.Cluster:
 		r.narrate()
@@ -256,12 +256,12 @@ func (r *runner) command(cmd grammar.Command) error {
 	if errors.Is(err, engine.ErrDied) {
 		return err
 	}
-	r.stop(cmd)
+	r.printStop(cmd)
 	if c, ok := grammar.Plain(cmd).(grammar.Fault); ok && err == nil {
 		r.ruleNumber(c)
 	}
 	if _, ok := cmd.(grammar.Clear); ok {
-		r.cleared(rules)
+		r.printClearedRules(rules)
 	}
 	if injected.HealsAll(cmd) && err == nil {
 		if text := injected.Unhealed(r.session.Timeline().View()); text != "" {
@@ -278,7 +278,7 @@ func (r *runner) command(cmd grammar.Command) error {
 }
 
 // expect checks a condition.
-func (r *runner) expect(c grammar.Expect) error {
+func (r *scenarioRunner) expect(c grammar.Expect) error {
 	r.verdict.Expectations++
 	t := r.session.Timeline()
 	v, err := window.ForCondition(r.ctx, t.View(), window.NamedIn(c.Cond)...)
@@ -308,9 +308,9 @@ func (r *runner) expect(c grammar.Expect) error {
 }
 
 // narrate prints the rest of what a command has caused.
-func (r *runner) narrate() {
+func (r *scenarioRunner) narrate() {
 	t := r.session.Timeline()
-	r.tell(t)
+	r.printEvents(t)
 	for _, l := range r.repeats.flush() {
 		r.tellBroken(t.At(l.event).Later(l.at))
 		r.w.event(l.at, l.text)
@@ -318,12 +318,12 @@ func (r *runner) narrate() {
 	r.tellBroken(t.View())
 }
 
-// tell prints or collects the lines for the events since the last call.
-func (r *runner) tell(t *replay.Timeline) {
+// printEvents prints or collects the lines for the events since the last call.
+func (r *scenarioRunner) printEvents(t *replay.Timeline) {
 	switch {
 	case r.opt.silent:
 	case r.stepping:
-		r.steps(t)
+		r.printStep(t)
 	case r.opt.Explain:
 		r.explain(t)
 	default:
@@ -332,7 +332,7 @@ func (r *runner) tell(t *replay.Timeline) {
 }
 
 // collect keeps the lines of the notable events, and counts those that repeat.
-func (r *runner) collect(t *replay.Timeline) {
+func (r *scenarioRunner) collect(t *replay.Timeline) {
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
 		l := eventLine{r.told, e.At, narrate.Line(t, r.told)}
@@ -347,9 +347,9 @@ func (r *runner) collect(t *replay.Timeline) {
 }
 
 // explain prints a sentence for each instant since the last call.
-func (r *runner) explain(t *replay.Timeline) {
+func (r *scenarioRunner) explain(t *replay.Timeline) {
 	for from := r.told; from < t.Events(); from = r.told {
-		_, r.told = narrate.Bounds(t, from)
+		_, r.told = narrate.StepBounds(t, from)
 		r.paper.Add(t, from, r.told)
 		for part := range narrate.InstantParts(t, from, r.told) {
 			e := t.Event(part.From)
@@ -367,7 +367,7 @@ func (r *runner) explain(t *replay.Timeline) {
 
 // explainPart explains the events from (included) to (excluded). Notes with plans are printed as
 // they are, because they can be long.
-func (r *runner) explainPart(t *replay.Timeline, from, to int) {
+func (r *scenarioRunner) explainPart(t *replay.Timeline, from, to int) {
 	for i := from; r.planned && i < to; i++ {
 		if t.Event(i).Type != sm.Note {
 			continue
@@ -385,8 +385,8 @@ func (r *runner) explainPart(t *replay.Timeline, from, to int) {
 	}
 }
 
-// steps prints all events of a step.
-func (r *runner) steps(t *replay.Timeline) {
+// printStep prints all events of a step.
+func (r *scenarioRunner) printStep(t *replay.Timeline) {
 	for ; r.told < t.Events(); r.told++ {
 		e := t.Event(r.told)
 		r.tellBroken(t.At(r.told).Later(e.At))
@@ -398,7 +398,7 @@ func (r *runner) steps(t *replay.Timeline) {
 
 // visible reports whether steps prints an event. It leaves out commands, raft's log and real
 // durations.
-func (r *runner) visible(e sm.Event) bool {
+func (r *scenarioRunner) visible(e sm.Event) bool {
 	real := e.Type == sm.Attributed && sm.IsReal(e.Key)
 	return (e.Type != sm.Command || grammar.IsExpiry(e.Text)) && e.Type != sm.Log && (!real || r.opt.Print.Real)
 }
@@ -471,7 +471,7 @@ func (t *transcript) end(v Verdict) {
 }
 
 // conclude prints the verdict on the history, and the causes of the violations.
-func (r *runner) conclude(v Verdict) {
+func (r *scenarioRunner) conclude(v Verdict) {
 	var own app.App
 	if a, err := app.Lookup(v.Kept.App()); err == nil {
 		own = a.App
@@ -489,7 +489,7 @@ func (r *runner) conclude(v Verdict) {
 }
 
 // warnOfFaults names the faults that may prevent a truncation.
-func (r *runner) warnOfFaults(cmd grammar.Command) {
+func (r *scenarioRunner) warnOfFaults(cmd grammar.Command) {
 	if _, ok := cmd.(grammar.Truncate); !ok {
 		return
 	}

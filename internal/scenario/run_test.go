@@ -96,10 +96,10 @@ func TestExpectationFails(t *testing.T) {
 // A history that is not linearizable fails the run. One that could not be decided does not.
 func TestHistoryDecidesVerdict(t *testing.T) {
 	for _, c := range []struct {
-		result history.Result
+		result history.CheckResult
 		ok     bool
 	}{{history.Linearizable, true}, {history.NotChecked, true}, {history.NotDecided, true}, {history.NotLinearizable, false}} {
-		if v := (Verdict{History: history.Verdict{Result: c.result}}); v.OK() != c.ok {
+		if v := (Verdict{History: history.CheckVerdict{Result: c.result}}); v.OK() != c.ok {
 			t.Errorf("%s: OK is %v", c.result, v.OK())
 		}
 	}

@@ -53,10 +53,10 @@ func Schedules(ctx context.Context, f *grammar.File, n int, out io.Writer, opt O
 }
 
 // runSchedule tries the scenario with a schedule. A cluster that cannot continue is an error, as in a single run.
-func runSchedule(ctx context.Context, f *grammar.File, schedule uint64, opt Options) trial {
+func runSchedule(ctx context.Context, f *grammar.File, schedule uint64, opt Options) trialRun {
 	c := f.Cluster
 	c.Schedule = schedule
-	t := try(ctx, *f, c, opt)
+	t := runTrial(ctx, *f, c, opt)
 	if t.err == nil && t.Stopped != nil && errors.Is(t.Stopped, engine.ErrBroken) {
 		t.err = t.Stopped
 	}
@@ -71,8 +71,8 @@ type scheduleRun struct {
 	broke    string // the first unexpected violation
 }
 
-// check is a row of the report. A run that stopped before the check was decided is in neither of its lists.
-type check struct {
+// scheduleCheck is a row of the report. A run that stopped before the check was decided is in neither of its lists.
+type scheduleCheck struct {
 	what   string
 	held   []uint64 // schedules in which it held
 	failed []uint64 // schedules in which it failed
@@ -80,7 +80,7 @@ type check struct {
 }
 
 // checksOf returns a check for each expectation, and for anything else that has failed in a run.
-func checksOf(f *grammar.File, runs []scheduleRun) (all []check) {
+func checksOf(f *grammar.File, runs []scheduleRun) (all []scheduleCheck) {
 	for _, cmd := range f.Commands() {
 		_, isExpectation := grammar.Plain(cmd).(grammar.Expect)
 		if c := commandCheck(cmd, runs); isExpectation || len(c.failed) > 0 {
@@ -94,9 +94,9 @@ func checksOf(f *grammar.File, runs []scheduleRun) (all []check) {
 }
 
 // commandCheck says in which runs a command or an expectation has succeeded.
-func commandCheck(cmd grammar.Command, runs []scheduleRun) check {
+func commandCheck(cmd grammar.Command, runs []scheduleRun) scheduleCheck {
 	pos := cmd.Position()
-	c := check{what: fmt.Sprintf("line %d: %s", pos.Line, cmd)}
+	c := scheduleCheck{what: fmt.Sprintf("line %d: %s", pos.Line, cmd)}
 	for _, r := range runs {
 		switch {
 		case r.stopped != nil && r.stopped.Pos == pos:
@@ -112,8 +112,8 @@ func commandCheck(cmd grammar.Command, runs []scheduleRun) check {
 }
 
 // violationCheck says which runs have reached their end without an unexpected violation.
-func violationCheck(runs []scheduleRun) check {
-	c := check{what: "free of unexpected violations"}
+func violationCheck(runs []scheduleRun) scheduleCheck {
+	c := scheduleCheck{what: "free of unexpected violations"}
 	for _, r := range runs {
 		switch {
 		case r.broke != "":
@@ -127,7 +127,7 @@ func violationCheck(runs []scheduleRun) check {
 }
 
 // often returns how many times the check held, in the runs that reached it.
-func (c *check) often() string {
+func (c *scheduleCheck) often() string {
 	switch {
 	case len(c.held)+len(c.failed) == 0:
 		return "not reached"
@@ -140,13 +140,13 @@ func (c *check) often() string {
 }
 
 // text returns what was checked, and why it failed.
-func (c *check) text() string {
+func (c *scheduleCheck) text() string {
 	return c.what + narrate.Around(" (", c.why, ")")
 }
 
 // explain says where a run in which the check holds and one in which it fails begin to
 // differ. Runs are reproducible, so the two are simply run again.
-func (c *check) explain(ctx context.Context, f *grammar.File, opt Options) (string, error) {
+func (c *scheduleCheck) explain(ctx context.Context, f *grammar.File, opt Options) (string, error) {
 	held := runSchedule(ctx, f, c.held[0], opt)
 	failed := runSchedule(ctx, f, c.failed[0], opt)
 	if err := cmp.Or(held.err, failed.err); err != nil {

@@ -25,11 +25,11 @@ func ShareLine(ctx context.Context, j *engine.Journal, opt engine.SessionOptions
 	if err != nil {
 		return "", err
 	}
-	s := &Shared{Cluster: j.Cluster, Notes: notes.List(noted).Until(notes.MomentOf(past))}
+	s := &SharedRun{Cluster: j.Cluster, Notes: notes.List(noted).Until(notes.MomentOf(past))}
 	for _, line := range results {
-		var at cut
+		var at interruptPoint
 		if line.Interrupted {
-			at = cut{line.End.At - line.Start.At, line.End.Events - line.Start.Events}
+			at = interruptPoint{line.End.At - line.Start.At, line.End.Events - line.Start.Events}
 		}
 		s.add(line.Command, at)
 	}
@@ -37,7 +37,7 @@ func ShareLine(ctx context.Context, j *engine.Journal, opt engine.SessionOptions
 	if err != nil {
 		return "", err
 	}
-	word := packed{text: s.text(), events: uint64(past.Events()), digest: uint32(digest)}.word()
+	word := packedToken{text: s.text(), events: uint64(past.Events()), digest: uint32(digest)}.word()
 	if len(word) > lineMax {
 		return "", fmt.Errorf("the line would have %d characters, expected at most %d. Send the recording instead", len(word), lineMax)
 	}

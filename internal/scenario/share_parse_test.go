@@ -44,7 +44,7 @@ func TestIsLine(t *testing.T) {
 	}
 }
 
-func withText(text string) string { return packed{text: text}.word() }
+func withText(text string) string { return packedToken{text: text}.word() }
 
 // checkError checks that an error is one short line that is safe to print.
 func checkError(t *testing.T, err error) {
@@ -69,7 +69,7 @@ func TestBadLines(t *testing.T) {
 		{seal(nil), "damaged"},
 		{seal([]byte("1234\x01\xff\xff")), "damaged"},
 		{withText(strings.Repeat("\n", 1<<20)), "unpacks to more than 256 KiB"},
-		{packed{text: "cluster", events: 1 << 63}.word(), "more than 1000000 events"},
+		{packedToken{text: "cluster", events: 1 << 63}.word(), "more than 1000000 events"},
 		{withText("step 1"), "expected a cluster"},
 		{withText("cluster nodes=1000"), "expected a cluster"},
 		{withText("cluster\n99999999999999999999999*step 1"), "expected a count from 1 to 100000"},

@@ -24,7 +24,7 @@ var errTooLong = fmt.Errorf("the share token gives more than %d events, or moves
 // is nil. opt.Out only gets the events of the returned session.
 //
 // A short line can take hours to run. When ctx ends, Play returns at once.
-func (s *Shared) Play(ctx context.Context, opt engine.SessionOptions) (*engine.Session, error) {
+func (s *SharedRun) Play(ctx context.Context, opt engine.SessionOptions) (*engine.Session, error) {
 	for try := 1; ; try++ {
 		session, same, err := s.try(ctx, opt)
 		if err != nil {
@@ -49,8 +49,8 @@ func (s *Shared) Play(ctx context.Context, opt engine.SessionOptions) (*engine.S
 }
 
 // try runs the commands once. same says whether they gave the sender's events.
-func (s *Shared) try(ctx context.Context, opt engine.SessionOptions) (session *engine.Session, same bool, err error) {
-	sum := &digester{covers: s.events}
+func (s *SharedRun) try(ctx context.Context, opt engine.SessionOptions) (session *engine.Session, same bool, err error) {
+	sum := &prefixDigester{covers: s.events}
 	opt.Out = sum
 	if session, err = engine.Start(s.Cluster, opt); err != nil {
 		return nil, false, err
@@ -68,10 +68,10 @@ func (s *Shared) try(ctx context.Context, opt engine.SessionOptions) (session *e
 }
 
 // run sends the commands. Some may fail, as they did for the sender.
-func (s *Shared) run(session *engine.Session) (err error) {
+func (s *SharedRun) run(session *engine.Session) (err error) {
 	for _, c := range s.commands {
 		for range c.times {
-			if c.cut == (cut{}) {
+			if c.cut == (interruptPoint{}) {
 				err = session.Do(c.Command)
 			} else {
 				err = session.DoUntil(c.Command, engine.Moment{At: session.Now() + c.cut.after, Events: session.Timeline().Events() + c.cut.events})
@@ -84,9 +84,9 @@ func (s *Shared) run(session *engine.Session) (err error) {
 	return nil
 }
 
-// digester computes the digest of the first events of a run. There can be a few more, if the sender's
+// prefixDigester computes the digest of the first events of a run. There can be a few more, if the sender's
 // recording was cut off in the middle of an instant.
-type digester struct {
+type prefixDigester struct {
 	covers, seen int
 	bytes        int64
 	digest       sm.Digest
@@ -94,7 +94,7 @@ type digester struct {
 }
 
 // Take implements sm.Sink. It ends a story that gives too many events.
-func (d *digester) Take(events []sm.Event) error {
+func (d *prefixDigester) Take(events []sm.Event) error {
 	for i := range events {
 		if e := &events[i]; e.Type == sm.Attributed && e.Key == catalog.AttrBytes {
 			d.bytes += e.Num

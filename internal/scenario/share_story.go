@@ -15,37 +15,37 @@ import (
 	"raftscope/sm"
 )
 
-// Shared is what a line contains: the way to a moment of a run.
-type Shared struct {
+// SharedRun is what a line contains: the way to a moment of a run.
+type SharedRun struct {
 	Cluster grammar.Cluster
 	Notes   notes.List
 
-	commands []command
+	commands []sharedCommand
 	events   int    // at that moment
 	digest   uint32 // the low half of their digest
 }
 
-// command is a command of a story, or several equal ones in a row.
-type command struct {
+// sharedCommand is a command of a story, or several equal ones in a row.
+type sharedCommand struct {
 	grammar.Command
 	times int
-	cut   cut
+	cut   interruptPoint
 }
 
-// cut says where a command was interrupted, counted from its start. It is zero if the command ended by
+// interruptPoint says where a command was interrupted, counted from its start. It is zero if the command ended by
 // itself.
-type cut struct {
+type interruptPoint struct {
 	after  sm.Time
 	events int // at least 1, because the command is an event, too
 }
 
 // add appends a command that ran once.
-func (s *Shared) add(cmd grammar.Command, at cut) {
+func (s *SharedRun) add(cmd grammar.Command, at interruptPoint) {
 	if n := len(s.commands); n > 0 && s.commands[n-1].cut == at && s.commands[n-1].String() == cmd.String() {
 		s.commands[n-1].times++
 		return
 	}
-	s.commands = append(s.commands, command{cmd, 1, at})
+	s.commands = append(s.commands, sharedCommand{cmd, 1, at})
 }
 
 // text returns the cluster and the commands, a line for each. Counts and cuts come first, because a
@@ -54,7 +54,7 @@ func (s *Shared) add(cmd grammar.Command, at cut) {
 //	cluster seed=7
 //	12*step 1
 //	@1500000000,340 advance 24h
-func (s *Shared) text() string {
+func (s *SharedRun) text() string {
 	var b strings.Builder
 	b.WriteString(s.Cluster.String())
 	if len(s.Notes) > 0 {
@@ -66,7 +66,7 @@ func (s *Shared) text() string {
 		if c.times > 1 {
 			fmt.Fprintf(&b, "%d*", c.times)
 		}
-		if c.cut != (cut{}) {
+		if c.cut != (interruptPoint{}) {
 			fmt.Fprintf(&b, "@%d,%d ", c.cut.after, c.cut.events)
 		}
 		b.WriteString(c.String())
@@ -118,7 +118,7 @@ var countAndCut = regexp.MustCompile(`^(?:([0-9]+)\*)?(?:@([0-9]{1,18}),([1-9][0
 
 // ParseShareLine reads a line. It runs nothing, and it only accepts commands that a journal can have and that
 // read no files. Each error is one line for the user.
-func ParseShareLine(word string) (*Shared, error) {
+func ParseShareLine(word string) (*SharedRun, error) {
 	p, err := unpack(strings.Join(strings.Fields(word), "")) // mail programs and narrow screens break it
 	if err != nil {
 		return nil, err
@@ -131,7 +131,7 @@ func ParseShareLine(word string) (*Shared, error) {
 	if !ok || cluster.Wall {
 		return nil, fmt.Errorf("the share token begins with the command %q, expected a cluster that this version knows", human.Clip(first, 60))
 	}
-	s := &Shared{Cluster: cluster, events: int(p.events), digest: p.digest}
+	s := &SharedRun{Cluster: cluster, events: int(p.events), digest: p.digest}
 	if _, list, ok := strings.Cut(first, notesComment); ok {
 		if json.Unmarshal([]byte(list), &s.Notes) != nil {
 			return nil, errDamaged
@@ -169,9 +169,9 @@ func ParseShareLine(word string) (*Shared, error) {
 }
 
 // parseCommand reads a line of the text.
-func parseCommand(parser grammar.Parser, line string) (command, error) {
+func parseCommand(parser grammar.Parser, line string) (sharedCommand, error) {
 	found := countAndCut.FindStringSubmatch(line)
-	c := command{times: 1}
+	c := sharedCommand{times: 1}
 	if found[1] != "" {
 		c.times, _ = strconv.Atoi(found[1]) // the largest int if it has too many digits
 		if c.times < 1 || c.times > grammar.CommandsMax {
@@ -181,7 +181,7 @@ func parseCommand(parser grammar.Parser, line string) (command, error) {
 	if found[2] != "" {
 		after, _ := strconv.ParseInt(found[2], 10, 64) // the pattern limits the digits of both
 		events, _ := strconv.Atoi(found[3])
-		c.cut = cut{sm.Time(after), events}
+		c.cut = interruptPoint{sm.Time(after), events}
 	}
 	all, err := parser.Line(1, line[len(found[0]):])
 	var wrong *grammar.Error
@@ -206,13 +206,13 @@ func parseCommand(parser grammar.Parser, line string) (command, error) {
 
 // Commands returns the commands after the cluster, for the user to read. Equal ones in a row take one
 // line, and so do advances. The lines have no control characters.
-func (s *Shared) Commands() (lines []string) {
+func (s *SharedRun) Commands() (lines []string) {
 	for _, c := range addAdvances(s.commands) {
-		if step, ok := c.Command.(grammar.Step); ok && step.N == 1 && c.cut == (cut{}) {
+		if step, ok := c.Command.(grammar.Step); ok && step.N == 1 && c.cut == (interruptPoint{}) {
 			c.Command, c.times = grammar.Step{N: c.times}, 1
 		}
 		line := human.Clean(c.String())
-		if c.cut != (cut{}) {
+		if c.cut != (interruptPoint{}) {
 			line += fmt.Sprintf(" (interrupted after %s)", grammar.FormatDuration(time.Duration(c.cut.after).Round(time.Microsecond)))
 		}
 		if c.times > 1 {
@@ -224,11 +224,11 @@ func (s *Shared) Commands() (lines []string) {
 }
 
 // addAdvances adds up the advances in a row that were not interrupted. The cockpit makes many in each second.
-func addAdvances(all []command) (fewer []command) {
+func addAdvances(all []sharedCommand) (fewer []sharedCommand) {
 	var total time.Duration // of the last one, if it is such an advance
 	for _, c := range all {
 		a, ok := c.Command.(grammar.Advance)
-		if !ok || c.cut != (cut{}) {
+		if !ok || c.cut != (interruptPoint{}) {
 			fewer, total = append(fewer, c), 0
 			continue
 		}
@@ -236,7 +236,7 @@ func addAdvances(all []command) (fewer []command) {
 			fewer = fewer[:len(fewer)-1]
 		}
 		total += a.Duration * time.Duration(c.times)
-		fewer = append(fewer, command{Command: grammar.Advance{Duration: total}, times: 1})
+		fewer = append(fewer, sharedCommand{Command: grammar.Advance{Duration: total}, times: 1})
 	}
 	return fewer
 }

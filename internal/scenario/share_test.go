@@ -56,7 +56,7 @@ func lineOf(t *testing.T, v replay.View) (string, error) {
 	return ShareLine(t.Context(), j, engine.SessionOptions{})
 }
 
-func parseShared(t *testing.T, word string) *Shared {
+func parseShared(t *testing.T, word string) *SharedRun {
 	t.Helper()
 	s, err := ParseShareLine(word)
 	if err != nil {
@@ -66,9 +66,9 @@ func parseShared(t *testing.T, word string) *Shared {
 }
 
 // playShared plays a story, and checks that Out gets exactly the events of the session, also later ones.
-func playShared(t *testing.T, story *Shared) error {
+func playShared(t *testing.T, story *SharedRun) error {
 	t.Helper()
-	out := &digester{covers: eventsMax}
+	out := &prefixDigester{covers: eventsMax}
 	s, err := story.Play(t.Context(), engine.SessionOptions{Out: out})
 	if s == nil {
 		t.Fatal(err)
@@ -163,14 +163,14 @@ func TestPlayIsCanceled(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
 	// The story would take hours, so Play only returns if it stops the cluster.
-	s, err := parseShared(t, packed{text: "cluster\n1000*advance 24h"}.word()).Play(ctx, engine.SessionOptions{})
+	s, err := parseShared(t, packedToken{text: "cluster\n1000*advance 24h"}.word()).Play(ctx, engine.SessionOptions{})
 	if s != nil || !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("got %v", err)
 	}
 }
 
 func TestTooManyEvents(t *testing.T) {
-	d := digester{seen: eventsMax}
+	d := prefixDigester{seen: eventsMax}
 	if err := d.Take(make([]sm.Event, 1)); !errors.Is(err, errTooLong) {
 		t.Errorf("during the story: %v", err)
 	}

@@ -25,15 +25,15 @@ const (
 	textMax = 256 << 10
 )
 
-// packed is what a line contains. After SharePrefix, a line has these bytes in base64url:
+// packedToken is what a line contains. After SharePrefix, a line has these bytes in base64url:
 //
 //	2 bytes  the number of all bytes, which tells a line that was cut off from a damaged one
 //	2 bytes  a checksum of the rest, which tells a damaged line from one of another version
 //	4 bytes  digest
 //	uvarint  events
 //	the rest text, deflated with the dictionary and without deflateEnd
-type packed struct {
-	text   string // see Shared.text
+type packedToken struct {
+	text   string // see SharedRun.text
 	events uint64 // how many events the digest covers
 	digest uint32 // the low half of their digest
 }
@@ -62,7 +62,7 @@ func IsShareLine(word string) bool {
 }
 
 // word returns the line.
-func (p packed) word() string {
+func (p packedToken) word() string {
 	b := bytes.NewBuffer(binary.AppendUvarint(binary.BigEndian.AppendUint32(nil, p.digest), p.events))
 	w, _ := flate.NewWriterDict(b, flate.BestCompression, []byte(dictionary)) // the level is valid
 	io.WriteString(w, p.text)                                                 // a Buffer never fails
@@ -79,25 +79,25 @@ func seal(body []byte) string {
 
 func checksum(body []byte) uint16 { return uint16(crc32.ChecksumIEEE(body)) }
 
-// unpack is the opposite of packed.word.
-func unpack(word string) (packed, error) {
+// unpack is the opposite of packedToken.word.
+func unpack(word string) (packedToken, error) {
 	body, err := unseal(word)
 	if err != nil {
-		return packed{}, err
+		return packedToken{}, err
 	}
 	events, n := binary.Uvarint(body[min(4, len(body)):])
 	if n <= 0 {
-		return packed{}, errDamaged
+		return packedToken{}, errDamaged
 	}
 	r := flate.NewReaderDict(io.MultiReader(bytes.NewReader(body[4+n:]), strings.NewReader(deflateEnd)), []byte(dictionary))
 	text, err := io.ReadAll(io.LimitReader(r, textMax+1))
 	switch {
 	case err != nil:
-		return packed{}, errDamaged
+		return packedToken{}, errDamaged
 	case len(text) > textMax:
-		return packed{}, fmt.Errorf("the share token unpacks to more than %d KiB, expected the commands of a run", textMax>>10)
+		return packedToken{}, fmt.Errorf("the share token unpacks to more than %d KiB, expected the commands of a run", textMax>>10)
 	}
-	return packed{text: string(text), events: events, digest: binary.BigEndian.Uint32(body)}, nil
+	return packedToken{text: string(text), events: events, digest: binary.BigEndian.Uint32(body)}, nil
 }
 
 // unseal is the opposite of seal. Its errors say what may have happened to the line on its way.

@@ -34,7 +34,7 @@ import (
 
 // Shipped are the scenarios that ship with the program, NAME.txt each, without
 // folders. Those in the folder findings show how unmodified raft breaks a rule.
-var Shipped fs.FS = flat{shippedFolder("testdata/scenarios"), shippedFolder("testdata/scenarios/findings")}
+var Shipped fs.FS = flatFS{shippedFolder("testdata/scenarios"), shippedFolder("testdata/scenarios/findings")}
 
 // ShippedLessons are the lessons that ship with the program, NAME.txt each. Some have the
 // name of a scenario.
@@ -48,11 +48,11 @@ func shippedFolder(folder string) fs.FS {
 	return files
 }
 
-// flat shows the files of several folders as if they were in one.
-type flat []fs.FS
+// flatFS shows the files of several folders as if they were in one.
+type flatFS []fs.FS
 
 // Open implements fs.FS: the first folder that has the file is asked.
-func (f flat) Open(name string) (file fs.File, err error) {
+func (f flatFS) Open(name string) (file fs.File, err error) {
 	for _, folder := range f {
 		if file, err = folder.Open(name); !errors.Is(err, fs.ErrNotExist) {
 			return file, err
@@ -62,7 +62,7 @@ func (f flat) Open(name string) (file fs.File, err error) {
 }
 
 // ReadDir implements fs.ReadDirFS.
-func (f flat) ReadDir(name string) (all []fs.DirEntry, err error) {
+func (f flatFS) ReadDir(name string) (all []fs.DirEntry, err error) {
 	for _, folder := range f {
 		entries, err := fs.ReadDir(folder, name)
 		if err != nil {

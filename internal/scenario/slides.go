@@ -31,14 +31,14 @@ import (
 // So notes split no command and add no event. And a presenter who steps on a slide only moves through the past, which
 // cannot change the later slides.
 
-// slide is a note on its way into a scenario.
-type slide struct {
+// noteSlide is a note on its way into a scenario.
+type noteSlide struct {
 	notes.Note
 	before []sm.Event // those of its time that have happened in the session
 }
 
 // slidesOf returns the slides for notes of a run. It fails like window.LoadUntil.
-func slidesOf(ctx context.Context, past replay.View, noted notes.List) (all []slide, err error) {
+func slidesOf(ctx context.Context, past replay.View, noted notes.List) (all []noteSlide, err error) {
 	for _, note := range noted {
 		around, err := window.LoadUntil(ctx, past, 0, note.At)
 		if err != nil {
@@ -46,7 +46,7 @@ func slidesOf(ctx context.Context, past replay.View, noted notes.List) (all []sl
 		}
 
 		v := note.In(around)
-		s := slide{Note: note}
+		s := noteSlide{Note: note}
 		s.At = v.Now()
 		for i, t := v.Timeline().AtTime(s.At-1).Events(), v.Timeline(); i < v.Events(); i++ {
 			s.before = append(s.before, t.Event(i))
@@ -61,7 +61,7 @@ func slidesOf(ctx context.Context, past replay.View, noted notes.List) (all []sl
 }
 
 // printable returns as much of a slide's place as a scenario can print. A place from a file can name anything.
-func printable(ctx context.Context, past replay.View, s slide) (grammar.Place, error) {
+func printable(ctx context.Context, past replay.View, s noteSlide) (grammar.Place, error) {
 	parser := grammar.Parser{Nodes: past.Roster(), Kinds: grammar.Kinds()}
 	onlyPage := grammar.Place{Page: cmp.Or(s.Place.Page, grammar.PageTree)}
 	withoutRow := s.Place
@@ -79,18 +79,18 @@ func printable(ctx context.Context, past replay.View, s slide) (grammar.Place, e
 	return onlyPage, ctx.Err()
 }
 
-// instants collects the events that a scenario has at the times of some slides.
-type instants map[sm.Time][]sm.Event
+// slideEvents collects the events that a scenario has at the times of some slides.
+type slideEvents map[sm.Time][]sm.Event
 
-func instantsOf(slides []slide) instants {
-	all := instants{}
+func slideEventsOf(slides []noteSlide) slideEvents {
+	all := slideEvents{}
 	for _, s := range slides {
 		all[s.At] = nil
 	}
 	return all
 }
 
-func (all instants) take(e sm.Event) {
+func (all slideEvents) take(e sm.Event) {
 	if events, isWanted := all[e.At]; isWanted {
 		all[e.At] = append(events, sm.Event{Type: e.Type, Text: e.Text})
 	}
@@ -98,7 +98,7 @@ func (all instants) take(e sm.Event) {
 
 // eventsIn returns how many events precede the slide, given the events of its time in the scenario. Only the commands can differ from
 // those of the session: steps are added up, and refused commands are left out.
-func (s slide) eventsIn(events []sm.Event) (n int) {
+func (s noteSlide) eventsIn(events []sm.Event) (n int) {
 	for _, e := range s.before {
 		isSame := func(other sm.Event) bool {
 			return other.Type != sm.Command || e.Type == sm.Command && other.Text == e.Text
@@ -112,7 +112,7 @@ func (s slide) eventsIn(events []sm.Event) (n int) {
 }
 
 // instantIn returns the moment of the slide, given the events of its time in the scenario.
-func (s slide) instantIn(events []sm.Event) grammar.Instant {
+func (s noteSlide) instantIn(events []sm.Event) grammar.Instant {
 	n := s.eventsIn(events)
 	if n == len(events) {
 		return grammar.Instant{At: s.At}
@@ -121,7 +121,7 @@ func (s slide) instantIn(events []sm.Event) grammar.Instant {
 }
 
 // withSlides adds slides to the text of a draft.
-func withSlides(draft string, slides []slide, events instants) string {
+func withSlides(draft string, slides []noteSlide, events slideEvents) string {
 	if len(slides) == 0 {
 		return draft
 	}
@@ -131,7 +131,7 @@ func withSlides(draft string, slides []slide, events instants) string {
 }
 
 // slidesText returns the lines of some slides. The first one has the commands.
-func slidesText(commands string, slides []slide, events instants) string {
+func slidesText(commands string, slides []noteSlide, events slideEvents) string {
 	var b strings.Builder
 	for i, s := range slides {
 		b.WriteString("\n" + comment(s.Text))

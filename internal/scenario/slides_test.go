@@ -114,8 +114,8 @@ func FuzzNoteStaysAComment(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		text = text[:min(len(text), notes.BytesMax)]
-		s := slide{Text: text, Place: grammar.Place{Page: grammar.PageLogs}}
-		file := parsedTalk(t, withSlides("# head\ncluster\nstep 1\n", []slide{s, s}, nil))
+		s := noteSlide{Text: text, Place: grammar.Place{Page: grammar.PageLogs}}
+		file := parsedTalk(t, withSlides("# head\ncluster\nstep 1\n", []noteSlide{s, s}, nil))
 		l := lesson.Of(file)
 		if len(file.Commands()) != 4 || l.Asks() || len(l.Pages) != 2 || len(l.Pages[1].Text) != 1 || len(l.Pages[1].Commands) != 1 {
 			t.Errorf("%.80q gives %d commands on %d slides", text, len(file.Commands()), len(l.Pages))

@@ -34,7 +34,7 @@ const draftsMax = 3
 //
 // Story fails with engine.ErrDiverged if the journal or the scenario gives other events.
 func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.SessionOptions, noted ...notes.Note) (text string, left []Mark, err error) {
-	kept, err := place(ctx, j, marks)
+	kept, err := placeMarks(ctx, j, marks)
 	if err != nil {
 		return "", nil, err
 	}
@@ -42,25 +42,25 @@ func Story(ctx context.Context, j *engine.Journal, marks []Mark, opt engine.Sess
 	if err != nil {
 		return "", nil, err
 	}
-	told, err := tell(ctx, j, openingOf(j), kept, slides, opt)
+	told, err := writeCheckedDraft(ctx, j, openingOf(j), kept, slides, opt)
 	if err != nil {
 		return "", nil, err
 	}
-	return finished(told.text, told.verdict, slides, told.events), leftOf(marks, told.marks), nil
+	return finishDraft(told.text, told.verdict, slides, told.events), leftOf(marks, told.marks), nil
 }
 
 // checkedDraft is a draft that gives the events of its journal.
 type checkedDraft struct {
 	text    string
-	marks   []placed // that it has
+	marks   []placedMark // that it has
 	verdict Verdict
-	events  instants // at the times of the slides
+	events  slideEvents // at the times of the slides
 }
 
 var errNoScenario = errors.New("the run cannot be written as a scenario")
 
-// tell writes the lines of a journal that an opening lacks, and checks the result.
-func tell(ctx context.Context, j *engine.Journal, head opening, marks []placed, slides []slide, opt engine.SessionOptions) (checkedDraft, error) {
+// writeCheckedDraft writes the lines of a journal that an opening lacks, and checks the result.
+func writeCheckedDraft(ctx context.Context, j *engine.Journal, head draftOpening, marks []placedMark, slides []noteSlide, opt engine.SessionOptions) (checkedDraft, error) {
 	base := fsutil.Absolute(opt.Base)
 	lines, err := j.Results(ctx, opt)
 	if err != nil {
@@ -71,8 +71,8 @@ func tell(ctx context.Context, j *engine.Journal, head opening, marks []placed, 
 	defer events.Close()
 	marks = slices.Clone(marks)
 	for plain := 0; ; {
-		d := draft{journal: j, head: head, events: events, base: base, plain: plain > 0}
-		text, atSlides := d.write(lines, marks), instantsOf(slides)
+		d := scenarioDraft{journal: j, head: head, events: events, base: base, plain: plain > 0}
+		text, atSlides := d.write(lines, marks), slideEventsOf(slides)
 		v, err := runDraft(ctx, text, j.Past(), opt, atSlides)
 		missed := slices.DeleteFunc(v.Missed, head.has)
 		switch {
@@ -82,7 +82,7 @@ func tell(ctx context.Context, j *engine.Journal, head opening, marks []placed, 
 			return checkedDraft{}, fmt.Errorf("%w: %w. Save it as a recording instead", errNoScenario, err)
 		case err != nil:
 			if plain++; plain == draftsMax-1 { // perhaps a command cannot be split
-				marks = slices.DeleteFunc(marks, func(m placed) bool { return m.splits })
+				marks = slices.DeleteFunc(marks, func(m placedMark) bool { return m.splits })
 			}
 		case len(missed) > 0:
 			if marks, err = d.without(marks, missed); err != nil {
@@ -94,8 +94,8 @@ func tell(ctx context.Context, j *engine.Journal, head opening, marks []placed, 
 	}
 }
 
-// finished adds the slides to a draft, and says if it fails. Below slides, that comment would be one more of them.
-func finished(text string, v Verdict, slides []slide, events instants) string {
+// finishDraft adds the slides to a draft, and says if it fails. Below slides, that comment would be one more of them.
+func finishDraft(text string, v Verdict, slides []noteSlide, events slideEvents) string {
 	const anomaly = "# This scenario fails, because the client calls are not linearizable.\n"
 
 	text = withSlides(text, slides, events)
@@ -109,7 +109,7 @@ func finished(text string, v Verdict, slides []slide, events instants) string {
 }
 
 // runDraft runs a scenario, and fills in some instants. It fails at the first event that differs from the past.
-func runDraft(ctx context.Context, text string, past replay.View, opt engine.SessionOptions, wanted instants) (Verdict, error) {
+func runDraft(ctx context.Context, text string, past replay.View, opt engine.SessionOptions, wanted slideEvents) (Verdict, error) {
 	file, err := grammar.ParseFile(filepath.Join(opt.Base, "scenario"), strings.NewReader(text))
 	if err != nil {
 		return Verdict{}, err
@@ -124,22 +124,22 @@ func runDraft(ctx context.Context, text string, past replay.View, opt engine.Ses
 	return v, same.end()
 }
 
-// matching is how far a run has been compared with an earlier one.
-type matching struct {
+// matchProgress is how far a run has been compared with an earlier one.
+type matchProgress struct {
 	past   replay.View
-	events *window.Cursor
-	wanted instants
+	events *window.EventCursor
+	wanted slideEvents
 	next   int          // the position in past
 	shown  atomic.Int64 // next, for other goroutines
 }
 
 // share returns how much of the past is compared, from 0 to 1.
-func (s *matching) share() float64 {
+func (s *matchProgress) share() float64 {
 	return float64(s.shown.Load()) / float64(max(1, s.past.Events()))
 }
 
 // sameEvents compares events with those of an earlier run. It ignores commands, and the numbers of events.
-type sameEvents struct{ matching }
+type sameEvents struct{ matchProgress }
 
 // Take implements sm.Sink.
 func (s *sameEvents) Take(events []sm.Event) error {

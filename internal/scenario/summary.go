@@ -18,15 +18,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// totals has what the summary needs from each part of a run.
-type totals struct {
+// summaryTotals has what the summary needs from each part of a run.
+type summaryTotals struct {
 	clients clientTally
-	answers knownbugs.Answers
-	ignored Ignored
+	answers knownbugs.CheckedAnswers
+	ignored IgnoredPaths
 	run     health.Survey
 }
 
-func (s *totals) add(ctx context.Context, p window.Part) error {
+func (s *summaryTotals) add(ctx context.Context, p window.Part) error {
 	s.clients.add(p)
 	s.answers.Add(p.View, p.From)
 	s.ignored.Add(p.View, p.From)
@@ -35,10 +35,10 @@ func (s *totals) add(ctx context.Context, p window.Part) error {
 }
 
 // printOutcome completes the totals, and prints what happened. It fails like health.Survey.Add.
-func (r *runner) printOutcome(end sm.Time, calls history.Verdict) error {
+func (r *scenarioRunner) printOutcome(end sm.Time, calls history.CheckVerdict) error {
 	r.totals.run.KnownHistory = &calls
 	t := r.session.Timeline()
-	if err := r.totals.add(r.ctx, window.Part{View: t.View().Later(end), From: window.Own(t), Last: true}); err != nil {
+	if err := r.totals.add(r.ctx, window.Part{View: t.View().Later(end), From: window.ExactFrom(t), Last: true}); err != nil {
 		return err
 	}
 
@@ -92,7 +92,7 @@ func withStuckAmong(items []outcome.Item, first int) []outcome.Item {
 }
 
 // summarize prints each client's tally and the table of periods, after printOutcome. It fails like window.Scan.
-func (r *runner) summarize(end sm.Time) error {
+func (r *scenarioRunner) summarize(end sm.Time) error {
 	t, s := r.session.Timeline(), &r.totals
 	v := t.View().Later(end)
 	if err := s.clients.review(r.ctx, v); err != nil {
@@ -128,14 +128,14 @@ func isWorthTable(o *outcome.Outcome) bool {
 type clientTally struct {
 	replay.CallTally
 	open    window.Backlog[replay.Call]
-	started health.Clients
+	started health.BackgroundClients
 }
 
 // callOf returns a call so far. No event says when a caller gives up, so that follows from its client's command.
 func (t *clientTally) callOf(v replay.View, first *replay.Machine) replay.Call {
 	c := v.Call(first)
 	if timeout := t.started.CallerTimeout(c.Client); timeout > 0 {
-		took, _ := facts.Waited(v, first, facts.LastAttempt(v, first))
+		took, _ := facts.CallDuration(v, first, facts.LastAttempt(v, first))
 		c.TimedOut = took >= timeout || c.Status == replay.CallNever
 	}
 	return c

@@ -15,14 +15,14 @@ import (
 
 // Verdict is the result of a run. Use OK to decide whether it passed: no single field says that.
 type Verdict struct {
-	Stopped      *PlaceError     // the command that ended the run early, or nil
-	Expectations int             // all of them
-	Failed       int             // expectations that did not hold
-	Missed       []grammar.Pos   // their positions
-	Broken       int             // all violations
-	Violations   int             // violations that the scenario does not expect
-	History      history.Verdict // of the client calls
-	Anomaly      bool            // the scenario expects that they are not linearizable
+	Stopped      *PlaceError          // the command that ended the run early, or nil
+	Expectations int                  // all of them
+	Failed       int                  // expectations that did not hold
+	Missed       []grammar.Pos        // their positions
+	Broken       int                  // all violations
+	Violations   int                  // violations that the scenario does not expect
+	History      history.CheckVerdict // of the client calls
+	Anomaly      bool                 // the scenario expects that they are not linearizable
 	Digest       string
 	Events       int
 	Status       engine.Status
@@ -42,7 +42,7 @@ func (v Verdict) OK() bool { return v.result().Passed() }
 // Undecided returns an error if the check of the history has given up.
 func (v Verdict) Undecided() error { return UndecidedError(v.History.Undecided()) }
 
-// UndecidedError returns the error for a health.Result with this Undecided, or nil if that is empty.
+// UndecidedError returns the error for a health.RunResult with this Undecided, or nil if that is empty.
 func UndecidedError(why string) error {
 	if why == "" {
 		return nil
@@ -57,8 +57,8 @@ func (v Verdict) Failure() string {
 }
 
 // result returns the first failure of each kind, without the seed. Every way to run a scenario passes or fails by it.
-func (v Verdict) result() health.Result {
-	o := health.Result{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed, Undecided: v.History.Undecided()}
+func (v Verdict) result() health.RunResult {
+	o := health.RunResult{Digest: v.Digest, Broke: v.firstBroken, Missed: v.firstMissed, Undecided: v.History.Undecided()}
 	if v.unexpectedAnomaly() {
 		o.Broke = cmp.Or(o.Broke, "the clients' responses are not linearizable")
 	}

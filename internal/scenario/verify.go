@@ -19,7 +19,7 @@ import (
 func Verify(ctx context.Context, f *grammar.File, first Verdict, n int, out io.Writer, opt Options) (bool, error) {
 	equal := n
 	for run := 2; run <= n; run++ {
-		t := try(ctx, *f, f.Cluster, opt)
+		t := runTrial(ctx, *f, f.Cluster, opt)
 		if t.err != nil {
 			return false, fmt.Errorf("run %d of %d: %w", run, n, t.err)
 		}

@@ -18,14 +18,14 @@ type File struct {
 }
 
 var (
-	files cache[*File] // by Frame.File
-	trees cache[tree]  // by its directory
+	files onceCache[*File]       // by Frame.File
+	trees onceCache[moduleFiles] // by its directory
 )
 
-// cache computes each value once.
-type cache[T any] struct{ results sync.Map }
+// onceCache computes each value once.
+type onceCache[T any] struct{ results sync.Map }
 
-func (c *cache[T]) get(key string, compute func() (T, error)) (T, error) {
+func (c *onceCache[T]) get(key string, compute func() (T, error)) (T, error) {
 	result, _ := c.results.LoadOrStore(key, sync.OnceValues(compute))
 	return result.(func() (T, error))()
 }
@@ -52,7 +52,7 @@ func open(f Frame) (*File, error) {
 		return split(text), nil
 	}
 	origin := path.Dir(f.File)
-	all, err := trees.get(origin, func() (tree, error) { return thisBuild().find(origin) })
+	all, err := trees.get(origin, func() (moduleFiles, error) { return thisBuild().find(origin) })
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func Link(f Frame) string { return thisBuild().link(f) }
 // DirOf returns the directory in which another program can read the source of a frame in raft, or "".
 func DirOf(f Frame) string {
 	b, origin := thisBuild(), path.Dir(f.File)
-	for _, dir := range b.places(origin) {
+	for _, dir := range b.candidateDirs(origin) {
 		if t, err := readTree(dir); err == nil && b.matches(t, origin) {
 			return dir
 		}

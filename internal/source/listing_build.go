@@ -32,14 +32,14 @@ var (
 	capital       = regexp.MustCompile(`[A-Z]`) // the module cache spells A as !a
 )
 
-// build describes the raft in a program.
-type build struct {
+// raftBuild describes the raft in a program.
+type raftBuild struct {
 	module, version string // after any replacement
 	sum             string // as in go.sum, or "" if Go has not recorded it
 	replaces        string // the version that a replacement stands for, or ""
 }
 
-var thisBuild = sync.OnceValue(func() build {
+var thisBuild = sync.OnceValue(func() raftBuild {
 	var deps []*debug.Module
 	if info, ok := debug.ReadBuildInfo(); ok {
 		deps = info.Deps
@@ -47,11 +47,11 @@ var thisBuild = sync.OnceValue(func() build {
 	return buildOf(deps)
 })
 
-func buildOf(deps []*debug.Module) build {
+func buildOf(deps []*debug.Module) raftBuild {
 	for _, m := range deps {
 		if m.Path == RaftModule {
 			used := cmp.Or(m.Replace, m)
-			b := build{module: used.Path, version: used.Version, sum: used.Sum}
+			b := raftBuild{module: used.Path, version: used.Version, sum: used.Sum}
 			if b.version == "" || b.version == devel {
 				b.version = LocalCopy
 			}
@@ -63,9 +63,9 @@ func buildOf(deps []*debug.Module) build {
 	}
 	origin := raftOrigin() // a test binary may list no modules
 	if _, version, ok := strings.Cut(path.Base(origin), "@"); ok {
-		return build{module: RaftModule, version: version}
+		return raftBuild{module: RaftModule, version: version}
 	}
-	return build{module: RaftModule, version: LocalCopy}
+	return raftBuild{module: RaftModule, version: LocalCopy}
 }
 
 // raftOrigin returns the directory in which the compiler saw raft, or "".
@@ -82,7 +82,7 @@ func raftOrigin() string {
 	return ""
 }
 
-func (b build) link(f Frame) string {
+func (b raftBuild) link(f Frame) string {
 	if !f.InRaft() || b.version == LocalCopy || !strings.HasPrefix(b.module, "github.com/") {
 		return ""
 	}
@@ -95,10 +95,10 @@ func (b build) link(f Frame) string {
 
 // find returns the source that the program was built from. The compiler saw it in origin, which
 // is no real directory with -trimpath.
-func (b build) find(origin string) (tree, error) {
+func (b raftBuild) find(origin string) (moduleFiles, error) {
 	problem := "raft's source is not on this computer"
 	chosen := os.Getenv(sourceVariable)
-	for _, dir := range b.places(origin) {
+	for _, dir := range b.candidateDirs(origin) {
 		t, err := readTree(dir)
 		switch {
 		case err == nil && b.matches(t, origin):
@@ -123,8 +123,8 @@ func (b build) find(origin string) (tree, error) {
 	return nil, fmt.Errorf("%s. %s", problem, advice)
 }
 
-// places returns the directories that may have the source.
-func (b build) places(origin string) (dirs []string) {
+// candidateDirs returns the directories that may have the source.
+func (b raftBuild) candidateDirs(origin string) (dirs []string) {
 	elsewhere := b.inCache()
 	if b.version == LocalCopy { // with -trimpath, only the replacement's path is left
 		elsewhere, _ = filepath.Abs(b.module)
@@ -143,7 +143,7 @@ func (b build) places(origin string) (dirs []string) {
 var executable = os.Executable // tests replace it
 
 // inArchive returns the directory where an unpacked release has the module, or "".
-func (b build) inArchive() string {
+func (b raftBuild) inArchive() string {
 	program, err := executable()
 	if err != nil {
 		return ""
@@ -152,7 +152,7 @@ func (b build) inArchive() string {
 	return filepath.Join(filepath.Dir(cmp.Or(target, program)), shipped, b.module)
 }
 
-func (b build) matches(t tree, origin string) bool {
+func (b raftBuild) matches(t moduleFiles, origin string) bool {
 	if b.sum != "" {
 		name := b.module + "@" + b.version
 		return t.sum(name) == b.sum || t.withoutCR().sum(name) == b.sum
@@ -170,7 +170,7 @@ func (b build) matches(t tree, origin string) bool {
 }
 
 // inCache returns the directory where the go command puts the module.
-func (b build) inCache() string {
+func (b raftBuild) inCache() string {
 	name := strings.ToLower(capital.ReplaceAllString(b.module+"@"+b.version, "!$0"))
 	home, _ := os.UserHomeDir()
 	gopath := filepath.SplitList(cmp.Or(goEnv("GOPATH"), filepath.Join(home, "go")))[0]

@@ -39,7 +39,7 @@ var RaftChanges = sync.OnceValue(func() *Diff {
 	if b.version != LocalCopy {
 		return nil
 	}
-	release := build{module: RaftModule, version: cmp.Or(b.replaces, PinnedRelease)}
+	release := raftBuild{module: RaftModule, version: cmp.Or(b.replaces, PinnedRelease)}
 	old, err := readTree(release.inCache())
 	origin := raftOrigin()
 	dir := DirOf(Frame{File: path.Join(origin, "raft.go")})
@@ -65,7 +65,7 @@ func newerThanProgram(file string) bool {
 }
 
 // compare returns the edits in the files of raft's package, which the compiler saw in origin.
-func compare(origin string, old, own tree) (all []Edit) {
+func compare(origin string, old, own moduleFiles) (all []Edit) {
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		compiled := path.Ext(name) == ".go" && path.Dir(name) == "." && !strings.HasSuffix(name, "_test.go")
 		if !compiled || len(own[name]) == 0 || bytes.Equal(old[name], own[name]) {

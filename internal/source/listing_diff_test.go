@@ -21,9 +21,9 @@ func TestCompare(t *testing.T) {
 		{[]string{"= 1", "= 2"}, " a.go:11 +1 [var v = 1];"},
 		{[]string{"var v = 1\n", ""}, " a.go:10 +0 [var v = 1];"},
 	} {
-		own := tree{"a.go": []byte(strings.NewReplacer(c.replace...).Replace(old)), "a_test.go": []byte("x"), "docs/b.go": []byte("x")}
+		own := moduleFiles{"a.go": []byte(strings.NewReplacer(c.replace...).Replace(old)), "a_test.go": []byte("x"), "docs/b.go": []byte("x")}
 		got := ""
-		for _, e := range compare("/raft", tree{"a.go": []byte(old)}, own) {
+		for _, e := range compare("/raft", moduleFiles{"a.go": []byte(old)}, own) {
 			got += fmt.Sprintf("%s +%d %s;", e.Frame, e.Lines, e.Was)
 		}
 		if got != c.want {

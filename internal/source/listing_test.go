@@ -70,7 +70,7 @@ func TestFunctionsAreComplete(t *testing.T) {
 	}
 }
 
-func (t tree) write(test *testing.T, dir string) string {
+func (t moduleFiles) write(test *testing.T, dir string) string {
 	for name, text := range t {
 		file := filepath.Join(dir, name)
 		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
@@ -84,7 +84,7 @@ func (t tree) write(test *testing.T, dir string) string {
 }
 
 // trimmed returns raft's files, and a build with -trimpath on a machine that lacks them.
-func trimmed(t *testing.T) (tree, build) {
+func trimmed(t *testing.T) (moduleFiles, raftBuild) {
 	files, err := readTree(raftDir)
 	sums, _ := read("../../go.sum")
 	sum := regexp.MustCompile(RaftModule + " " + RaftRelease() + ` (\S+)`).FindSubmatch(sums)
@@ -93,7 +93,7 @@ func trimmed(t *testing.T) (tree, build) {
 	}
 	t.Setenv("GOMODCACHE", t.TempDir())
 	t.Setenv(sourceVariable, "")
-	return maps.Clone(files), build{module: RaftModule, version: RaftRelease(), sum: string(sum[1])}
+	return maps.Clone(files), raftBuild{module: RaftModule, version: RaftRelease(), sum: string(sum[1])}
 }
 
 func TestFindInACheckout(t *testing.T) {
@@ -112,11 +112,11 @@ func TestFindInACheckout(t *testing.T) {
 		files[name] = bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
 	}
 	files.write(t, dir)
-	tree{".git/HEAD": nil, "fuzzy/go.mod": nil, "fuzzy/node.go": nil, "docs/.DS_Store": nil}.write(t, dir)
+	moduleFiles{".git/HEAD": nil, "fuzzy/go.mod": nil, "fuzzy/node.go": nil, "docs/.DS_Store": nil}.write(t, dir)
 	if _, err := b.find(trimmedDir); err != nil {
 		t.Error(err)
 	}
-	tree{"raft.go": bytes.Replace(files["raft.go"], []byte("=="), []byte("!="), 1)}.write(t, dir)
+	moduleFiles{"raft.go": bytes.Replace(files["raft.go"], []byte("=="), []byte("!="), 1)}.write(t, dir)
 	refused("is not an exact copy")
 }
 
@@ -124,7 +124,7 @@ func TestFindInTheCacheOfGoEnv(t *testing.T) {
 	files, b := trimmed(t)
 	dir := t.TempDir()
 	files.write(t, filepath.Join(dir, "pkg/mod", trimmedDir))
-	t.Setenv("GOENV", filepath.Join(tree{"env": []byte("GOPATH=" + dir + "\n")}.write(t, dir), "env"))
+	t.Setenv("GOENV", filepath.Join(moduleFiles{"env": []byte("GOPATH=" + dir + "\n")}.write(t, dir), "env"))
 	t.Setenv("GOMODCACHE", "")
 	t.Setenv("GOPATH", "")
 	t.Setenv("HOME", t.TempDir())
@@ -135,7 +135,7 @@ func TestFindInTheCacheOfGoEnv(t *testing.T) {
 
 func TestFindNextToTheProgram(t *testing.T) {
 	files, b := trimmed(t)
-	unpacked, link := tree{"raftscope": nil}.write(t, t.TempDir()), filepath.Join(t.TempDir(), "link")
+	unpacked, link := moduleFiles{"raftscope": nil}.write(t, t.TempDir()), filepath.Join(t.TempDir(), "link")
 	programs := []string{filepath.Join(unpacked, "raftscope")}
 	if os.Symlink(programs[0], link) == nil { // Windows needs a privilege
 		programs = append(programs, link)
@@ -148,7 +148,7 @@ func TestFindNextToTheProgram(t *testing.T) {
 			t.Errorf("%s: %v", program, err)
 		}
 	}
-	tree{"raft.go": append(files["raft.go"], '\n')}.write(t, dir)
+	moduleFiles{"raft.go": append(files["raft.go"], '\n')}.write(t, dir)
 	if _, err := b.find(trimmedDir); err == nil || !strings.Contains(err.Error(), "is not an exact copy") {
 		t.Errorf("with another version: got %v", err)
 	}
@@ -156,7 +156,7 @@ func TestFindNextToTheProgram(t *testing.T) {
 
 func TestWithoutASumAllFilesMustFit(t *testing.T) {
 	files, _ := trimmed(t)
-	vendored := build{}
+	vendored := raftBuild{}
 	if !vendored.matches(files, raftDir) {
 		t.Error("raft's own source is refused")
 	}

@@ -21,15 +21,15 @@ const (
 // clutter is what tools add to a checkout.
 var clutter = []string{".git", ".jj", ".idea", ".vscode", ".DS_Store", "vendor"}
 
-// tree holds the files of a module by their paths in it, with slashes. So what is shown is what was verified.
-type tree map[string][]byte
+// moduleFiles holds the files of a module by their paths in it, with slashes. So what is shown is what was verified.
+type moduleFiles map[string][]byte
 
 // readTree reads the files that belong to raft's module. Like the go command, it leaves out links and nested modules.
-func readTree(dir string) (tree, error) {
+func readTree(dir string) (moduleFiles, error) {
 	if _, err := os.Stat(filepath.Join(dir, "raft.go")); err != nil {
 		return nil, err
 	}
-	t, size := tree{}, 0
+	t, size := moduleFiles{}, 0
 	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || name == "." {
 			return err
@@ -53,7 +53,7 @@ func readTree(dir string) (tree, error) {
 }
 
 // sum returns the checksum that go.sum has for these files as "module@version".
-func (t tree) sum(module string) string {
+func (t moduleFiles) sum(module string) string {
 	h := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(t)) {
 		fmt.Fprintf(h, "%x  %s/%s\n", sha256.Sum256(t[name]), module, name)
@@ -62,8 +62,8 @@ func (t tree) sum(module string) string {
 }
 
 // withoutCR undoes what git does to line ends on Windows.
-func (t tree) withoutCR() tree {
-	plain := tree{}
+func (t moduleFiles) withoutCR() moduleFiles {
+	plain := moduleFiles{}
 	for name, text := range t {
 		plain[name] = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 	}

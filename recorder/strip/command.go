@@ -15,11 +15,11 @@ var plainVerbs = clip.SetOf(`add address advance bandwidth break clear client cl
 	disk-queue drop duplicate elect enable expect fail finish freeze heal hold print promote recover release reload remove reorder
 	restart restore run snapshot start step stop thaw timeout timeouts transfer truncate watch`)
 
-// commands strips the commands of a run.
-type commands struct{ clip.Limit }
+// commandStripper strips the commands of a run.
+type commandStripper struct{ clip.Limit }
 
 // command strips a command as a run records it.
-func (l commands) command(line string) string {
+func (l commandStripper) command(line string) string {
 	switch verb, rest, _ := strings.Cut(line, " "); {
 	case verb == "write" || verb == "read":
 		if node, what, ok := strings.Cut(rest, " "); ok {
@@ -44,7 +44,7 @@ const (
 var conditionText = clip.Lazy(`\btext:` + value + `|([ (=]attr(?::| entry \S+ | \S+[#@]\S+ ))(\S+)( [=!<>]+ )` + value + `|` + quoted)
 
 // conditions cuts what the conditions in a command compare with, except for numbers of raft.
-func (l commands) conditions(line string) string {
+func (l commandStripper) conditions(line string) string {
 	return conditionText().ReplaceAllStringFunc(line, func(match string) string {
 		found := conditionText().FindStringSubmatch(match)
 		says, attr, key, op, compared := found[1], found[2], found[3], found[4], found[5]
@@ -64,7 +64,7 @@ func (l commands) conditions(line string) string {
 }
 
 // word cuts a word of a command. The result is one word too.
-func (l commands) word(written string) string {
+func (l commandStripper) word(written string) string {
 	text, err := strconv.Unquote(written)
 	if err != nil || written[0] != '"' {
 		text = written
@@ -76,7 +76,7 @@ func (l commands) word(written string) string {
 }
 
 // plan strips the commands in a plan. It returns other notes as they are.
-func (l commands) plan(note string) string {
+func (l commandStripper) plan(note string) string {
 	plan, _ := catalog.ParsePlan(note)
 	cut := false
 	for i, line := range plan.Lines {

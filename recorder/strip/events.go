@@ -13,28 +13,28 @@ import (
 // concurrent use.
 type Stripper struct {
 	limit  clip.Limit
-	secret secret
+	secret hashSecret
 
 	queue []sm.Event // the result of the last call, and then the events that wait
 	done  int        // how long that result is
 
-	note      string // of the last command, if that was a note
-	builtIn   bool   // the cluster runs raftscope's key-value store
-	joined    bool   // the run comes from real servers
-	snapshots ids    // the machines whose bytes are a snapshot's
-	foreign   ids    // the machines of unknown kinds
+	note      string     // of the last command, if that was a note
+	builtIn   bool       // the cluster runs raftscope's key-value store
+	joined    bool       // the run comes from real servers
+	snapshots machineSet // the machines whose bytes are a snapshot's
+	foreign   machineSet // the machines of unknown kinds
 }
 
 // New returns a Stripper with a new secret.
 func New(limit clip.Limit) *Stripper {
-	return &Stripper{limit: limit, secret: newSecret(), snapshots: ids{}, foreign: ids{}}
+	return &Stripper{limit: limit, secret: newSecret(), snapshots: machineSet{}, foreign: machineSet{}}
 }
 
-// ids is a set of machines that takes about a bit for each.
-type ids map[sm.ID]uint64
+// machineSet is a set of machines that takes about a bit for each.
+type machineSet map[sm.ID]uint64
 
-func (s ids) add(id sm.ID)      { s[id/64] |= 1 << (id % 64) }
-func (s ids) has(id sm.ID) bool { return s[id/64]>>(id%64)&1 != 0 }
+func (s machineSet) add(id sm.ID)      { s[id/64] |= 1 << (id % 64) }
+func (s machineSet) has(id sm.ID) bool { return s[id/64]>>(id%64)&1 != 0 }
 
 // Strip returns stripped copies of the next events, which are valid until the next call. It may hold back the last few, so call
 // Rest at the end.
@@ -103,7 +103,7 @@ func (s *Stripper) event(e *sm.Event, listsMembers bool) sm.Event {
 		left.Key, left.Text = e.Key, s.limit.Line(e.Text)
 	case sm.Command:
 		s.follow(e.Text)
-		left.Text = commands{s.limit}.command(e.Text)
+		left.Text = commandStripper{s.limit}.command(e.Text)
 	case sm.Note:
 		var known bool
 		if left.Text, known = s.remark(e); known {
@@ -234,7 +234,7 @@ func (s *Stripper) remark(e *sm.Event) (text string, known bool) {
 	case e.Key == catalog.NoteApplyError:
 		return catalog.SaysReturned + s.limit.Text(strings.TrimPrefix(e.Text, catalog.SaysReturned)), true
 	case e.Text == s.note, planned:
-		return commands{s.limit}.plan(e.Text), true
+		return commandStripper{s.limit}.plan(e.Text), true
 	case forged, isOfCache, e.Key == catalog.NoteGap, notes().Has(e.Text):
 		return e.Text, true
 	}

@@ -20,13 +20,13 @@ const (
 	tagLen    = 8
 )
 
-// secret makes hashes that nobody else can compute. The zero value makes empty ones.
-type secret struct{ mac hash.Hash }
+// hashSecret makes hashes that nobody else can compute. The zero value makes empty ones.
+type hashSecret struct{ mac hash.Hash }
 
-func newSecret() secret { return secret{hmac.New(sha256.New, []byte(rand.Text()))} }
+func newSecret() hashSecret { return hashSecret{hmac.New(sha256.New, []byte(rand.Text()))} }
 
 // sum returns up to 64 hexadecimal digits.
-func (s secret) sum(text string, digits int) string {
+func (s hashSecret) sum(text string, digits int) string {
 	if s.mac == nil {
 		return ""
 	}
@@ -36,7 +36,7 @@ func (s secret) sum(text string, digits int) string {
 }
 
 // state replaces the hash of a state machine. That of no data stays, because it depends on no value.
-func (s secret) state(hash string) string {
+func (s hashSecret) state(hash string) string {
 	if strings.Trim(hash, "0") == "" {
 		return hash
 	}
@@ -44,7 +44,7 @@ func (s secret) state(hash string) string {
 }
 
 // tag tells apart two entries of the same length at one position. Equal entries at different positions get different tags.
-func (s secret) tag(position, label string) string {
+func (s hashSecret) tag(position, label string) string {
 	return tagMark + s.sum(position+" "+label, tagLen)
 }
 

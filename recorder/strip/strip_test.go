@@ -48,7 +48,7 @@ func TestEveryVerbIsStripped(t *testing.T) {
 			t.Errorf("%s: its usage has text: %v, but this test has a marked line: %v. Correct marked in recorder/strip/strip_test.go", v.Name, takesText, hasText)
 		}
 		if !hasText {
-			if line = v.Name + " n1 count=2"; (commands{}).command(line) != line {
+			if line = v.Name + " n1 count=2"; (commandStripper{}).command(line) != line {
 				t.Errorf("%s is cut. If it has no keys and values, add it to plainVerbs in recorder/strip/command.go", v.Name)
 			}
 			continue
@@ -57,9 +57,9 @@ func TestEveryVerbIsStripped(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		left := commands{}.command(grammar.EventText(all[0]))
-		if regexp.MustCompile("pin|hunter2|482913").MatchString(left) || !strings.HasPrefix(left, v.Name) || (commands{}).command(left) != left {
-			t.Errorf("%s is left of %s. Cut its texts in commands.command in recorder/strip/command.go", left, line)
+		left := commandStripper{}.command(grammar.EventText(all[0]))
+		if regexp.MustCompile("pin|hunter2|482913").MatchString(left) || !strings.HasPrefix(left, v.Name) || (commandStripper{}).command(left) != left {
+			t.Errorf("%s is left of %s. Cut its texts in commandStripper.command in recorder/strip/command.go", left, line)
 		}
 	}
 }

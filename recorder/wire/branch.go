@@ -50,7 +50,7 @@ func BranchFrame(branch int, fork Fork, inner []byte) ([]byte, error) {
 
 // ParseBranch takes the uncompressed payload of a branch frame, and returns the arguments of BranchFrame. It fails with a *Bad.
 func ParseBranch(payload []byte) (fork Fork, inner []byte, err error) {
-	c := cursor{b: payload}
+	c := payloadCursor{b: payload}
 	fork.Base = int(c.uint32())
 	fork.Shared = c.atMost(SeqMax, "shared events out of range", "at most 2^63")
 

@@ -19,25 +19,25 @@ func (b *Bad) Error() string {
 	return "byte " + strconv.Itoa(b.Offset) + ": " + b.What + ", expected " + b.Want
 }
 
-// cursor reads a payload. After the first error, every read returns zero, so a
+// payloadCursor reads a payload. After the first error, every read returns zero, so a
 // loop needs to check bad only once per round.
-type cursor struct {
+type payloadCursor struct {
 	b    []byte
 	i    int
 	base int // offset of b in the parsed data
 	bad  *Bad
 }
 
-func (c *cursor) fail(what, want string) {
+func (c *payloadCursor) fail(what, want string) {
 	if c.bad == nil {
 		c.bad = &Bad{Offset: c.base + c.i, What: what, Want: want}
 	}
 	c.i = len(c.b)
 }
 
-func (c *cursor) left() int { return len(c.b) - c.i }
+func (c *payloadCursor) left() int { return len(c.b) - c.i }
 
-func (c *cursor) byte() byte {
+func (c *payloadCursor) byte() byte {
 	if c.i >= len(c.b) {
 		c.fail("payload cut short", "one more byte")
 		return 0
@@ -48,7 +48,7 @@ func (c *cursor) byte() byte {
 }
 
 // uvarint is split so that the compiler inlines the common one-byte case.
-func (c *cursor) uvarint() uint64 {
+func (c *payloadCursor) uvarint() uint64 {
 	if c.i < len(c.b) && c.b[c.i] < 0x80 {
 		x := c.b[c.i]
 		c.i++
@@ -57,7 +57,7 @@ func (c *cursor) uvarint() uint64 {
 	return c.uvarintLong()
 }
 
-func (c *cursor) uvarintLong() uint64 {
+func (c *payloadCursor) uvarintLong() uint64 {
 	x, n := binary.Uvarint(c.b[c.i:])
 	if n <= 0 {
 		c.fail("number cut short or above 2^64", "a varint")
@@ -67,12 +67,12 @@ func (c *cursor) uvarintLong() uint64 {
 	return x
 }
 
-func (c *cursor) varint() int64 {
+func (c *payloadCursor) varint() int64 {
 	u := c.uvarint()
 	return int64(u>>1) ^ -int64(u&1)
 }
 
-func (c *cursor) uint64() uint64 {
+func (c *payloadCursor) uint64() uint64 {
 	if c.left() < 8 {
 		c.fail("payload cut short", "8 more bytes")
 		return 0
@@ -83,12 +83,12 @@ func (c *cursor) uint64() uint64 {
 }
 
 // uint32 reads a uvarint that must be below 2^32.
-func (c *cursor) uint32() uint32 {
+func (c *payloadCursor) uint32() uint32 {
 	return uint32(c.atMost(math.MaxUint32, "number out of range", "below 2^32"))
 }
 
 // atMost reads a uvarint, and fails if it is above a limit.
-func (c *cursor) atMost(limit uint64, what, want string) uint64 {
+func (c *payloadCursor) atMost(limit uint64, what, want string) uint64 {
 	x := c.uvarint()
 	if x > limit {
 		c.fail(what, want)
@@ -98,7 +98,7 @@ func (c *cursor) atMost(limit uint64, what, want string) uint64 {
 }
 
 // bytes reads a length and returns that many bytes, without copying them.
-func (c *cursor) bytes() []byte {
+func (c *payloadCursor) bytes() []byte {
 	n := c.uvarint()
 	if n > uint64(c.left()) {
 		c.fail("length beyond the end", "at most what is left")
@@ -109,10 +109,10 @@ func (c *cursor) bytes() []byte {
 	return x
 }
 
-func (c *cursor) string() string { return string(c.bytes()) }
+func (c *payloadCursor) string() string { return string(c.bytes()) }
 
 // name returns the next string. It refuses strings longer than NameMax.
-func (c *cursor) name() string {
+func (c *payloadCursor) name() string {
 	b := c.bytes()
 	if len(b) > NameMax {
 		c.fail("name too long", "at most 255 bytes")
@@ -122,9 +122,9 @@ func (c *cursor) name() string {
 }
 
 // record returns a cursor for the next record.
-func (c *cursor) record() cursor {
+func (c *payloadCursor) record() payloadCursor {
 	b := c.bytes()
-	return cursor{b: b, base: c.base + c.i - len(b), bad: c.bad}
+	return payloadCursor{b: b, base: c.base + c.i - len(b), bad: c.bad}
 }
 
 func appendString(b []byte, s string) []byte {

@@ -102,7 +102,7 @@ func ParseHeader(b []byte) (Header, error) {
 	if binary.LittleEndian.Uint32(b[body:]) != Checksum(b[:body]) {
 		return Header{}, &Bad{Offset: body, What: "checksum of the header differs", Want: "the CRC-32C of all before it"}
 	}
-	c := cursor{b: b[:body], i: HeaderFixedLen}
+	c := payloadCursor{b: b[:body], i: HeaderFixedLen}
 	h := Header{Format: binary.LittleEndian.Uint16(b[8:]), Seed: c.uint64()}
 	h.Start = time.Unix(0, int64(c.uint64())).UTC()
 	n := c.atMost(versionsMax, "too many versions", "at most 256")

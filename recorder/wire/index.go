@@ -54,7 +54,7 @@ func AppendIndex(b []byte, offset int64, entries []IndexEntry) ([]byte, error) {
 // *Bad. The entries may be wrong, so compare each one with its frame before you
 // rely on it.
 func ParseIndex(payload []byte, h FrameHeader) (offset int64, entries []IndexEntry, err error) {
-	c := cursor{b: payload}
+	c := payloadCursor{b: payload}
 	if offset = int64(c.uvarint()); offset < 0 {
 		c.fail("offset out of range", "below 2^63")
 	}
@@ -78,7 +78,7 @@ func ParseIndex(payload []byte, h FrameHeader) (offset int64, entries []IndexEnt
 	return offset, entries, nil
 }
 
-func (e *IndexEntry) check(c *cursor) {
+func (e *IndexEntry) check(c *payloadCursor) {
 	if e.Length < FrameHeaderLen || e.Length > FrameHeaderLen+PayloadMax {
 		c.fail("length of a frame out of range", "56 bytes to 16 MiB")
 		return
@@ -140,7 +140,7 @@ func ParseEnd(payload []byte) (Summary, error) {
 	if n, ok := ParseTrailer(payload[len(payload)-TrailerLen:]); !ok || n != FrameHeaderLen+len(payload) {
 		return Summary{}, &Bad{Offset: len(payload) - TrailerLen, What: "end frame without its trailer", Want: "its length and the magic R S E F5"}
 	}
-	c := cursor{b: payload}
+	c := payloadCursor{b: payload}
 	s := Summary{Index: int64(c.uint64()), Frames: c.uint64(), Events: c.uint64(), Machines: c.uint64(), Links: c.uint64(),
 		Attributes: c.uint64(), Violations: c.uint64(), Seed: c.uint64(), Digest: sm.Digest(c.uint64()), Last: sm.Time(c.uint64())}
 	if len(payload) >= endFieldsLen+8+TrailerLen {

@@ -58,7 +58,7 @@ func ParseKinds(payload []byte, h FrameHeader) ([]sm.KindSpec, error) {
 	if len(payload) > KindsBytesMax {
 		return nil, &Bad{What: "kinds of " + strconv.Itoa(len(payload)) + " bytes", Want: "at most " + strconv.Itoa(KindsBytesMax)}
 	}
-	c := cursor{b: payload}
+	c := payloadCursor{b: payload}
 	kinds := make([]sm.KindSpec, 0, min(h.Count, kindsMax))
 	for range min(h.Count, kindsMax) {
 		record := c.record()
@@ -74,7 +74,7 @@ func ParseKinds(payload []byte, h FrameHeader) ([]sm.KindSpec, error) {
 	return kinds, nil
 }
 
-func parseKind(c *cursor) sm.KindSpec {
+func parseKind(c *payloadCursor) sm.KindSpec {
 	k := sm.KindSpec{Name: c.name(), Doc: c.string()}
 	for range c.atMost(sm.StatesMax, "too many states", "at most 64") {
 		record := c.record()
@@ -87,7 +87,7 @@ func parseKind(c *cursor) sm.KindSpec {
 	return k
 }
 
-func parseState(c *cursor) sm.StateSpec {
+func parseState(c *payloadCursor) sm.StateSpec {
 	s := sm.StateSpec{Name: c.name(), Doc: c.string(), Flags: sm.Flags(c.byte())}
 	for range c.atMost(sm.StatesMax, "too many next states", "at most 64") {
 		s.Next = append(s.Next, c.string())

@@ -7,7 +7,7 @@ import "raftscope/sm"
 // length of the table in bytes. It fails with a *Bad. All strings share one
 // allocation.
 func ParseStrings(payload []byte, h FrameHeader, into []string) ([]string, int, error) {
-	c := cursor{b: payload}
+	c := payloadCursor{b: payload}
 	for range h.Strings {
 		c.bytes()
 	}
@@ -17,7 +17,7 @@ func ParseStrings(payload []byte, h FrameHeader, into []string) ([]string, int, 
 	end := c.i
 	all := string(payload[:end])
 	into = append(into, "")
-	c = cursor{b: payload[:end]}
+	c = payloadCursor{b: payload[:end]}
 	for range h.Strings {
 		n := len(c.bytes())
 		into = append(into, all[c.i-n:c.i])
@@ -28,7 +28,7 @@ func ParseStrings(payload []byte, h FrameHeader, into []string) ([]string, int, 
 // ParseRows parses the rows, which begin at start, and appends the events to
 // into. If it fails with a *Bad, it also returns the events before the error.
 func ParseRows(payload []byte, start int, h FrameHeader, table []string, into []sm.Event) ([]sm.Event, error) {
-	r := rowReader{cursor: cursor{b: payload, i: start}, strings: table, head: h, prev: previous{at: h.From}}
+	r := rowReader{payloadCursor: payloadCursor{b: payload, i: start}, strings: table, head: h, prev: previousRow{at: h.From}}
 	for i := range uint64(h.Count) {
 		into = append(into, sm.Event{Seq: h.First + i})
 		r.row(&into[len(into)-1])
@@ -43,10 +43,10 @@ func ParseRows(payload []byte, start int, h FrameHeader, table []string, into []
 }
 
 type rowReader struct {
-	cursor
+	payloadCursor
 	strings []string
 	head    FrameHeader
-	prev    previous
+	prev    previousRow
 }
 
 // row parses one row into e. Only e.Seq may be set.

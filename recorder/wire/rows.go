@@ -55,12 +55,12 @@ type EventsWriter struct {
 	rows    []byte
 	strings map[string]uint32
 	head    FrameHeader
-	prev    previous
+	prev    previousRow
 	recent  Recent[uint32] // in front of strings
 }
 
-// previous holds the values that a row's differences refer to.
-type previous struct {
+// previousRow holds the values that a row's differences refer to.
+type previousRow struct {
 	at      sm.Time
 	wall    int64
 	machine sm.ID
@@ -108,7 +108,7 @@ func (w *EventsWriter) begin(e *sm.Event) {
 	w.frame = w.frame[:FrameHeaderLen]
 	w.rows = w.rows[:0]
 	w.head = FrameHeader{Kind: FrameEvents, First: e.Seq, From: e.At, To: e.At}
-	w.prev = previous{at: e.At}
+	w.prev = previousRow{at: e.At}
 }
 
 // Finish returns the whole frame and starts a new one. The frame is valid until

@@ -56,10 +56,10 @@ func (s *Set) CheckSilence(v replay.View) (first Hit, ok bool) {
 }
 
 // add adds a breakpoint that stops time at the newest event of v.
-func (h *Hit) add(w *watch, v replay.View) {
+func (h *Hit) add(w *activeBreak, v replay.View) {
 	switch {
 	case h.N == 0:
-		*h = Hit{N: w.N, Cond: w.Cond.String(), Event: v.Events() - 1, Why: v.Met(w.Cond)}
+		*h = Hit{N: w.N, Cond: w.Cond.String(), Event: v.Events() - 1, Why: v.DescribeHit(w.Cond)}
 	case w.N != h.N && !slices.Contains(h.Also, w.N):
 		h.Also = append(h.Also, w.N)
 	}
@@ -70,13 +70,13 @@ func (s *Set) finish(first Hit) (Hit, bool) {
 	if first.N == 0 {
 		return first, false
 	}
-	s.all = slices.DeleteFunc(s.all, func(w watch) bool { return w.spent })
+	s.all = slices.DeleteFunc(s.all, func(w activeBreak) bool { return w.spent })
 	slices.Sort(first.Also)
 	return first, true
 }
 
 // meets reports whether the newest event of v meets the breakpoint.
-func (w *watch) meets(t *replay.Timeline, v replay.View, command bool) bool {
+func (w *activeBreak) meets(t *replay.Timeline, v replay.View, command bool) bool {
 	if w.Disabled || w.spent {
 		return false
 	}
@@ -92,7 +92,7 @@ func (w *watch) meets(t *replay.Timeline, v replay.View, command bool) bool {
 }
 
 // hit counts a hit. It returns false if the hit is ignored.
-func (w *watch) hit() bool {
+func (w *activeBreak) hit() bool {
 	w.Hits++
 	if w.Ignore > 0 {
 		w.Ignore--

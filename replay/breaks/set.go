@@ -45,15 +45,15 @@ func (b Break) Label() string { return cmp.Or(b.Typed, b.Cond.String()) }
 // Set is a set of breakpoints, ordered by number. The zero value is empty. It is not safe for
 // concurrent use.
 type Set struct {
-	all  []watch
+	all  []activeBreak
 	last int // highest number so far
 }
 
 // Clone returns a set that changes independently.
 func (s *Set) Clone() Set { return Set{all: slices.Clone(s.all), last: s.last} }
 
-// watch is a breakpoint with its state.
-type watch struct {
+// activeBreak is a breakpoint with its state.
+type activeBreak struct {
 	Break
 	aboutEvent bool
 	held       bool // whether the condition held before position at; not for conditions about events
@@ -72,7 +72,7 @@ func (s *Set) Add(b Break, now replay.View) (n int, err error) {
 	}
 	s.last++
 	b.N = s.last
-	w := watch{Break: b, aboutEvent: cond.AboutEvent(b.Cond), at: now.Events()}
+	w := activeBreak{Break: b, aboutEvent: cond.AboutEvent(b.Cond), at: now.Events()}
 	if !w.aboutEvent {
 		w.held = now.Holds(b.Cond)
 	}
@@ -84,7 +84,7 @@ func (s *Set) Add(b Break, now replay.View) (n int, err error) {
 func (s *Set) Replace(all []Break) {
 	s.all = nil
 	for _, b := range all {
-		s.all = append(s.all, watch{Break: b, aboutEvent: cond.AboutEvent(b.Cond), at: -1})
+		s.all = append(s.all, activeBreak{Break: b, aboutEvent: cond.AboutEvent(b.Cond), at: -1})
 		s.last = max(s.last, b.N)
 	}
 }
@@ -129,7 +129,7 @@ func (s *Set) Clear() {
 }
 
 func (s *Set) find(n int) (int, error) {
-	i := slices.IndexFunc(s.all, func(w watch) bool { return w.N == n })
+	i := slices.IndexFunc(s.all, func(w activeBreak) bool { return w.N == n })
 	if i < 0 {
 		return 0, fmt.Errorf("%w %d", ErrNone, n)
 	}
@@ -147,5 +147,5 @@ func (s *Set) List() []Break {
 
 // Active reports whether any breakpoint is enabled. If not, Check never finds a hit.
 func (s *Set) Active() bool {
-	return slices.ContainsFunc(s.all, func(w watch) bool { return !w.Disabled })
+	return slices.ContainsFunc(s.all, func(w activeBreak) bool { return !w.Disabled })
 }

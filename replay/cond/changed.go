@@ -18,7 +18,7 @@ func (Changed) isCond() {}
 // String returns the condition as text.
 func (c Changed) String() string { return join("changed", c.Node, c.Field) }
 
-// fields are the values of replay.Field, with their names in raft.
+// fields are the values of replay.NodeField, with their names in raft.
 var fields = []struct{ name, inRaft, doc string }{
 	{"role", "state", "follower, candidate, leader, or down"},
 	{"term", "currentTerm", "its current term"},
@@ -48,7 +48,7 @@ func ReadField(c *words.Cursor) (string, error) {
 	return c.Choose("a field (raft's names, like commitIndex, work too): ", ours)
 }
 
-func (p *parser) changed() (Cond, error) {
+func (p *conditionParser) changed() (Cond, error) {
 	node, err := p.scope.ReadNode(p.Cursor, "")
 	if err != nil {
 		return nil, err

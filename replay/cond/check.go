@@ -7,15 +7,15 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// checker refuses conditions that can never hold: a state that the kind does not have, or one
+// conflictChecker refuses conditions that can never hold: a state that the kind does not have, or one
 // machine with two kinds.
-type checker struct {
-	*parser
-	next int // index of the next atom in parser.atoms
+type conflictChecker struct {
+	*conditionParser
+	next int // index of the next atom in conditionParser.atoms
 }
 
 // condition checks c. kind is the kind of machine that the surrounding condition asks for, or "".
-func (k *checker) condition(c Cond, kind string) error {
+func (k *conflictChecker) condition(c Cond, kind string) error {
 	switch c := c.(type) {
 	case Not:
 		return k.conjunction(c.C, kind)
@@ -56,7 +56,7 @@ func afterColon(atom words.Word) words.Word {
 }
 
 // conjunction checks c. If it is an "and", all its parts must be able to hold together.
-func (k *checker) conjunction(c Cond, kind string) error {
+func (k *conflictChecker) conjunction(c Cond, kind string) error {
 	all := conjuncts(c)
 	kind, err := k.only(all, kind)
 	if err != nil {
@@ -80,7 +80,7 @@ func conjuncts(c Cond) []Cond {
 
 // only refuses two different nodes, kinds, states or types in conditions that must hold together.
 // It returns their kind, or the kind from around them.
-func (k *checker) only(all []Cond, kind string) (string, error) {
+func (k *conflictChecker) only(all []Cond, kind string) (string, error) {
 	next := k.next
 	values := map[string]string{} // by the key of their atom
 	for _, c := range all {
@@ -116,7 +116,7 @@ func countAtoms(c Cond) int {
 }
 
 // checkAnyState checks the name of a state. If kind is empty, the state can be of any kind.
-func (p *parser) checkAnyState(w words.Word, kind string) error {
+func (p *conditionParser) checkAnyState(w words.Word, kind string) error {
 	s := p.scope
 	if kind != "" || s.Kinds == nil {
 		return s.checkState(p.Cursor, w, kind, "")

@@ -13,7 +13,7 @@ func (CommitTerm) isCond() {}
 func (c CommitTerm) String() string { return join("commit-term", c.Op.String(), decimal(c.N)) }
 
 // commitTerm reads OP NUMBER after "commit-term".
-func (p *parser) commitTerm() (Cond, error) {
+func (p *conditionParser) commitTerm() (Cond, error) {
 	op, n, err := p.comparison()
 	return CommitTerm{Op: op, N: n}, err
 }

@@ -73,7 +73,7 @@ func TestParse(t *testing.T) {
 		{text: "answered", want: cond.Answered{}},
 		{text: "idle", want: cond.Idle{}},
 		{text: "order exec#1 start < n3:2/4 committed < exec#1 DONE",
-			want:  cond.Order{Steps: []cond.Step{{exec1, "start"}, {entry, "committed"}, {exec1, "DONE"}}},
+			want:  cond.Order{Steps: []cond.OrderStep{{exec1, "start"}, {entry, "committed"}, {exec1, "DONE"}}},
 			print: "order exec#1 start < entry n3:2/4 committed < exec#1 DONE"},
 		{text: "not leader", want: cond.Not{cond.Leader{}}},
 		{text: "not not idle", want: cond.Not{cond.Not{cond.Idle{}}}},

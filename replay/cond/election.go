@@ -21,13 +21,13 @@ func (CanWin) isCond() {}
 func (Safe) isCond()   {}
 
 // canWin reads NODE after "can-win".
-func (p *parser) canWin() (Cond, error) {
+func (p *conditionParser) canWin() (Cond, error) {
 	node, err := p.scope.ReadNode(p.Cursor, "")
 	return CanWin{Node: node}, err
 }
 
 // safe reads OPERATION after "safe".
-func (p *parser) safe() (Cond, error) {
+func (p *conditionParser) safe() (Cond, error) {
 	m, err := p.ref()
 	return Safe{Machine: m}, err
 }

@@ -28,7 +28,7 @@ func ReadFilter(c *words.Cursor, s Scope) (Cond, error) {
 }
 
 // hasConditions reports whether any of the next words is a condition, or was meant as one.
-func (p *parser) hasConditions() bool {
+func (p *conditionParser) hasConditions() bool {
 	start := *p.Cursor
 	defer func() { *p.Cursor = start }()
 	for ; !p.Done(); p.Take() {
@@ -40,7 +40,7 @@ func (p *parser) hasConditions() bool {
 }
 
 // plainText reads the words up to the next condition as one text to search for.
-func (p *parser) plainText() (Cond, error) {
+func (p *conditionParser) plainText() (Cond, error) {
 	first, text, end := p.Peek(), "", 0
 	for ; !p.Done() && !p.atAtom() && !(p.conditions && joinsConditions(p.Peek())); p.Take() {
 		w := p.Peek()

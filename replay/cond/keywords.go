@@ -5,10 +5,10 @@ import (
 	"sync"
 )
 
-// keyword is the first word of a condition.
-type keyword struct {
+// conditionKeyword is the first word of a condition.
+type conditionKeyword struct {
 	text, doc string
-	read      func(*parser) (Cond, error) // reads the rest of the condition
+	read      func(*conditionParser) (Cond, error) // reads the rest of the condition
 }
 
 // keywords lists all keywords, in the order of errors and completions.
@@ -17,39 +17,39 @@ type keyword struct {
 //
 //  1. Add its type to this file, and its word to this list.
 //  2. Say when it holds: View.holds in replay/conditions.go.
-//  3. Say what was the case instead: View.Saw in replay/conditions.go.
-var keywords = sync.OnceValue(func() []keyword {
-	return []keyword{
-		{"leader", "a majority knows the leader; or NODE is the leader", (*parser).leader},
+//  3. Say what was the case instead: View.DescribeActual in replay/conditions.go.
+var keywords = sync.OnceValue(func() []conditionKeyword {
+	return []conditionKeyword{
+		{"leader", "a majority knows the leader; or NODE is the leader", (*conditionParser).leader},
 		{"answered", "all requests have a response", just(Answered{})},
 		{"idle", "all answered, nothing in flight; the logs can still differ", just(Idle{})},
 		{"logs", "equal: all running nodes have the same log", equal(LogsEqual{})},
 		{"states", "equal: all running nodes have the same data", equal(StatesEqual{})},
 		{"commit", "NODE OP N: compares a node's commit index", index(Commit)},
-		{"commit-term", "OP N: compares the term of the newest committed entry", (*parser).commitTerm},
+		{"commit-term", "OP N: compares the term of the newest committed entry", (*conditionParser).commitTerm},
 		{"applied", "NODE OP N: compares the last entry applied", index(Applied)},
 		{"last", "NODE OP N: compares the last entry of the log", index(Last)},
 		{"term", "NODE OP N: compares a node's term", index(Term)},
 		{"config", "NODE OP N: compares the index of a node's newest configuration", index(Config)},
 		{"voters", "NODE OP N: compares the number of voters in that configuration", index(Voters)},
-		{"state", "NODE ROLE: the role of a node", (*parser).nodeState},
-		{"can-win", "NODE: its log lets it win the next election", (*parser).canWin},
-		{"changed", "NODE FIELD: this instant has changed a field of a node", (*parser).changed},
-		{"told", "OPERATION ok, error or nothing: what a client was told", (*parser).told},
-		{"fate", "OPERATION FATE: what happened to a write's entry", (*parser).fate},
-		{"safe", "OPERATION: a write or an entry can no longer be lost", (*parser).safe},
-		{"spent", "OPERATION PART OP DURATION: compares where the time of a write went", (*parser).spent},
-		{"count", "KIND [NODE] [STATE] OP N: compares the number of operations", (*parser).count},
-		{"attr", "OPERATION KEY OP VALUE: compares an attribute", (*parser).attr},
-		{"order", "A STATE < B STATE: which came first", (*parser).order},
-		{"violation", "[RULE]: an invariant was violated", (*parser).violation},
-		{"violations", "[RULE] OP N: compares the number of violations", (*parser).violations},
+		{"state", "NODE ROLE: the role of a node", (*conditionParser).nodeState},
+		{"can-win", "NODE: its log lets it win the next election", (*conditionParser).canWin},
+		{"changed", "NODE FIELD: this instant has changed a field of a node", (*conditionParser).changed},
+		{"told", "OPERATION ok, error or nothing: what a client was told", (*conditionParser).told},
+		{"fate", "OPERATION FATE: what happened to a write's entry", (*conditionParser).fate},
+		{"safe", "OPERATION: a write or an entry can no longer be lost", (*conditionParser).safe},
+		{"spent", "OPERATION PART OP DURATION: compares where the time of a write went", (*conditionParser).spent},
+		{"count", "KIND [NODE] [STATE] OP N: compares the number of operations", (*conditionParser).count},
+		{"attr", "OPERATION KEY OP VALUE: compares an attribute", (*conditionParser).attr},
+		{"order", "A STATE < B STATE: which came first", (*conditionParser).order},
+		{"violation", "[RULE]: an invariant was violated", (*conditionParser).violation},
+		{"violations", "[RULE] OP N: compares the number of violations", (*conditionParser).violations},
 	}
 })
 
 // just is for conditions of a single word.
-func just(c Cond) func(*parser) (Cond, error) {
-	return func(*parser) (Cond, error) { return c, nil }
+func just(c Cond) func(*conditionParser) (Cond, error) {
+	return func(*conditionParser) (Cond, error) { return c, nil }
 }
 
 // Leader holds if Node is the leader. Without a Node, it holds if the highest term has exactly one
@@ -86,23 +86,23 @@ type StatesEqual struct{}
 // String returns the condition as text.
 func (StatesEqual) String() string { return "states equal" }
 
-// Mark is a number that every node has.
-type Mark uint8
+// NodeNumber is a number that every node has.
+type NodeNumber uint8
 
 // The marks.
 const (
-	Commit  Mark = 1 + iota // highest index known to be committed
-	Applied                 // highest index the state machine has applied
-	Last                    // highest index in the log
-	Term                    // the node's current term
-	Config                  // index of the newest configuration in the log, which the node uses
-	Voters                  // number of voters in that configuration
+	Commit  NodeNumber = 1 + iota // highest index known to be committed
+	Applied                       // highest index the state machine has applied
+	Last                          // highest index in the log
+	Term                          // the node's current term
+	Config                        // index of the newest configuration in the log, which the node uses
+	Voters                        // number of voters in that configuration
 )
 
 var markNames = [...]string{Commit: "commit", Applied: "applied", Last: "last", Term: "term", Config: "config", Voters: "voters"}
 
 // String returns the mark's keyword.
-func (m Mark) String() string {
+func (m NodeNumber) String() string {
 	if int(m) < len(markNames) {
 		return markNames[m]
 	}
@@ -112,7 +112,7 @@ func (m Mark) String() string {
 // Index compares a mark of a node with N: "commit n2 >= 5". With AllNodes, it must hold on every
 // running node.
 type Index struct {
-	What Mark
+	What NodeNumber
 	Node string // required; may be AllNodes
 	Op   Op
 	N    uint64
@@ -223,7 +223,7 @@ func (c Attr) String() string {
 // Order holds if all steps happened, each one later than the previous one. If a machine entered a
 // state several times, the last time counts.
 type Order struct {
-	Steps []Step // at least two
+	Steps []OrderStep // at least two
 }
 
 // String returns the condition as text.
@@ -235,8 +235,8 @@ func (c Order) String() string {
 	return "order " + strings.Join(steps, " < ")
 }
 
-// Step is a machine that enters a state.
-type Step struct {
+// OrderStep is a machine that enters a state.
+type OrderStep struct {
 	Machine Ref
 	State   string // required
 }

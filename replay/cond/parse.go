@@ -57,7 +57,7 @@ func readLine(line int, text string) (*words.Cursor, error) {
 func Read(c *words.Cursor, s Scope) (Cond, error) { return read(c, s, false) }
 
 func read(c *words.Cursor, s Scope, filter bool) (Cond, error) {
-	p := &parser{Cursor: c.Split(symbols...), scope: s, filter: filter}
+	p := &conditionParser{Cursor: c.Split(symbols...), scope: s, filter: filter}
 	if p.filter && !p.hasConditions() {
 		return p.plainText()
 	}
@@ -68,10 +68,10 @@ func read(c *words.Cursor, s Scope, filter bool) (Cond, error) {
 	if err := p.End(`"and", "or" or nothing more`); err != nil {
 		return nil, err
 	}
-	return cond, (&checker{parser: p}).conjunction(cond, "")
+	return cond, (&conflictChecker{conditionParser: p}).conjunction(cond, "")
 }
 
-type parser struct {
+type conditionParser struct {
 	*words.Cursor
 	scope      Scope
 	filter     bool
@@ -81,7 +81,7 @@ type parser struct {
 	conditions bool         // a filter has at least one condition
 }
 
-func (p *parser) or() (Cond, error) {
+func (p *conditionParser) or() (Cond, error) {
 	left, err := p.and()
 	for err == nil && p.Accept("or", "either condition holds") {
 		var right Cond
@@ -91,7 +91,7 @@ func (p *parser) or() (Cond, error) {
 	return left, err
 }
 
-func (p *parser) and() (Cond, error) {
+func (p *conditionParser) and() (Cond, error) {
 	left, err := p.not()
 	for err == nil && (p.Accept("and", "both conditions hold") || p.joins()) {
 		var right Cond
@@ -102,7 +102,7 @@ func (p *parser) and() (Cond, error) {
 }
 
 // joins reports whether the next condition follows without an "and", as atoms about an event can.
-func (p *parser) joins() bool {
+func (p *conditionParser) joins() bool {
 	switch w := p.Peek(); {
 	case p.Done(), w.Is("or"), w.Is(")"):
 		return false
@@ -119,7 +119,7 @@ func (p *parser) joins() bool {
 	return p.filter || p.atAtom()
 }
 
-func (p *parser) not() (Cond, error) {
+func (p *conditionParser) not() (Cond, error) {
 	first := p.Peek()
 	if p.parts++; p.parts > PartsMax {
 		return nil, p.tooManyParts(first)
@@ -141,7 +141,7 @@ func (p *parser) not() (Cond, error) {
 	return p.simple()
 }
 
-func (p *parser) tooManyParts(at words.Word) error {
+func (p *conditionParser) tooManyParts(at words.Word) error {
 	problem := "the condition has more than " + strconv.Itoa(PartsMax) + " parts"
 	return &Error{Line: p.Line(), Column: at.Column, Problem: problem}
 }
@@ -161,7 +161,7 @@ var (
 
 const conditionExpected = "a condition, like: leader n1, last n3 = 6, exec@1 DONE or kind:append"
 
-func (p *parser) simple() (Cond, error) {
+func (p *conditionParser) simple() (Cond, error) {
 	p.afterAtom = p.atAtom()
 	if p.afterAtom {
 		return p.atom()

@@ -8,22 +8,22 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// Form is the form of a Ref.
-type Form uint8
+// RefForm is the form of a Ref.
+type RefForm uint8
 
 // The forms, each with an example.
 const (
-	ByID     Form = 1 + iota // exec#57: the machine with this id
-	Newest                   // exec@last: the newest of the kind
-	Nth                      // exec@3: the third of the kind; execs and reads count together
-	NewestOn                 // append@n2: the newest of the kind on the node
-	NthOn                    // append@n2@3: the third of the kind on the node
-	EntryAt                  // entry n3:2/4: the newest entry of this term and index on the node
+	ByID     RefForm = 1 + iota // exec#57: the machine with this id
+	Newest                      // exec@last: the newest of the kind
+	Nth                         // exec@3: the third of the kind; execs and reads count together
+	NewestOn                    // append@n2: the newest of the kind on the node
+	NthOn                       // append@n2@3: the third of the kind on the node
+	EntryAt                     // entry n3:2/4: the newest entry of this term and index on the node
 )
 
 // Ref names a machine. String returns text that parses to the same value.
 type Ref struct {
-	Form  Form
+	Form  RefForm
 	Kind  string // required; "entry" for EntryAt
 	ID    uint64 // ByID
 	Node  string // NewestOn, NthOn, EntryAt

@@ -10,13 +10,13 @@ import (
 
 // mayEnd reports whether a condition with an optional word ends here. If the next word cannot come
 // after the condition, it must be the optional word.
-func (p *parser) mayEnd() bool {
+func (p *conditionParser) mayEnd() bool {
 	w := p.Peek()
 	return p.Done() || p.Completes(w) || w.Is("and") || w.Is("or") || w.Is(")") || p.atAtom()
 }
 
 // leader reads [NODE] after "leader".
-func (p *parser) leader() (Cond, error) {
+func (p *conditionParser) leader() (Cond, error) {
 	p.scope.offerNodes(p.Cursor, p.Peek())
 	if p.mayEnd() {
 		return Leader{}, nil
@@ -33,7 +33,7 @@ func (p *parser) leader() (Cond, error) {
 }
 
 // nodeState reads NODE ROLE after "state".
-func (p *parser) nodeState() (Cond, error) {
+func (p *conditionParser) nodeState() (Cond, error) {
 	node, err := p.scope.ReadNode(p.Cursor, "")
 	if err != nil {
 		return nil, err
@@ -43,8 +43,8 @@ func (p *parser) nodeState() (Cond, error) {
 }
 
 // index reads NODE|all OP NUMBER after a mark.
-func index(what Mark) func(*parser) (Cond, error) {
-	return func(p *parser) (Cond, error) {
+func index(what NodeNumber) func(*conditionParser) (Cond, error) {
+	return func(p *conditionParser) (Cond, error) {
 		c := Index{What: what}
 		var err error
 		if p.Accept(AllNodes, "every node that is up") {
@@ -58,7 +58,7 @@ func index(what Mark) func(*parser) (Cond, error) {
 }
 
 // comparison reads OP NUMBER.
-func (p *parser) comparison() (Op, uint64, error) {
+func (p *conditionParser) comparison() (Op, uint64, error) {
 	op, err := p.op()
 	if err != nil {
 		return 0, 0, err
@@ -67,7 +67,7 @@ func (p *parser) comparison() (Op, uint64, error) {
 	return op, n, err
 }
 
-func (p *parser) op() (Op, error) {
+func (p *conditionParser) op() (Op, error) {
 	w := p.Peek()
 	if next := p.PeekSecond(); p.Completes(next) && next.Column == after(w) { // > may become >=
 		p.OfferBefore(w, operators()...)
@@ -90,7 +90,7 @@ func operators() []words.Choice {
 }
 
 // machineState reads OPERATION STATE.
-func (p *parser) machineState() (Ref, string, error) {
+func (p *conditionParser) machineState() (Ref, string, error) {
 	m, err := p.ref()
 	if err != nil {
 		return Ref{}, "", err
@@ -104,21 +104,21 @@ func (p *parser) machineState() (Ref, string, error) {
 }
 
 // ref reads OPERATION.
-func (p *parser) ref() (Ref, error) {
+func (p *conditionParser) ref() (Ref, error) {
 	p.scope.OfferRef(p.Cursor, words.Machine, "")
 	return ReadRef(p.Cursor, p.scope)
 }
 
 // equal reads "equal".
-func equal(c Cond) func(*parser) (Cond, error) {
-	return func(p *parser) (Cond, error) {
+func equal(c Cond) func(*conditionParser) (Cond, error) {
+	return func(p *conditionParser) (Cond, error) {
 		_, err := p.Choose("", []words.Choice{{Text: "equal", Doc: "on all running nodes"}})
 		return c, err
 	}
 }
 
 // attr reads OPERATION KEY OP VALUE after "attr".
-func (p *parser) attr() (Cond, error) {
+func (p *conditionParser) attr() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (p *parser) attr() (Cond, error) {
 }
 
 // valueComparison reads OP VALUE.
-func (p *parser) valueComparison() (Op, Value, error) {
+func (p *conditionParser) valueComparison() (Op, Value, error) {
 	opWord := p.Peek()
 	op, err := p.op()
 	if err != nil {
@@ -149,7 +149,7 @@ func (p *parser) valueComparison() (Op, Value, error) {
 }
 
 // value reads a number, a bare word or quoted text.
-func (p *parser) value() (Value, error) {
+func (p *conditionParser) value() (Value, error) {
 	w := p.Peek()
 	switch {
 	case p.Done(), w.Label != "", p.Completes(w):
@@ -176,7 +176,7 @@ var symbols = []string{"(", ")", "!", "=", "!=", "<", "<=", ">", ">="}
 func isOperator(s string) bool { return slices.Contains(symbols, s) }
 
 // count reads KIND [NODE] [STATE] OP NUMBER after "count".
-func (p *parser) count() (Cond, error) {
+func (p *conditionParser) count() (Cond, error) {
 	kind := p.Peek()
 	if err := p.scope.checkKind(p.Cursor, kind); err != nil {
 		return nil, err
@@ -210,7 +210,7 @@ func (p *parser) count() (Cond, error) {
 }
 
 // told reads OPERATION ANSWER after "told".
-func (p *parser) told() (Cond, error) {
+func (p *conditionParser) told() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {
 		return nil, err
@@ -220,7 +220,7 @@ func (p *parser) told() (Cond, error) {
 }
 
 // fate reads OPERATION FATE after "fate".
-func (p *parser) fate() (Cond, error) {
+func (p *conditionParser) fate() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {
 		return nil, err
@@ -230,14 +230,14 @@ func (p *parser) fate() (Cond, error) {
 }
 
 // order reads OPERATION STATE < OPERATION STATE [< ...] after "order".
-func (p *parser) order() (Cond, error) {
+func (p *conditionParser) order() (Cond, error) {
 	var c Order
 	for {
 		m, state, err := p.machineState()
 		if err != nil {
 			return nil, err
 		}
-		c.Steps = append(c.Steps, Step{Machine: m, State: state})
+		c.Steps = append(c.Steps, OrderStep{Machine: m, State: state})
 		if p.parts++; p.parts > PartsMax {
 			return nil, p.tooManyParts(p.Peek())
 		}

@@ -47,7 +47,7 @@ func SpentParts() []words.Choice {
 }
 
 // spent reads OPERATION PART OP DURATION after "spent".
-func (p *parser) spent() (Cond, error) {
+func (p *conditionParser) spent() (Cond, error) {
 	m, err := p.ref()
 	if err != nil {
 		return nil, err

@@ -21,36 +21,36 @@ const (
 	atomsExpected = "node:NAME, kind:KIND, state:STATE, move:FROM>TO, type:TYPE, attr:KEY = VALUE, slow>DURATION or text:TEXT"
 )
 
-// atom is the key of an atom, with its colon.
-type atom struct {
+// atomKey is the key of an atom, with its colon.
+type atomKey struct {
 	text, doc string
-	read      func(p *parser, value words.Word) (Cond, error)
+	read      func(p *conditionParser, value words.Word) (Cond, error)
 }
 
 // atoms lists all keys, in the order of errors and completions.
-var atoms = sync.OnceValue(func() []atom {
-	return []atom{
-		{"node:", "the event is on the node", (*parser).nodeIs},
-		{"kind:", "the event's operation has the kind", (*parser).kindIs},
-		{"state:", "the event's operation enters the state", (*parser).stateIs},
-		{"move:", "FROM>TO: the event is this move", (*parser).move},
-		{"type:", "the event has the type", (*parser).eventType},
-		{"attr:", "KEY OP VALUE: the event's operation has the attribute", (*parser).hasAttr},
-		{TextLabel, "the event's description contains the text", (*parser).bareText},
+var atoms = sync.OnceValue(func() []atomKey {
+	return []atomKey{
+		{"node:", "the event is on the node", (*conditionParser).nodeIs},
+		{"kind:", "the event's operation has the kind", (*conditionParser).kindIs},
+		{"state:", "the event's operation enters the state", (*conditionParser).stateIs},
+		{"move:", "FROM>TO: the event is this move", (*conditionParser).move},
+		{"type:", "the event has the type", (*conditionParser).eventType},
+		{"attr:", "KEY OP VALUE: the event's operation has the attribute", (*conditionParser).hasAttr},
+		{TextLabel, "the event's description contains the text", (*conditionParser).bareText},
 	}
 })
 
 // atomAt returns the key at the beginning of a word.
-func atomAt(w words.Word) (atom, bool) {
+func atomAt(w words.Word) (atomKey, bool) {
 	for _, a := range atoms() {
 		if strings.HasPrefix(w.Text, a.text) {
 			return a, true
 		}
 	}
-	return atom{}, false
+	return atomKey{}, false
 }
 
-func (p *parser) offerAtoms(w words.Word) {
+func (p *conditionParser) offerAtoms(w words.Word) {
 	if !p.Completes(w) {
 		return
 	}
@@ -65,7 +65,7 @@ func (p *parser) offerAtoms(w words.Word) {
 }
 
 // atAtom reports whether the next word is an atom.
-func (p *parser) atAtom() bool {
+func (p *conditionParser) atAtom() bool {
 	w := p.Peek()
 	if w.Quoted {
 		return w.Label != ""
@@ -79,7 +79,7 @@ func (p *parser) atAtom() bool {
 
 // mistakenAtom reports whether a word was probably meant as an atom. It has a colon, but it does
 // not look like the name of a machine.
-func (p *parser) mistakenAtom(w words.Word) bool {
+func (p *conditionParser) mistakenAtom(w words.Word) bool {
 	key, value, ok := strings.Cut(w.Text, ":")
 	return ok && !w.Quoted && !strings.ContainsAny(w.Text, "#@") && !strings.Contains(value, "/") &&
 		!(p.scope.Nodes != nil && p.scope.HasNode(words.Word{Text: key}))
@@ -94,7 +94,7 @@ func nearAtoms(w words.Word) (near []string) {
 }
 
 // atom reads an atom. The checker checks states later, because the kind can come after them.
-func (p *parser) atom() (Cond, error) {
+func (p *conditionParser) atom() (Cond, error) {
 	w := p.Take()
 	p.atoms = append(p.atoms, w)
 	if w.Quoted {
@@ -108,7 +108,7 @@ func (p *parser) atom() (Cond, error) {
 }
 
 // nodeIs reads the name of a node. In recordings of other clusters, it can be one that commands do not accept.
-func (p *parser) nodeIs(w words.Word) (Cond, error) {
+func (p *conditionParser) nodeIs(w words.Word) (Cond, error) {
 	nodes := p.scope.Nodes
 	switch {
 	case w.Text == "":
@@ -121,11 +121,11 @@ func (p *parser) nodeIs(w words.Word) (Cond, error) {
 	return nil, p.Fail(w, human.NodeMark+words.OneOf(nodes))
 }
 
-func (p *parser) kindIs(w words.Word) (Cond, error) {
+func (p *conditionParser) kindIs(w words.Word) (Cond, error) {
 	return KindIs{Kind: w.Text}, p.scope.checkKind(p.Cursor, w)
 }
 
-func (p *parser) stateIs(w words.Word) (Cond, error) {
+func (p *conditionParser) stateIs(w words.Word) (Cond, error) {
 	if !isName(w.Text) {
 		p.offerStates(w, "")
 		return nil, p.Fail(w, "a state")
@@ -133,7 +133,7 @@ func (p *parser) stateIs(w words.Word) (Cond, error) {
 	return StateIs{State: w.Text}, nil
 }
 
-func (p *parser) hasAttr(w words.Word) (Cond, error) {
+func (p *conditionParser) hasAttr(w words.Word) (Cond, error) {
 	if !isName(w.Text) {
 		p.OfferName(w, words.Attribute, "")
 		p.OfferFree(w, words.AnyText)
@@ -145,7 +145,7 @@ func (p *parser) hasAttr(w words.Word) (Cond, error) {
 
 // bareText reads a text without quotes. It can contain operators, as in n3>n1, so it joins all
 // words up to the next space.
-func (p *parser) bareText(w words.Word) (Cond, error) {
+func (p *conditionParser) bareText(w words.Word) (Cond, error) {
 	p.OfferFree(w, words.AnyText)
 	text := w.Text
 	for at := w; !p.Done() && p.Peek().Column == after(at) && !p.Peek().Is(")") && !p.Peek().Quoted; {
@@ -156,7 +156,7 @@ func (p *parser) bareText(w words.Word) (Cond, error) {
 	return p.says(w, text)
 }
 
-func (p *parser) says(at words.Word, text string) (Cond, error) {
+func (p *conditionParser) says(at words.Word, text string) (Cond, error) {
 	if text == "" {
 		at.Quoted = false // the error should not show ""
 		return nil, p.Fail(at, `a text, like text:lost or text:"leadership lost"`)
@@ -165,14 +165,14 @@ func (p *parser) says(at words.Word, text string) (Cond, error) {
 }
 
 // slow reads >DURATION.
-func (p *parser) slow() (Cond, error) {
+func (p *conditionParser) slow() (Cond, error) {
 	p.Take()
 	d, err := p.duration(1, "a duration above 0, like 5ms")
 	return Slow{Than: d}, err
 }
 
 // duration reads a duration of at least min.
-func (p *parser) duration(min time.Duration, expected string) (time.Duration, error) {
+func (p *conditionParser) duration(min time.Duration, expected string) (time.Duration, error) {
 	w := p.Peek()
 	d, err := time.ParseDuration(w.Text)
 	if err != nil || d < min || w.Quoted {
@@ -184,7 +184,7 @@ func (p *parser) duration(min time.Duration, expected string) (time.Duration, er
 }
 
 // offerStates offers the states of all kinds, each with a suffix.
-func (p *parser) offerStates(w words.Word, suffix string) {
+func (p *conditionParser) offerStates(w words.Word, suffix string) {
 	if !p.Completes(w) {
 		return
 	}
@@ -214,7 +214,7 @@ func (p *parser) offerStates(w words.Word, suffix string) {
 
 // move reads >TO after move:FROM. Spaces are not allowed, because TO is optional: after a space, a
 // word is the next condition.
-func (p *parser) move(from words.Word) (Cond, error) {
+func (p *conditionParser) move(from words.Word) (Cond, error) {
 	const expected = "FROM>TO without spaces, like pending>writing"
 	c := MoveIs{From: from.Text}
 	if c.From != "" && !isName(c.From) {
@@ -243,7 +243,7 @@ func (p *parser) move(from words.Word) (Cond, error) {
 func after(w words.Word) int { return w.Column + utf8.RuneCountInString(w.Text) }
 
 // eventType reads the name of a type, as shown or as in JSON.
-func (p *parser) eventType(w words.Word) (Cond, error) {
+func (p *conditionParser) eventType(w words.Word) (Cond, error) {
 	var names []string
 	for typ := sm.Born; typ <= sm.Violation; typ++ {
 		if typ.String() == w.Text || typ.Word() == w.Text {

@@ -39,7 +39,7 @@ func (c Violations) String() string {
 }
 
 // violation reads [RULE] after "violation".
-func (p *parser) violation() (Cond, error) {
+func (p *conditionParser) violation() (Cond, error) {
 	p.offerRules(p.Peek())
 	if p.mayEnd() {
 		return Violation{}, nil
@@ -49,7 +49,7 @@ func (p *parser) violation() (Cond, error) {
 }
 
 // violations reads [RULE] OP NUMBER after "violations". Without OP, it means =.
-func (p *parser) violations() (Cond, error) {
+func (p *conditionParser) violations() (Cond, error) {
 	var c Violations
 	var err error
 	w := p.Peek()
@@ -70,7 +70,7 @@ func (p *parser) violations() (Cond, error) {
 }
 
 // rule reads the name of a rule. or has the alternatives, for the error.
-func (p *parser) rule(or string) (string, error) {
+func (p *conditionParser) rule(or string) (string, error) {
 	w := p.Peek()
 	if w.Quoted || !rules.Known(w.Text) {
 		p.offerRules(w)
@@ -80,7 +80,7 @@ func (p *parser) rule(or string) (string, error) {
 	return w.Text, nil
 }
 
-func (p *parser) offerRules(w words.Word) {
+func (p *conditionParser) offerRules(w words.Word) {
 	if !p.Completes(w) {
 		return
 	}

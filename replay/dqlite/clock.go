@@ -11,23 +11,23 @@ import (
 const driftEvery = 2000
 
 // Clocks say how the clocks of several traces differ.
-type Clocks []clock
+type Clocks []clockOffset
 
-// clock says how far the clock of a trace is ahead of that of its base.
-type clock struct {
-	bounds      []bound // by time; nil if no message shows a difference
-	tied        bool    // messages tie it to the base
-	base        int     // position of a trace
-	contradicts []int   // positions of earlier traces: no clock explains the messages between them and this one
+// clockOffset says how far the clock of a trace is ahead of that of its base.
+type clockOffset struct {
+	bounds      []offsetBound // by time; nil if no message shows a difference
+	tied        bool          // messages tie it to the base
+	base        int           // position of a trace
+	contradicts []int         // positions of earlier traces: no clock explains the messages between them and this one
 }
 
-// bound says that a clock was between lo and hi ahead when it showed at. All are in nanoseconds.
-type bound struct{ at, lo, hi int64 }
+// offsetBound says that a clock was between lo and hi ahead when it showed at. All are in nanoseconds.
+type offsetBound struct{ at, lo, hi int64 }
 
-func (b bound) middle() int64 { return b.lo + (b.hi-b.lo)/2 }
+func (b offsetBound) middle() int64 { return b.lo + (b.hi-b.lo)/2 }
 
 // correct returns the time of the base for a time of the clock. It keeps their order.
-func (c *clock) correct(at int64) int64 {
+func (c *clockOffset) correct(at int64) int64 {
 	if c.bounds == nil {
 		return at
 	}
@@ -46,13 +46,13 @@ func CompareClocks(traces ...io.Reader) (Clocks, error) {
 	if len(traces) < 2 {
 		return nil, nil
 	}
-	s := survey{exchanges: make(map[exchangeKey]*exchange)}
+	s := exchangeSurvey{exchanges: make(map[exchangeKey]*appendExchange)}
 	for i, in := range traces {
 		if err := s.read(i, in); err != nil {
 			return nil, err
 		}
 	}
-	f := fit{clocks: make(Clocks, len(traces)), placed: make([]bool, len(traces)), shared: make(map[[2]int][]*exchange)}
+	f := clockFitter{clocks: make(Clocks, len(traces)), placed: make([]bool, len(traces)), shared: make(map[[2]int][]*appendExchange)}
 	for _, e := range s.exchanges {
 		if pair := pairOf(e.sent.trace, e.received.trace); e.certain() {
 			f.shared[pair] = append(f.shared[pair], e)
@@ -76,20 +76,20 @@ func (c Clocks) NewReader(traces ...io.Reader) *Reader {
 	return r
 }
 
-// fit works out clocks from exchanges.
-type fit struct {
+// clockFitter works out clocks from exchanges.
+type clockFitter struct {
 	clocks Clocks
 	placed []bool
-	shared map[[2]int][]*exchange // by pairOf
+	shared map[[2]int][]*appendExchange // by pairOf
 }
 
 func pairOf(a, b int) [2]int { return [2]int{min(a, b), max(a, b)} }
 
 // dropContradictions forgets the exchanges between two traces if they are of different runs, or if a clock was set.
-func (f *fit) dropContradictions() {
+func (f *clockFitter) dropContradictions() {
 	for b := range f.clocks {
 		for a := range b {
-			if slices.ContainsFunc(f.bounds(b, a), func(x bound) bool { return x.lo > x.hi }) {
+			if slices.ContainsFunc(f.bounds(b, a), func(x offsetBound) bool { return x.lo > x.hi }) {
 				f.clocks[b].contradicts = append(f.clocks[b].contradicts, a)
 				delete(f.shared, pairOf(a, b))
 			}
@@ -98,7 +98,7 @@ func (f *fit) dropContradictions() {
 }
 
 // placeAround sets the clocks that messages tie to a base, directly or through others.
-func (f *fit) placeAround(base int) {
+func (f *clockFitter) placeAround(base int) {
 	group := []int{base}
 	f.placed[base] = true
 	for i := 0; i < len(group); i++ {
@@ -118,28 +118,28 @@ func (f *fit) placeAround(base int) {
 	}
 }
 
-func (f *fit) place(t int, group []int) {
+func (f *clockFitter) place(t int, group []int) {
 	c := &f.clocks[t]
 	f.placed[t], c.tied, c.base, c.bounds = true, true, group[0], f.bounds(t, group...)
-	if !slices.ContainsFunc(c.bounds, func(b bound) bool { return b.lo > 0 || b.hi < 0 }) {
+	if !slices.ContainsFunc(c.bounds, func(b offsetBound) bool { return b.lo > 0 || b.hi < 0 }) {
 		c.bounds = nil
 	}
 }
 
 // bounds returns what the exchanges with other traces say about the clock of t. Clocks drift slowly, so each also holds nearby.
-func (f *fit) bounds(t int, others ...int) (all []bound) {
+func (f *clockFitter) bounds(t int, others ...int) (all []offsetBound) {
 	for _, o := range others {
 		theirs := f.clocks[o].correct
 		for _, e := range f.shared[pairOf(t, o)] {
 			sent, received, answered := e.sent.at, e.received.at, e.answered.at
 			if e.received.trace == t {
-				all = append(all, bound{received, e.ready - theirs(answered) - (e.ready-received)/driftEvery, received - theirs(sent)})
+				all = append(all, offsetBound{received, e.ready - theirs(answered) - (e.ready-received)/driftEvery, received - theirs(sent)})
 			} else {
-				all = append(all, bound{sent, sent - theirs(received), answered - theirs(e.ready) + (answered-sent)/driftEvery})
+				all = append(all, offsetBound{sent, sent - theirs(received), answered - theirs(e.ready) + (answered-sent)/driftEvery})
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b bound) int { return cmp.Compare(a.at, b.at) })
+	slices.SortFunc(all, func(a, b offsetBound) int { return cmp.Compare(a.at, b.at) })
 	for i := 1; i < len(all); i++ {
 		all[i].narrow(all[i-1])
 	}
@@ -149,7 +149,7 @@ func (f *fit) bounds(t int, others ...int) (all []bound) {
 	return all
 }
 
-func (b *bound) narrow(near bound) {
+func (b *offsetBound) narrow(near offsetBound) {
 	drift := max(b.at-near.at, near.at-b.at) / driftEvery
 	b.lo, b.hi = max(b.lo, near.lo-drift), min(b.hi, near.hi+drift)
 }

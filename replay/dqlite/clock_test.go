@@ -100,7 +100,7 @@ func TestClockWarnings(t *testing.T) {
 }
 
 func TestSurveyIsBounded(t *testing.T) {
-	s := survey{exchanges: make(map[exchangeKey]*exchange)}
+	s := exchangeSurvey{exchanges: make(map[exchangeKey]*appendExchange)}
 	for i := range uint64(3 * exchangesMax) {
 		s.exchange(2, i)
 	}

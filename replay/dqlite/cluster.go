@@ -7,16 +7,16 @@ import (
 	"raftscope/replay"
 )
 
-// cluster is the nodes that talk to each other. Each test in a trace has its own, with the same IDs.
-type cluster struct {
+// tracedCluster is the nodes that talk to each other. Each test in a trace has its own, with the same IDs.
+type tracedCluster struct {
 	number  int
 	nodes   []*node           // the newest life of each node that has an ID
 	names   map[uint64]string // also of nodes that are only mentioned
-	process *process          // if several nodes run in one process, as in a test
+	process *traceProcess     // if several nodes run in one process, as in a test
 }
 
 // node returns the newest life of the node with an ID, or nil.
-func (c *cluster) node(id uint64) *node {
+func (c *tracedCluster) node(id uint64) *node {
 	for _, n := range c.nodes {
 		if n.id == id {
 			return n
@@ -26,7 +26,7 @@ func (c *cluster) node(id uint64) *node {
 }
 
 // add adds a node, or replaces its earlier life.
-func (c *cluster) add(n *node) {
+func (c *tracedCluster) add(n *node) {
 	c.nodes = slices.DeleteFunc(c.nodes, func(old *node) bool { return old.id == n.id })
 	if p := n.life.process; p != nil && slices.ContainsFunc(c.nodes, func(peer *node) bool { return peer.life.process == p }) {
 		c.process = p
@@ -35,7 +35,7 @@ func (c *cluster) add(n *node) {
 }
 
 // admits reports whether a life belongs to the cluster. In doubt, it does not: two tests that count as one cluster break raft's rules.
-func (c *cluster) admits(l *life) bool {
+func (c *tracedCluster) admits(l *nodeLife) bool {
 	old := c.node(l.id)
 	switch {
 	case c.process != nil && l.process != nil && l.process != c.process, old != nil && old.isActive():
@@ -53,14 +53,14 @@ func (c *cluster) admits(l *life) bool {
 func (n *node) isActive() bool { return !n.ended && n.life.newest != nil }
 
 // mayRestartAs reports whether a life begins with what n has left on its disk. A new cluster begins with at most one entry.
-func (n *node) mayRestartAs(l *life) bool {
+func (n *node) mayRestartAs(l *nodeLife) bool {
 	s := l.start
 	return s != nil && s.term >= n.term && s.index+s.count > n.commit && (s.index+s.count > 2 || l.process == n.life.process)
 }
 
 // restarted returns the ID of a life that never says it, or zero. It is that of the only stopped node in the same trace whose
 // term and log it starts with.
-func (c *cluster) restarted(l *life) (id uint64) {
+func (c *tracedCluster) restarted(l *nodeLife) (id uint64) {
 	for _, n := range c.nodes {
 		if s := l.start; s != nil && n.ended && n.life.trace == l.trace && s.term == n.term && n.last > 1 && s.index+s.count == n.last+1 {
 			if id != 0 {
@@ -73,7 +73,7 @@ func (c *cluster) restarted(l *life) (id uint64) {
 }
 
 // clusterOf returns the cluster of a new life.
-func (w *writer) clusterOf(l *life) *cluster {
+func (w *eventWriter) clusterOf(l *nodeLife) *tracedCluster {
 	if f := l.fixture; f != nil {
 		if f.cluster == nil {
 			f.cluster = w.newCluster()
@@ -94,27 +94,27 @@ func (w *writer) clusterOf(l *life) *cluster {
 	return c
 }
 
-func (w *writer) newCluster() *cluster {
+func (w *eventWriter) newCluster() *tracedCluster {
 	w.counts.Clusters++
-	return &cluster{number: w.counts.Clusters, names: make(map[uint64]string)}
+	return &tracedCluster{number: w.counts.Clusters, names: make(map[uint64]string)}
 }
 
 // nameOf returns the name of the node with an ID: n1, or n1.2 if that is taken. Applications choose random IDs of 20 digits, so a
 // name has only the last 6.
-func (w *writer) nameOf(c *cluster, id uint64) string {
+func (w *eventWriter) nameOf(c *tracedCluster, id uint64) string {
 	name, ok := c.names[id]
 	if !ok {
 		if len(c.names) == replay.NodesMax {
 			return OtherThreads
 		}
-		name = w.unique("n" + strconv.FormatUint(id%1e6, 10))
+		name = w.uniqueName("n" + strconv.FormatUint(id%1e6, 10))
 		c.names[id] = name
 	}
 	return name
 }
 
-// unique adds a number to a name that is taken.
-func (w *writer) unique(name string) string {
+// uniqueName adds a number to a name that is taken.
+func (w *eventWriter) uniqueName(name string) string {
 	w.names[name]++
 	if n := w.names[name]; n > 1 {
 		return name + "." + strconv.Itoa(n)

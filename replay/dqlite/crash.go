@@ -20,36 +20,38 @@ const (
 	crashTimeLen   = len("1790000000000250000")
 )
 
-// dumps is what a parser knows about the crash traces in its file.
-type dumps struct {
+// crashDumps is what a parser knows about the crash traces in its file.
+type crashDumps struct {
 	count   int
 	partial bool // the newest one has lost older lines
-	threads recent[uint64, coverage]
+	threads recentMap[uint64, threadCoverage]
 }
 
-// coverage says up to when a file has the lines of a thread. A crash trace repeats what LIBDQLITE_TRACE has printed, and dqlite's
+// threadCoverage says up to when a file has the lines of a thread. A crash trace repeats what LIBDQLITE_TRACE has printed, and dqlite's
 // tests dump it twice.
-type coverage struct {
+type threadCoverage struct {
 	until int64
 	dump  int // that had the last line, or -1 for the tracer
 }
 
-func (d *dumps) coverage(thread uint64) *coverage {
-	return d.threads.getOr(thread, coverage{dump: -1})
+func (d *crashDumps) coverage(thread uint64) *threadCoverage {
+	return d.threads.getOr(thread, threadCoverage{dump: -1})
 }
 
 // printed notes a line of the tracer. Its copy in a crash trace is a little later, because dqlite reads the clock again.
-func (d *dumps) printed(l *line) { *d.coverage(l.thread) = coverage{l.at + int64(time.Second), -1} }
+func (d *crashDumps) printed(l *traceLine) {
+	*d.coverage(l.thread) = threadCoverage{l.at + int64(time.Second), -1}
+}
 
 // crashLine parses a line that is not from the tracer.
-func (p *parser) crashLine(text []byte, l *line) form {
+func (p *lineParser) crashLine(text []byte, l *traceLine) lineForm {
 	d := &p.dumps
 	if _, rest, ok := bytes.Cut(text, []byte(crashHeader)); ok {
-		s := scanner{rest: rest}
+		s := textScanner{rest: rest}
 		d.count, d.partial = d.count+1, s.number() >= crashLinesMax
 		return other
 	}
-	s := scanner{rest: fromCrashTime(text)}
+	s := textScanner{rest: fromCrashTime(text)}
 	if s.rest == nil {
 		return other
 	}
@@ -71,7 +73,7 @@ func (p *parser) crashLine(text []byte, l *line) form {
 		d.partial = false
 		return echo
 	}
-	*c = coverage{l.at, d.count}
+	*c = threadCoverage{l.at, d.count}
 	l.dumped, l.afterGap, d.partial = true, d.partial, false
 	message := bytes.TrimPrefix(bytes.TrimSpace(s.rest), []byte("#011")) // syslog's tab
 	f := l.content(function, message)

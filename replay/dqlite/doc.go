@@ -27,9 +27,9 @@
 // The lines about machines name no node, index or term. The other lines of dqlite's raft do, and become ordinary events: machines of
 // the kinds node and append-rpc, subjects, and links whose roles say that they are inferred. A line passes three stages:
 //
-//   - The memory finds its machine, and a loop or a fixture finds its node. A dqlite node has its own thread. In the tests of
+//   - The resolver finds its machine, and an event loop or a test fixture finds its node. A dqlite node has its own thread. In the tests of
 //     dqlite's raft, all share the main thread. If a node's ID is unknown, it has the name of its thread.
-//   - The window sorts it by time. Meanwhile, later lines can say the ID of its node, or show that lines are missing.
+//   - The reorder window sorts it by time. Meanwhile, later lines can say the ID of its node, or show that lines are missing.
 //   - The writer follows each node's role and log, and matches messages. It holds its events back, until later lines have said the
 //     terms of entries. A term that stays unknown is 0.
 //

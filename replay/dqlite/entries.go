@@ -7,11 +7,11 @@ import (
 
 // entry is the place of an entry's machine in a log. Its own lines do not have it.
 type entry struct {
-	tracked   *tracked
+	tracked   *recordedMachine
 	index     uint64
 	term      *uint64 // shared with entries that must have the same one; zero until a line says it
 	label     string
-	epoch     epoch // in which it entered the log
+	epoch     gapEpoch // in which it entered the log
 	committed bool
 	gone      bool
 }
@@ -74,25 +74,25 @@ func (g *entryLog) learn(e *entry, term uint64) {
 }
 
 // entryAt returns the entry that a node certainly has at an index, or nil. Missing lines may have replaced an uncommitted one.
-func (w *writer) entryAt(n *node, index uint64) *entry {
+func (w *eventWriter) entryAt(n *node, index uint64) *entry {
 	if e := n.log.at(index); e != nil && !e.gone && (e.committed || e.epoch == w.epoch) {
 		return e
 	}
 	return nil
 }
 
-// batch is entries that a node creates in a row.
-type batch struct {
+// entryBatch is entries that a node creates in a row.
+type entryBatch struct {
 	next, left uint64
 	term       *uint64 // of all; nil if they may differ
 	label      string
 	loaded     bool
-	message    *message // that brings them, or nil
+	message    *sentRequest // that brings them, or nil
 }
 
 // load expects the entries that a node finds on its disk.
-func (w *writer) load(n *node, s *step) {
-	n.batch = batch{next: s.index, left: s.count, loaded: true}
+func (w *eventWriter) load(n *node, s *raftStep) {
+	n.batch = entryBatch{next: s.index, left: s.count, loaded: true}
 	n.last, n.hasLast = s.index+s.count-1, s.index > 0
 	if s.term == 1 && n.life.fixture == nil { // tests forge logs with later terms
 		n.batch.term = &s.term
@@ -100,17 +100,17 @@ func (w *writer) load(n *node, s *step) {
 }
 
 // createEntry puts an entry that was just born into its node's log, if its index is known.
-func (w *writer) createEntry(n *node, m *machine) {
+func (w *eventWriter) createEntry(n *node, m *traceMachine) {
 	b := &n.batch
 	changes := b.left == 0 && n.change != nil
 	if b.left == 0 && n.tenure != nil && n.hasLast { // no line announces a configuration
-		*b = batch{next: n.last + 1, left: 1, term: n.tenure}
+		*b = entryBatch{next: n.last + 1, left: 1, term: n.tenure}
 	}
 	if b.left == 0 || b.next == 0 {
 		w.epoch++
 		return
 	}
-	e := &entry{tracked: &m.tracked, index: b.next, term: b.term, label: b.label}
+	e := &entry{tracked: &m.recordedMachine, index: b.next, term: b.term, label: b.label}
 	same := b.message.carries(e.index)
 	if old := n.before.at(e.index); b.loaded && old != nil && old.committed {
 		same = old
@@ -144,7 +144,7 @@ func (w *writer) createEntry(n *node, m *machine) {
 }
 
 // appendEntry adds the next entry of a batch to a log.
-func (w *writer) appendEntry(n *node, e *entry) {
+func (w *eventWriter) appendEntry(n *node, e *entry) {
 	for _, old := range n.log.cut(e.index) {
 		if old != nil && !old.gone {
 			w.event(old.tracked, sm.Event{Type: sm.Abandoned, State: old.tracked.state})
@@ -158,7 +158,7 @@ func (w *writer) appendEntry(n *node, e *entry) {
 }
 
 // moveEntry notes the new state of an entry.
-func (w *writer) moveEntry(n *node, e *entry, to string) {
+func (w *eventWriter) moveEntry(n *node, e *entry, to string) {
 	switch {
 	case e == nil:
 		n.hasLast = n.hasLast && to != catalog.Truncated
@@ -172,9 +172,9 @@ func (w *writer) moveEntry(n *node, e *entry, to string) {
 	}
 }
 
-// cover adds entries to the subject of a disk operation.
-func (w *writer) cover(m *machine, entries catalog.Range) {
-	if e := w.birthOf(&m.tracked); e != nil && entries.Has(entries.First) {
+// extendSubject adds entries to the subject of a disk operation.
+func (w *eventWriter) extendSubject(m *traceMachine, entries catalog.Range) {
+	if e := w.birthOf(&m.recordedMachine); e != nil && entries.Has(entries.First) {
 		if old, ok := catalog.ParseRange(e.Key); ok {
 			entries.First = min(entries.First, old.First)
 		}
@@ -182,8 +182,8 @@ func (w *writer) cover(m *machine, entries catalog.Range) {
 	}
 }
 
-// settle gives the entries that are born in the first n events their subjects. Until then, later lines can say their terms.
-func (w *writer) settle(n int) {
+// assignSubjects gives the entries that are born in the first n events their subjects. Until then, later lines can say their terms.
+func (w *eventWriter) assignSubjects(n int) {
 	for n > 0 && len(w.unsettled) > 0 && w.unsettled[0].tracked.birth <= w.events[n-1].Seq {
 		e := w.unsettled[0]
 		w.unsettled[0], w.unsettled = nil, w.unsettled[1:]

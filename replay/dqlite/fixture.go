@@ -7,33 +7,33 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// fixture tells apart the nodes in a test of dqlite's raft, which share one thread. A line is about the node that it names, about
+// testFixture tells apart the nodes in a test of dqlite's raft, which share one thread. A line is about the node that it names, about
 // the node of the line that must come before it, or about the only leader. Other lines get no node. Neither do the entries that the
 // fixture copies for its own checks.
-type fixture struct {
-	loop    *loop
-	lives   []*life // in the order in which they appear
-	counted bool    // no start is missing, so that is the order of their IDs
-	number  uint64  // of the newest machine
+type testFixture struct {
+	loop    *eventLoop
+	lives   []*nodeLife // in the order in which they appear
+	counted bool        // no start is missing, so that is the order of their IDs
+	number  uint64      // of the newest machine
 
-	current *life  // of the record before, or nil
-	verb    verb   // of that record, or zero
-	entries uint64 // how many entries the current node is about to create
-	arrived bool   // the current node has got an AppendEntries, and is about to handle it
+	current *nodeLife // of the record before, or nil
+	verb    stepVerb  // of that record, or zero
+	entries uint64    // how many entries the current node is about to create
+	arrived bool      // the current node has got an AppendEntries, and is about to handle it
 
-	term, led uint64     // the highest term, and the highest one whose leader is known
-	since     *record    // the first one of the highest term, or after a gap
-	candidacy *record    // the record before, if some node became a candidate in it
-	campaigns []campaign // in the highest term
-	stops     []*record
+	term, led uint64          // the highest term, and the highest one whose leader is known
+	since     *resolvedLine   // the first one of the highest term, or after a gap
+	candidacy *resolvedLine   // the record before, if some node became a candidate in it
+	campaigns []electionStart // in the highest term
+	stops     []*resolvedLine
 
-	cluster *cluster // only for the writer
+	cluster *tracedCluster // only for the writer
 }
 
-// campaign is the beginning of an election. Only a request for a vote says whose it is.
-type campaign struct{ role, term *record }
+// electionStart is the beginning of an election. Only a request for a vote says whose it is.
+type electionStart struct{ role, term *resolvedLine }
 
-func (f *fixture) take(r *record) {
+func (f *testFixture) take(r *resolvedLine) {
 	if r.afterGap || r.born && (r.m.late || r.m.number != f.number+1) {
 		f.counted, f.current, f.led, f.since = false, nil, 0, r
 	}
@@ -47,7 +47,7 @@ func (f *fixture) take(r *record) {
 	f.current = r.life
 }
 
-func (f *fixture) ofMachine(r *record) *life {
+func (f *testFixture) ofMachine(r *resolvedLine) *nodeLife {
 	m := r.m
 	switch {
 	case r.born:
@@ -61,7 +61,7 @@ func (f *fixture) ofMachine(r *record) *life {
 		default:
 			f.entries = 0
 		}
-	case r.form == relate:
+	case r.lineForm == relate:
 		if r.cause.life == nil && r.cause.is(catalog.DqliteEntry) { // only a leader links an entry to its write
 			r.cause.life = f.leader()
 		}
@@ -74,7 +74,7 @@ func (f *fixture) ofMachine(r *record) *life {
 	return m.life
 }
 
-func (f *fixture) ofStep(r *record) *life {
+func (f *testFixture) ofStep(r *resolvedLine) *nodeLife {
 	s := r.step
 	if s.self != 0 {
 		return f.named(s.self)
@@ -103,14 +103,14 @@ func (f *fixture) ofStep(r *record) *life {
 	return f.current
 }
 
-func (f *fixture) ofRole(s *step) *life {
+func (f *testFixture) ofRole(s *raftStep) *nodeLife {
 	switch {
 	case s.from == unavailable:
 		if f.current == nil || f.current.start == nil || f.current.ready {
 			f.counted = false
 			return nil
 		}
-		f.count()
+		f.assignIDs()
 		return f.current
 	case s.to == unavailable:
 		return nil
@@ -128,8 +128,8 @@ func (f *fixture) ofRole(s *step) *life {
 	return nil
 }
 
-// count gives the nodes their IDs. The fixture numbers them from 1, and starts them in that order.
-func (f *fixture) count() {
+// assignIDs gives the nodes their IDs. The fixture numbers them from 1, and starts them in that order.
+func (f *testFixture) assignIDs() {
 	for i, l := range f.lives {
 		if f.counted && len(f.lives) > 1 && l.id == 0 {
 			l.id = uint64(i + 1)
@@ -138,7 +138,7 @@ func (f *fixture) count() {
 }
 
 // follow notes what a step says about the lines after it, and about earlier ones that have no node yet.
-func (f *fixture) follow(r *record) {
+func (f *testFixture) follow(r *resolvedLine) {
 	s, candidacy := r.step, f.candidacy
 	f.candidacy = nil
 	f.arrived = s.verb == getsAppend || f.arrived && (s.verb == bumpsTerm || s.verb == changesRole)
@@ -159,7 +159,7 @@ func (f *fixture) follow(r *record) {
 		f.lead(r.life, s.term)
 	case campaigns:
 		if s.term == f.term && len(f.campaigns) < 2 {
-			f.campaigns = append(f.campaigns, campaign{candidacy, r})
+			f.campaigns = append(f.campaigns, electionStart{candidacy, r})
 		}
 	case getsVoteRequest:
 		if s.term == f.term && !s.preVote && len(f.campaigns) == 1 && f.campaigns[0].term.life == nil {
@@ -181,7 +181,7 @@ func (f *fixture) follow(r *record) {
 	}
 }
 
-func (f *fixture) changeRole(r *record) {
+func (f *testFixture) changeRole(r *resolvedLine) {
 	switch {
 	case r.life != nil:
 		r.life.role, r.life.ready = r.step.to, true
@@ -196,19 +196,19 @@ func (f *fixture) changeRole(r *record) {
 				f.stops[i].life = l
 			}
 		}
-		f.loop.fixture = &fixture{loop: f.loop, counted: true, number: f.number}
+		f.loop.fixture = &testFixture{loop: f.loop, counted: true, number: f.number}
 		f.stops = nil
 	}
 }
 
-func (f *fixture) lead(l *life, term uint64) {
+func (f *testFixture) lead(l *nodeLife, term uint64) {
 	if l != nil {
 		l.role, f.led = leader, max(f.led, term)
 	}
 }
 
 // leader returns the leader, or nil if there may be several.
-func (f *fixture) leader() (only *life) {
+func (f *testFixture) leader() (only *nodeLife) {
 	for _, l := range f.lives {
 		if l.role != leader {
 			continue
@@ -222,7 +222,7 @@ func (f *fixture) leader() (only *life) {
 }
 
 // after returns the current node if the record before has one of the verbs, or else nil.
-func (f *fixture) after(verbs ...verb) *life {
+func (f *testFixture) after(verbs ...stepVerb) *nodeLife {
 	if slices.Contains(verbs, f.verb) {
 		return f.current
 	}
@@ -230,7 +230,7 @@ func (f *fixture) after(verbs ...verb) *life {
 }
 
 // named returns the node with an ID, or nil if there are too many.
-func (f *fixture) named(id uint64) *life {
+func (f *testFixture) named(id uint64) *nodeLife {
 	for _, l := range f.lives {
 		if l.id == id {
 			return l
@@ -243,7 +243,7 @@ func (f *fixture) named(id uint64) *life {
 	return l
 }
 
-func (f *fixture) add() *life {
+func (f *testFixture) add() *nodeLife {
 	if len(f.lives) == replay.NodesMax {
 		return nil
 	}

@@ -6,8 +6,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// epoch numbers the stretches of a run in which no line is known to be missing. Nothing is inferred from lines of different epochs.
-type epoch uint64
+// gapEpoch numbers the stretches of a run in which no line is known to be missing. Nothing is inferred from lines of different epochs.
+type gapEpoch uint64
 
 // What a trace lacks.
 const (
@@ -18,14 +18,14 @@ const (
 )
 
 // gap notes that lines are missing.
-func (w *writer) gap(what string) {
+func (w *eventWriter) gap(what string) {
 	w.epoch++
 	w.counts.Gaps++
-	w.event(&tracked{}, sm.Event{Type: sm.Note, Key: catalog.NoteGap, Text: what})
+	w.event(&recordedMachine{}, sm.Event{Type: sm.Note, Key: catalog.NoteGap, Text: what})
 }
 
 // findGap looks for missing machines after one that was just born. A process numbers them without holes.
-func (w *writer) findGap(m *machine) {
+func (w *eventWriter) findGap(m *traceMachine) {
 	p := m.process
 	if m.late && m.number < p.reached {
 		return
@@ -39,20 +39,20 @@ func (w *writer) findGap(m *machine) {
 	}
 }
 
-// twins counts the AppendEntries requests that look the same in the lines of their senders. If more arrive than were sent, the line of
+// equalRequests counts the AppendEntries requests that look the same in the lines of their senders. If more arrive than were sent, the line of
 // one is missing, and any arrival may be that one. The reader sees this before the writer links them.
-type twins struct {
+type equalRequests struct {
 	flying  int
-	only    *record // the send, if no other one is in flight
+	only    *resolvedLine // the send, if no other one is in flight
 	lacking bool
-	hole    *machine // if the machine after this one is missing, so may be an arrival
+	hole    *traceMachine // if the machine after this one is missing, so may be an arrival
 }
 
-func (t *twins) complete() bool { return !t.lacking && (t.hole == nil || t.hole.followed) }
+func (t *equalRequests) complete() bool { return !t.lacking && (t.hole == nil || t.hole.followed) }
 
 // doubtBeats notes that the line of an arrival is missing, or may be if no machine follows hole. That would hide a missing send of
 // the heartbeat before it.
-func (y *memory) doubtBeats(hole *machine) {
+func (y *lineResolver) doubtBeats(hole *traceMachine) {
 	for _, t := range y.beats {
 		if t.complete() {
 			t.lacking, t.hole = hole == nil, hole
@@ -60,16 +60,16 @@ func (y *memory) doubtBeats(hole *machine) {
 	}
 }
 
-type twinsKey struct{ receiver, prev, count uint64 }
+type equalRequestsKey struct{ receiver, prev, count uint64 }
 
 // countTwins takes a record of raft.
-func (y *memory) countTwins(r *record) {
+func (y *lineResolver) countTwins(r *resolvedLine) {
 	switch s := r.step; s.verb {
 	case sendsAppend:
-		k := twinsKey{s.peer, s.index, s.count}
+		k := equalRequestsKey{s.peer, s.index, s.count}
 		t := y.twins.get(k)
 		if t == nil || !t.complete() && t.flying == 0 {
-			t = new(twins)
+			t = new(equalRequests)
 			y.twins.set(k, t)
 		}
 		if r.twins, t.only = t, nil; t.flying == 0 {
@@ -78,7 +78,7 @@ func (y *memory) countTwins(r *record) {
 		t.flying++
 	case getsAppend:
 		delete(y.beats, s.self)
-		if t := y.twins.get(twinsKey{s.self, s.index, s.count}); t != nil {
+		if t := y.twins.get(equalRequestsKey{s.self, s.index, s.count}); t != nil {
 			r.send, t.only = t.only, nil
 			t.lacking = t.lacking || t.flying == 0
 			t.flying = max(t.flying-1, 0)

@@ -11,8 +11,8 @@ import (
 // inferredMax is the largest number of inferred states, of all kinds together.
 const inferredMax = 256
 
-// kind is a kind of machine in a trace.
-type kind struct {
+// traceKind is a kind of machine in a trace.
+type traceKind struct {
 	spec    sm.KindSpec
 	known   bool // package catalog has it, so moves can break its rules
 	allowed [sm.StatesMax]uint64
@@ -20,22 +20,22 @@ type kind struct {
 	born    uint64               // states in which a machine was born
 }
 
-// kinds has the kinds that occur in a trace, in the order in which they occur.
-type kinds struct {
-	all      []*kind
-	byName   map[string]*kind
+// traceKinds has the kinds that occur in a trace, in the order in which they occur.
+type traceKinds struct {
+	all      []*traceKind
+	byName   map[string]*traceKind
 	inferred int // states
 }
 
 // find returns the kind of a name and the number of its state. If they are unknown, it infers them. It returns false if
 // there are too many, or if a derived kind has the name.
-func (ks *kinds) find(name, state string) (*kind, sm.State, bool) {
+func (ks *traceKinds) find(name, state string) (*traceKind, sm.State, bool) {
 	k := ks.byName[name]
 	if k == nil {
 		if name == catalog.Node.Name() || name == catalog.AppendRPC.Name() {
 			return nil, 0, false
 		}
-		k = &kind{spec: sm.KindSpec{Name: name, Doc: "Inferred from a trace of dqlite: raftscope does not know this operation."}}
+		k = &traceKind{spec: sm.KindSpec{Name: name, Doc: "Inferred from a trace of dqlite: raftscope does not know this operation."}}
 	}
 	if k.index(state) < 0 {
 		k.learn(modelOf(name, state))
@@ -54,13 +54,13 @@ func (ks *kinds) find(name, state string) (*kind, sm.State, bool) {
 	return k, sm.State(k.index(state)), true
 }
 
-func (k *kind) index(state string) int {
+func (k *traceKind) index(state string) int {
 	return slices.IndexFunc(k.spec.States, func(s sm.StateSpec) bool { return s.Name == state })
 }
 
 // learn adds the states of a kind in package catalog, if it is not nil and there is room. Two kinds there are named exec, of
 // different versions of dqlite. If traces of both are imported together, they become one.
-func (k *kind) learn(model *sm.Kind) {
+func (k *traceKind) learn(model *sm.Kind) {
 	if model == nil || len(k.spec.States)+model.Len() > sm.StatesMax {
 		return
 	}
@@ -120,7 +120,7 @@ func stageOf(name, state string) (first, later bool) {
 }
 
 // birth notes a birth and returns which rule it breaks, or "".
-func (k *kind) birth(s sm.State) string {
+func (k *traceKind) birth(s sm.State) string {
 	k.born |= 1 << s
 	if k.known && k.spec.States[s].Flags&sm.Initial == 0 {
 		return "born in " + k.spec.States[s].Name + ", which is not an initial state"
@@ -129,7 +129,7 @@ func (k *kind) birth(s sm.State) string {
 }
 
 // move notes a move and returns which rule it breaks, or "". It breaks none if it only skips states, because lines get lost.
-func (k *kind) move(from, to sm.State) (broken string, skips bool) {
+func (k *traceKind) move(from, to sm.State) (broken string, skips bool) {
 	k.seen[from] |= 1 << to
 	reached := k.allowed[from]
 	if !k.known || reached&(1<<to) != 0 {
@@ -150,7 +150,7 @@ func (k *kind) move(from, to sm.State) (broken string, skips bool) {
 }
 
 // fails reports whether a state means that the operation has failed. In traces, only its name says so.
-func (k *kind) fails(s sm.State) bool {
+func (k *traceKind) fails(s sm.State) bool {
 	if k.spec.States[s].Flags != 0 {
 		return k.spec.States[s].Flags&sm.Failure != 0
 	}
@@ -159,7 +159,7 @@ func (k *kind) fails(s sm.State) bool {
 }
 
 // describe returns the kind with everything that the trace shows about its inferred states.
-func (k *kind) describe() sm.KindSpec {
+func (k *traceKind) describe() sm.KindSpec {
 	spec := k.spec
 	spec.States = slices.Clone(spec.States)
 	for i := range spec.States {
@@ -186,7 +186,7 @@ func (k *kind) describe() sm.KindSpec {
 }
 
 // specs describes all kinds. Nodes come with messages and entries, even if the trace has none.
-func (ks *kinds) specs(hasNodes bool) (specs []sm.KindSpec) {
+func (ks *traceKinds) specs(hasNodes bool) (specs []sm.KindSpec) {
 	for _, k := range ks.all {
 		specs = append(specs, k.describe())
 	}

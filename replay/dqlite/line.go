@@ -5,17 +5,17 @@ import (
 	"time"
 )
 
-// form says what a line is.
-type form uint8
+// lineForm says what a line is.
+type lineForm uint8
 
 const (
-	other  form = iota // about something else
-	bad                // from dqlite's tracer, but cut off or damaged
-	state              // a machine is in a new state
-	relate             // a machine caused another one
-	attr               // a machine has an attribute
-	raft               // a step of raft
-	echo               // in a crash trace, of a time that the file has already covered
+	other  lineForm = iota // about something else
+	bad                    // from dqlite's tracer, but cut off or damaged
+	state                  // a machine is in a new state
+	relate                 // a machine caused another one
+	attr                   // a machine has an attribute
+	raft                   // a step of raft
+	echo                   // in a crash trace, of a time that the file has already covered
 )
 
 // tracer is how every line of dqlite's tracer begins.
@@ -25,55 +25,57 @@ const tracer = "LIBDQLITE["
 // machines there.
 const nameMax = 49
 
-// line is a line about a state machine, a link between two, or a step of raft. The slices are parts of the parsed text.
-type line struct {
+// traceLine is a line about a state machine, a link between two, or a step of raft. The slices are parts of the parsed text.
+type traceLine struct {
 	flawed bool // see plaintext.IsDamaged
 
-	form
-	at     int64  // nanoseconds since 1970
-	thread uint64 // that printed the line
-	key           // the machine; of a link, the effect. A step only has the process, which may be its parent, or 0
-	cause  key    // only of a link
-	name   []byte // of the machine
-	word   []byte // the new state, or the name of the attribute
-	value  []byte // of the attribute
-	step   step
+	lineForm
+	at            int64         // nanoseconds since 1970
+	thread        uint64        // that printed the line
+	machineNumber               // the machine; of a link, the effect. A step only has the process, which may be its parent, or 0
+	cause         machineNumber // only of a link
+	name          []byte        // of the machine
+	word          []byte        // the new state, or the name of the attribute
+	value         []byte        // of the attribute
+	step          raftStep
 
 	afterGap bool // lines of its file are lost right before it
 	dumped   bool // it is from a crash trace
 }
 
-func (l *line) usable() bool { return l.form != other && l.form != bad && l.form != echo }
+func (l *traceLine) usable() bool {
+	return l.lineForm != other && l.lineForm != bad && l.lineForm != echo
+}
 
-// key identifies a machine in a trace.
-type key struct{ process, number uint64 }
+// machineNumber identifies a machine in a trace.
+type machineNumber struct{ process, number uint64 }
 
-// parser parses lines. It remembers the day of the last one.
-type parser struct {
+// lineParser parses lines. It remembers the day of the last one.
+type lineParser struct {
 	date [len("2006-01-02")]byte
 	day  int64 // its start, in nanoseconds since 1970
 
-	dumps dumps
+	dumps crashDumps
 }
 
-func newParser() parser {
-	return parser{dumps: dumps{threads: newRecent[uint64, coverage](threadsMax)}}
+func newParser() lineParser {
+	return lineParser{dumps: crashDumps{threads: newRecent[uint64, threadCoverage](threadsMax)}}
 }
 
 // parse parses a line without its end into l.
-func (p *parser) parse(text []byte, l *line) {
-	*l = line{form: bad}
+func (p *lineParser) parse(text []byte, l *traceLine) {
+	*l = traceLine{lineForm: bad}
 	_, rest, ok := bytes.Cut(text, []byte(tracer)) // a paste can be indented, and a journal adds a prefix
 	if !ok {
-		l.form = p.crashLine(text, l)
+		l.lineForm = p.crashLine(text, l)
 	} else if function, message, ok := p.prefix(rest, l); ok && !bytes.Contains(rest, []byte(tracer)) {
 		p.dumps.printed(l)
-		l.form = l.content(function, message)
+		l.lineForm = l.content(function, message)
 	}
 }
 
 // content parses the message that a function of dqlite has printed.
-func (l *line) content(function, message []byte) (f form) {
+func (l *traceLine) content(function, message []byte) (f lineForm) {
 	var ok bool
 	switch string(function) {
 	case "sm_obs":
@@ -92,8 +94,8 @@ func (l *line) content(function, message []byte) (f form) {
 }
 
 // prefix parses "PID] TIME TID LEVEL FUNCTION FILE:LINE MESSAGE". dqlite aligns these columns, but longer texts shift them.
-func (p *parser) prefix(s []byte, l *line) (function, message []byte, ok bool) {
-	scan := scanner{rest: s}
+func (p *lineParser) prefix(s []byte, l *traceLine) (function, message []byte, ok bool) {
+	scan := textScanner{rest: s}
 	l.process = scan.number() // not always the process that the message is about
 	scan.text("] ")
 	l.at = p.time(&scan)
@@ -114,7 +116,7 @@ func (p *parser) prefix(s []byte, l *line) (function, message []byte, ok bool) {
 }
 
 // time parses a time like 2026-11-22T11:04:27.362997056. It is in UTC.
-func (p *parser) time(s *scanner) int64 {
+func (p *lineParser) time(s *textScanner) int64 {
 	text := s.take(len("2006-01-02T15:04:05.000000000"))
 	if text == nil {
 		return 0
@@ -128,7 +130,7 @@ func (p *parser) time(s *scanner) int64 {
 		copy(p.date[:], date)
 		p.day = day.UnixNano()
 	}
-	clock := scanner{rest: text[len(p.date):]}
+	clock := textScanner{rest: text[len(p.date):]}
 	clock.text("T")
 	h := clock.digits(2)
 	clock.text(":")
@@ -142,17 +144,17 @@ func (p *parser) time(s *scanner) int64 {
 }
 
 // state parses "NAME pid: N sm_id: N STATE |".
-func (l *line) state(message []byte) bool {
-	s := scanner{rest: message}
+func (l *traceLine) state(message []byte) bool {
+	s := textScanner{rest: message}
 	l.name = s.word()
-	l.key = s.key()
+	l.machineNumber = s.key()
 	l.word = s.word()
 	return s.ends()
 }
 
 // relate parses "CAUSE-to-EFFECT opid: N dpid: N id: N id: N |". The machines are known, so their names are not necessary.
-func (l *line) relate(message []byte) bool {
-	s := scanner{rest: message}
+func (l *traceLine) relate(message []byte) bool {
+	s := textScanner{rest: message}
 	names := s.word()
 	s.text(" opid: ")
 	l.cause.process = s.number()
@@ -166,11 +168,11 @@ func (l *line) relate(message []byte) bool {
 }
 
 // attr parses "NAME-attr pid: N sm_id: N KEY VALUE |". The value can have spaces, or be empty.
-func (l *line) attr(message []byte) bool {
-	s := scanner{rest: message}
+func (l *traceLine) attr(message []byte) bool {
+	s := textScanner{rest: message}
 	name, ok := bytes.CutSuffix(s.word(), []byte("-attr"))
 	l.name = name
-	l.key = s.key()
+	l.machineNumber = s.key()
 	l.word = s.word()
 	s.text(" ")
 	value, ended := bytes.CutSuffix(s.rest, []byte(" |"))

@@ -17,34 +17,34 @@ const (
 	chunkBytes = 64 << 10
 )
 
-// lines parses the lines of a trace. It parses one chunk while its caller uses the chunk before it.
-type lines struct {
-	current chunk
-	taken   int        // of its lines
-	parsed  chan chunk // nil before the first line. It has room, so a goroutine ends even if nobody waits for it
+// lineReader parses the lines of a trace. It parses one chunk while its caller uses the chunk before it.
+type lineReader struct {
+	current lineChunk
+	taken   int            // of its lines
+	parsed  chan lineChunk // nil before the first line. It has room, so a goroutine ends even if nobody waits for it
 
 	// Only for the goroutine that parses.
 	in     *bufio.Reader
-	parser parser
+	parser lineParser
 	skips  func(text []byte) bool // tells lines that are not worth parsing; may be nil
 }
 
-// chunk is some consecutive lines.
-type chunk struct {
-	lines []line
+// lineChunk is some consecutive lines.
+type lineChunk struct {
+	lines []traceLine
 	texts []byte // that the lines point into
 	err   error  // after the lines
 }
 
-func newLines(in io.Reader) *lines {
-	return &lines{in: bufio.NewReaderSize(plaintext.NewReader(in), lineMax), parser: newParser()}
+func newLines(in io.Reader) *lineReader {
+	return &lineReader{in: bufio.NewReaderSize(plaintext.NewReader(in), lineMax), parser: newParser()}
 }
 
 // next reads one line of any form, which is valid until the next call. At the end, it fails with io.EOF.
-func (s *lines) next(l *line) error {
+func (s *lineReader) next(l *traceLine) error {
 	if s.parsed == nil {
-		s.parsed = make(chan chunk, 1)
-		s.fill(chunk{})
+		s.parsed = make(chan lineChunk, 1)
+		s.fill(lineChunk{})
 	}
 	for s.taken == len(s.current.lines) {
 		used := s.current
@@ -61,7 +61,7 @@ func (s *lines) next(l *line) error {
 }
 
 // fill parses the next chunk into the memory of an old one. It hands over what it has before it waits for a pipe.
-func (s *lines) fill(b chunk) {
+func (s *lineReader) fill(b lineChunk) {
 	b.lines, b.texts = b.lines[:0], b.texts[:0]
 	for more := true; more; {
 		b.err = s.read(&b)
@@ -71,16 +71,16 @@ func (s *lines) fill(b chunk) {
 }
 
 // read adds a line to a chunk, if there is one.
-func (s *lines) read(b *chunk) error {
+func (s *lineReader) read(b *lineChunk) error {
 	text, err := s.in.ReadSlice('\n')
 	if len(text) == 0 {
 		return err
 	}
-	b.lines = append(b.lines, line{form: other})
+	b.lines = append(b.lines, traceLine{lineForm: other})
 	l := &b.lines[len(b.lines)-1]
 	switch {
 	case err == bufio.ErrBufferFull:
-		l.form = tooLong(text)
+		l.lineForm = tooLong(text)
 		for err == bufio.ErrBufferFull {
 			_, err = s.in.ReadSlice('\n')
 		}
@@ -88,8 +88,8 @@ func (s *lines) read(b *chunk) error {
 		begin := len(b.texts)
 		b.texts = append(b.texts, plaintext.Tidy(text)...)
 		s.parser.parse(b.texts[begin:], l)
-		if l.form == raft && isDigit(text[len(text)-1]) {
-			l.form = bad // the file may end in the middle of this number
+		if l.lineForm == raft && isDigit(text[len(text)-1]) {
+			l.lineForm = bad // the file may end in the middle of this number
 		}
 		l.flawed = plaintext.IsDamaged(text)
 	}
@@ -97,7 +97,7 @@ func (s *lines) read(b *chunk) error {
 }
 
 // tooLong returns the form of a line that is longer than lineMax, from its beginning.
-func tooLong(start []byte) form {
+func tooLong(start []byte) lineForm {
 	if bytes.HasPrefix(start, []byte(tracer)) {
 		return bad
 	}

@@ -2,51 +2,53 @@ package dqlite
 
 import "slices"
 
-// life is the time of a node from one start to the next stop. Few lines say which node prints them, so a life often gets its ID
+// nodeLife is one life of a node: the time from one start to the next stop. Few lines say which node prints them, so a life often gets its ID
 // while its first records are waiting in the window.
-type life struct {
-	id      uint64 // zero if no line has said it
-	runs    bool   // a line shows that this is a node, and not just any thread
-	start   *step  // nil if the trace lacks it
-	role    role
+type nodeLife struct {
+	id      uint64    // zero if no line has said it
+	runs    bool      // a line shows that this is a node, and not just any thread
+	start   *raftStep // nil if the trace lacks it
+	role    serverRole
 	ready   bool // its start is over
 	trace   int
 	thread  uint64
-	process *process // nil until it has a machine
-	fixture *fixture // nil if it has its own thread
-	newest  *record  // nil once the writer has had it
+	process *traceProcess // nil until it has a machine
+	fixture *testFixture  // nil if it has its own thread
+	newest  *resolvedLine // nil once the writer has had it
 
 	node *node // only for the writer
 }
 
-// loop is the event loop of a thread. It finds out which node each line of the thread is about.
-type loop struct {
-	pace // until its process is known
+// eventLoop is the event loop of a thread. It finds out which node each line of the thread is about.
+type eventLoop struct {
+	processTime // until its process is known
 
 	trace   int
 	thread  uint64
-	process *process
-	at      int64     // time of its latest record
-	number  uint64    // of the newest machine that it has created
-	life    *life     // unless it is a fixture
-	fixture *fixture  // if several nodes share the thread
-	steps   []*record // since the last line about a machine
-	voters  []uint64  // the first two of the newest configuration that it has printed
+	process *traceProcess
+	at      int64           // time of its latest record
+	number  uint64          // of the newest machine that it has created
+	life    *nodeLife       // unless it is a fixture
+	fixture *testFixture    // if several nodes share the thread
+	steps   []*resolvedLine // since the last line about a machine
+	voters  []uint64        // the first two of the newest configuration that it has printed
 }
 
-// stepsMax limits loop.steps.
+// stepsMax limits eventLoop.steps.
 const stepsMax = 64
 
-func (o *loop) newLife() *life { return &life{trace: o.trace, thread: o.thread, fixture: o.fixture} }
+func (o *eventLoop) newLife() *nodeLife {
+	return &nodeLife{trace: o.trace, thread: o.thread, fixture: o.fixture}
+}
 
 // hasSeen reports whether there was a step with a verb since the last line about a machine.
-func (o *loop) hasSeen(v verb) bool {
-	return slices.ContainsFunc(o.steps, func(r *record) bool { return r.step.verb == v })
+func (o *eventLoop) hasSeen(v stepVerb) bool {
+	return slices.ContainsFunc(o.steps, func(r *resolvedLine) bool { return r.step.verb == v })
 }
 
 // hasRestarted reports whether a line is from a new process with the ID of an earlier one, as after the restart of a container.
 // m is the machine with the same key, or nil.
-func (o *loop) hasRestarted(m *machine, k key, name, state string) bool {
+func (o *eventLoop) hasRestarted(m *traceMachine, k machineNumber, name, state string) bool {
 	if m != nil && (m.name != name || o.fixture == nil && m.life != nil && m.life.thread == o.thread && m.life != o.life && o.life != nil && o.life.start != nil) {
 		return true
 	}
@@ -57,10 +59,10 @@ func (o *loop) hasRestarted(m *machine, k key, name, state string) bool {
 	return first && (m == nil || m.number < m.process.top || o.life != nil && o.life.runs)
 }
 
-func isStart(r *record) bool { return r.step.verb == starts }
+func isStart(r *resolvedLine) bool { return r.step.verb == starts }
 
 // take sets the life of a record.
-func (o *loop) take(r *record) {
+func (o *eventLoop) take(r *resolvedLine) {
 	r.loop = o
 	if r.m != nil {
 		if r.m.process != o.process {
@@ -86,7 +88,7 @@ func (o *loop) take(r *record) {
 
 // enter handles the first machine of a process. Only such a line has the true process ID. dqlite never runs a node in the main
 // thread, so that is the fixture of its tests.
-func (o *loop) enter(m *machine) {
+func (o *eventLoop) enter(m *traceMachine) {
 	if o.process != nil { // the thread's ID is used again
 		for len(o.steps) > 0 && !isStart(o.steps[0]) {
 			o.steps = o.steps[1:]
@@ -97,7 +99,7 @@ func (o *loop) enter(m *machine) {
 	}
 	o.process, o.fixture, o.number = m.process, nil, 0
 	if o.thread == m.process.id {
-		o.fixture = &fixture{loop: o, counted: true}
+		o.fixture = &testFixture{loop: o, counted: true}
 		for _, r := range o.steps {
 			o.fixture.take(r)
 		}
@@ -105,7 +107,7 @@ func (o *loop) enter(m *machine) {
 }
 
 // own takes a record of a thread that has at most one node at a time.
-func (o *loop) own(r *record) {
+func (o *eventLoop) own(r *resolvedLine) {
 	if o.life == nil || r.step != nil && o.life.isOver(r.step) {
 		o.life = o.newLife()
 	}
@@ -130,12 +132,12 @@ func (o *loop) own(r *record) {
 }
 
 // isOver reports whether a step must be of another life.
-func (l *life) isOver(s *step) bool {
+func (l *nodeLife) isOver(s *raftStep) bool {
 	return s.verb == starts || l.ready && s.verb == changesRole && s.from == unavailable || l.id != 0 && s.self != 0 && s.self != l.id
 }
 
 // identify finds the ID of a node that elects itself: it is the only voter.
-func (o *loop) identify(l *life, s *step) {
+func (o *eventLoop) identify(l *nodeLife, s *raftStep) {
 	switch {
 	case s.verb == starts, s.verb == configBegins:
 		o.voters = o.voters[:0]

@@ -8,48 +8,48 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// message is an AppendEntries request, seen from its sender. It has no machine if only its receiver mentions it.
-type message struct {
-	tracked
+// sentRequest is an AppendEntries request, seen from its sender. It has no machine if only its receiver mentions it.
+type sentRequest struct {
+	recordedMachine
 	from        *node
 	term        *uint64 // the sender's tenure
 	prev, count uint64
 	commit      uint64 // the sender's, or lower
 	linked      uint64 // the entries after this index are linked to it
-	twins       *twins
-	answer      answer
-	sentIn      epoch
+	twins       *equalRequests
+	answer      expectedAnswer
+	sentIn      gapEpoch
 	hasTerm     bool // its machine has the attribute
 	ended       bool
 
 	// In a queue.
-	epoch   epoch // in which it entered
-	doubted bool  // an earlier line may have been about it
+	epoch   gapEpoch // in which it entered
+	doubted bool     // an earlier line may have been about it
 }
 
-// answer is what the line about a result must say.
-type answer struct {
+// expectedAnswer is what the line about a result must say.
+type expectedAnswer struct {
 	term             uint64 // at least
 	rejected         uint64
 	lastMin, lastMax uint64
 }
 
-// channel is the messages from a node to one peer.
-type channel struct {
+// peerChannel is the messages from a node to one peer.
+type peerChannel struct {
 	peer           uint64
 	subject        string
-	sent, answered queue
+	sent, answered messageQueue
 	newest         uint64 // the last entry that was sent
 }
 
-// queue is the requests or the answers in flight, the oldest first. A connection keeps their order, but can lose any.
-type queue []*message
+// messageQueue is the requests or the answers in flight, the oldest first. A connection keeps their order, but can lose any.
+type messageQueue []*sentRequest
 
 // queueMax limits a queue, because a leader never stops sending to a node that is down.
 const queueMax = 256
 
 // channelTo returns the channel to a peer, or nil if n is nil or has too many.
-func (w *writer) channelTo(n *node, peer uint64) *channel {
+func (w *eventWriter) channelTo(n *node, peer uint64) *peerChannel {
 	if n == nil {
 		return nil
 	}
@@ -61,12 +61,12 @@ func (w *writer) channelTo(n *node, peer uint64) *channel {
 	if len(n.channels) == replay.NodesMax {
 		return nil
 	}
-	c := &channel{peer: peer, subject: n.place.node + ">" + w.nameOf(n.cluster, peer)}
+	c := &peerChannel{peer: peer, subject: n.place.node + ">" + w.nameOf(n.cluster, peer)}
 	n.channels = append(n.channels, c)
 	return c
 }
 
-func (w *writer) push(q *queue, m *message) {
+func (w *eventWriter) push(q *messageQueue, m *sentRequest) {
 	if len(*q) == queueMax {
 		w.abandon((*q)[0])
 		*q = slices.Delete(*q, 0, 1)
@@ -77,7 +77,7 @@ func (w *writer) push(q *queue, m *message) {
 
 // pick returns the message that a line is certainly about, or nil, and how many fit. If several fit, they stay in the queue until
 // there was a line for each. Those before the first one that fits can no longer arrive.
-func (w *writer) pick(q *queue, fits func(*message) bool) (only *message, found int) {
+func (w *eventWriter) pick(q *messageQueue, fits func(*sentRequest) bool) (only *sentRequest, found int) {
 	first := slices.IndexFunc(*q, fits)
 	if first < 0 {
 		return nil, 0
@@ -100,39 +100,39 @@ func (w *writer) pick(q *queue, fits func(*message) bool) (only *message, found 
 }
 
 // abandon ends messages whose fate the trace does not show.
-func (w *writer) abandon(messages ...*message) {
+func (w *eventWriter) abandon(messages ...*sentRequest) {
 	for _, m := range messages {
 		if !m.ended {
 			m.ended = true
-			w.event(&m.tracked, sm.Event{Type: sm.Abandoned, State: m.state})
+			w.event(&m.recordedMachine, sm.Event{Type: sm.Abandoned, State: m.state})
 		}
 	}
 }
 
 // advance moves a message, unless it has ended.
-func (w *writer) advance(m *message, to sm.State) {
+func (w *eventWriter) advance(m *sentRequest, to sm.State) {
 	if !m.ended && m.from.ended {
 		w.abandon(m)
 	}
 	if !m.ended {
-		w.enter(&m.tracked, to)
+		w.enter(&m.recordedMachine, to)
 	}
 }
 
-func (w *writer) send(n *node, s *step, t *twins) {
+func (w *eventWriter) send(n *node, s *raftStep, t *equalRequests) {
 	c := w.channelTo(n, s.peer)
 	if c == nil {
 		return
 	}
 	n.last, n.hasLast = s.last, true
-	m := &message{from: n, term: w.tenure(n), prev: s.index, count: s.count, commit: n.commit, linked: s.index + s.count, twins: t}
+	m := &sentRequest{from: n, term: w.leaderTerm(n), prev: s.index, count: s.count, commit: n.commit, linked: s.index + s.count, twins: t}
 	m.place, m.sentIn, m.hasTerm = n.place, w.epoch, *m.term != 0
-	w.derive(&m.tracked, catalog.AppendRPC, c.subject, requestLabel(s))
+	w.derive(&m.recordedMachine, catalog.AppendRPC, c.subject, requestLabel(s))
 	if m.hasTerm {
-		w.number(&m.tracked, catalog.AttrTerm, *m.term)
+		w.number(&m.recordedMachine, catalog.AttrTerm, *m.term)
 	}
-	w.number(&m.tracked, catalog.AttrPrevIndex, s.index)
-	w.number(&m.tracked, catalog.AttrEntries, s.count)
+	w.number(&m.recordedMachine, catalog.AttrPrevIndex, s.index)
+	w.number(&m.recordedMachine, catalog.AttrEntries, s.count)
 	// A peer that is down gets all that it lacks with each heartbeat. So entries that are sent again are only linked if they arrive.
 	w.linkEntries(m, max(m.prev, c.newest))
 	if s.count > 0 {
@@ -141,7 +141,7 @@ func (w *writer) send(n *node, s *step, t *twins) {
 	w.push(&c.sent, m)
 }
 
-func requestLabel(s *step) string {
+func requestLabel(s *raftStep) string {
 	if s.count == 0 {
 		return catalog.LabelHeartbeat
 	}
@@ -149,7 +149,7 @@ func requestLabel(s *step) string {
 }
 
 // carries returns the entry that the sender had at an index when it sent m, or nil. m may be nil.
-func (m *message) carries(index uint64) *entry {
+func (m *sentRequest) carries(index uint64) *entry {
 	if m == nil || m.from == nil {
 		return nil
 	}
@@ -160,22 +160,22 @@ func (m *message) carries(index uint64) *entry {
 }
 
 // linkEntries links the entries after an index to their message.
-func (w *writer) linkEntries(m *message, after uint64) {
+func (w *eventWriter) linkEntries(m *sentRequest, after uint64) {
 	g := &m.from.log
 	for i := max(after+1, g.first); i <= m.linked && i < g.end(); i++ {
 		if e := m.carries(i); e != nil {
-			w.infer(e.tracked, &m.tracked, catalog.InferSentBy)
+			w.infer(e.tracked, &m.recordedMachine, catalog.InferSentBy)
 		}
 	}
 	m.linked = min(m.linked, after)
 }
 
 // deliver returns the message that has arrived, or nil if that is not certain.
-func (w *writer) deliver(c *channel, s *step) *message {
+func (w *eventWriter) deliver(c *peerChannel, s *raftStep) *sentRequest {
 	if c == nil {
 		return nil
 	}
-	m, found := w.pick(&c.sent, func(m *message) bool {
+	m, found := w.pick(&c.sent, func(m *sentRequest) bool {
 		return m.prev == s.index && m.count == s.count && m.commit <= s.commit && (*m.term == 0 || *m.term == s.term)
 	})
 	if m != nil && !m.twins.complete() {
@@ -188,8 +188,8 @@ func (w *writer) deliver(c *channel, s *step) *message {
 	}
 	w.counts.Linked++
 	w.arrive(m, s.term)
-	w.number(&m.tracked, catalog.AttrPrevTerm, s.logTerm)
-	w.number(&m.tracked, catalog.AttrCommit, s.commit)
+	w.number(&m.recordedMachine, catalog.AttrPrevTerm, s.logTerm)
+	w.number(&m.recordedMachine, catalog.AttrCommit, s.commit)
 	m.from.log.learn(m.carries(m.prev), s.logTerm)
 	w.raiseCommit(m.from, s.commit)
 	w.advance(m, catalog.AppendRPCDelivered)
@@ -197,22 +197,22 @@ func (w *writer) deliver(c *channel, s *step) *message {
 }
 
 // arrive writes what is known once a message has reached its receiver.
-func (w *writer) arrive(m *message, term uint64) {
-	w.confirm(m.from, m.term, term)
+func (w *eventWriter) arrive(m *sentRequest, term uint64) {
+	w.confirmLeaderTerm(m.from, m.term, term)
 	if !m.hasTerm {
-		w.number(&m.tracked, catalog.AttrTerm, term)
+		w.number(&m.recordedMachine, catalog.AttrTerm, term)
 	}
 	w.linkEntries(m, m.prev)
 }
 
 // result ends the message that an answer belongs to.
-func (w *writer) result(n *node, s *step) {
+func (w *eventWriter) result(n *node, s *raftStep) {
 	n.arrived = nil
 	c := w.channelTo(n, s.peer)
 	if c == nil {
 		return
 	}
-	m, found := w.pick(&c.answered, func(m *message) bool {
+	m, found := w.pick(&c.answered, func(m *sentRequest) bool {
 		a := m.answer
 		return s.term >= a.term && s.rejected == a.rejected && a.lastMin <= s.last && s.last <= a.lastMax
 	})
@@ -230,7 +230,7 @@ func (w *writer) result(n *node, s *step) {
 		if newer {
 			why.Cause = catalog.RefuseNewerTerm
 		}
-		w.text(&m.tracked, catalog.AttrReason, why.String())
+		w.text(&m.recordedMachine, catalog.AttrReason, why.String())
 		to = catalog.AppendRPCRejected
 	}
 	w.advance(m, to)
@@ -238,8 +238,8 @@ func (w *writer) result(n *node, s *step) {
 }
 
 // answeredUnseen returns the message that a peer without a trace has answered, or nil.
-func (w *writer) answeredUnseen(c *channel, s *step) *message {
-	m, _ := w.pick(&c.sent, func(m *message) bool {
+func (w *eventWriter) answeredUnseen(c *peerChannel, s *raftStep) *sentRequest {
+	m, _ := w.pick(&c.sent, func(m *sentRequest) bool {
 		if s.rejected != 0 {
 			return s.rejected == m.prev && s.term >= *m.term
 		}

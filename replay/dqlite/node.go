@@ -20,9 +20,9 @@ const (
 
 // node is what the lines so far say about a life. Lines may be missing, so its term and its commit index can be higher.
 type node struct {
-	tracked
-	life    *life
-	cluster *cluster
+	recordedMachine
+	life    *nodeLife
+	cluster *tracedCluster
 	id      uint64
 	ended   bool
 
@@ -30,29 +30,29 @@ type node struct {
 	leader       string
 	log          entryLog
 	before       entryLog // of the life before, until this one has loaded its own
-	config       configuration
+	config       nodeConfig
 	offered      catalog.Position // the newest snapshot that a leader has sent
-	channels     []*channel       // to its peers
+	channels     []*peerChannel   // to its peers
 
-	epoch epoch
-	belief
+	epoch gapEpoch
+	gaplessState
 }
 
-// belief is what is only known about a node as long as no line is missing.
-type belief struct {
+// gaplessState is the part of a node's state that is only known while no line is missing.
+type gaplessState struct {
 	last     uint64 // index of its last entry
 	hasLast  bool
-	tenure   *uint64  // if it acts as leader: its term, which is zero until a line proves it
-	batch    batch    // the entries that it is about to create
-	change   *step    // of the configuration, which it was asked for
-	arrived  *request // that has no append-follower yet
-	handling *request // whose lines it is printing
-	storing  *request // the newest one whose entries its disk is writing
-	stored   uint64   // the last index on its disk meanwhile
+	tenure   *uint64          // if it acts as leader: its term, which is zero until a line proves it
+	batch    entryBatch       // the entries that it is about to create
+	change   *raftStep        // of the configuration, which it was asked for
+	arrived  *receivedRequest // that has no append-follower yet
+	handling *receivedRequest // whose lines it is printing
+	storing  *receivedRequest // the newest one whose entries its disk is writing
+	stored   uint64           // the last index on its disk meanwhile
 }
 
 // nodeOf returns the node of a life, and writes its birth if it is new. It returns nil if this is no node, or if there are too many.
-func (w *writer) nodeOf(l *life) *node {
+func (w *eventWriter) nodeOf(l *nodeLife) *node {
 	if l == nil || !l.runs {
 		return nil
 	}
@@ -67,12 +67,12 @@ func (w *writer) nodeOf(l *life) *node {
 		}
 	}
 	if n := l.node; n.epoch != w.epoch {
-		n.epoch, n.belief = w.epoch, belief{}
+		n.epoch, n.gaplessState = w.epoch, gaplessState{}
 	}
 	return l.node
 }
 
-func (w *writer) beginLife(l *life) *node {
+func (w *eventWriter) beginLife(l *nodeLife) *node {
 	if w.counts.Nodes >= replay.NodesMax-1 || w.lives == livesMax {
 		return nil
 	}
@@ -85,36 +85,36 @@ func (w *writer) beginLife(l *life) *node {
 	switch old := c.node(n.id); {
 	case old != nil:
 		w.endLife(old, unseenRestart)
-		n.place = place{old.place.node, old.place.life + 1}
+		n.place = lifeKey{old.place.node, old.place.life + 1}
 		n.before, n.config.before = old.log, old.config.shown
 		old.log, old.before, old.channels = entryLog{}, entryLog{}, nil
 	case n.id != 0:
 		w.counts.Nodes++
-		n.place = place{w.nameOf(c, n.id), 1}
+		n.place = lifeKey{w.nameOf(c, n.id), 1}
 	default:
 		w.counts.Nodes++
-		n.place = place{w.unique("t" + strconv.FormatUint(l.thread, 10)), 1}
+		n.place = lifeKey{w.uniqueName("t" + strconv.FormatUint(l.thread, 10)), 1}
 	}
-	w.derive(&n.tracked, catalog.Node, n.place.node, "")
+	w.derive(&n.recordedMachine, catalog.Node, n.place.node, "")
 	if c.number > 1 {
-		w.number(&n.tracked, catalog.AttrCluster, uint64(c.number))
+		w.number(&n.recordedMachine, catalog.AttrCluster, uint64(c.number))
 	}
 	if n.id != 0 {
 		c.add(n)
-		w.text(&n.tracked, catalog.AttrID, strconv.FormatUint(n.id, 10))
+		w.text(&n.recordedMachine, catalog.AttrID, strconv.FormatUint(n.id, 10))
 	}
-	w.number(&n.tracked, catalog.AttrThread, l.thread)
+	w.number(&n.recordedMachine, catalog.AttrThread, l.thread)
 	if n.id != l.id {
-		w.number(&n.tracked, catalog.AttrInferred, 1)
+		w.number(&n.recordedMachine, catalog.AttrInferred, 1)
 	}
 	if l.start == nil {
-		w.number(&n.tracked, catalog.AttrResumed, 1)
+		w.number(&n.recordedMachine, catalog.AttrResumed, 1)
 	}
 	return n
 }
 
 // endLife ends a life. Without a reason, the node has stopped.
-func (w *writer) endLife(n *node, unseen string) {
+func (w *eventWriter) endLife(n *node, unseen string) {
 	if n.ended {
 		return
 	}
@@ -124,15 +124,15 @@ func (w *writer) endLife(n *node, unseen string) {
 		w.abandon(c.answered...)
 	}
 	if unseen == "" {
-		w.enter(&n.tracked, catalog.NodeStopped)
+		w.enter(&n.recordedMachine, catalog.NodeStopped)
 		return
 	}
-	w.text(&n.tracked, catalog.AttrReason, unseen)
-	w.enter(&n.tracked, catalog.NodeUnseen)
+	w.text(&n.recordedMachine, catalog.AttrReason, unseen)
+	w.enter(&n.recordedMachine, catalog.NodeUnseen)
 }
 
 // endTrace ends the nodes of a trace that is shorter than the others.
-func (w *writer) endTrace(trace int) {
+func (w *eventWriter) endTrace(trace int) {
 	if w.cluster == nil {
 		return
 	}
@@ -144,7 +144,7 @@ func (w *writer) endTrace(trace int) {
 }
 
 // step writes what follows from a line of raft.
-func (w *writer) step(r *record) {
+func (w *eventWriter) step(r *resolvedLine) {
 	n, s := w.nodeOf(r.life), r.step
 	if s.verb == getsAppend {
 		w.counts.Received++
@@ -163,7 +163,7 @@ func (w *writer) step(r *record) {
 		w.changeRole(n, s)
 	case leads:
 		n.tenure = nil
-		w.confirm(n, w.tenure(n), s.term)
+		w.confirmLeaderTerm(n, w.leaderTerm(n), s.term)
 	case campaigns, bumpsTerm:
 		w.raiseTerm(n, s.term)
 	case commits:
@@ -171,9 +171,9 @@ func (w *writer) step(r *record) {
 	case commitsAlone:
 		w.raiseCommit(n, s.last)
 	case proposes:
-		n.batch = batch{next: s.index, left: s.count, term: w.tenure(n)}
+		n.batch = entryBatch{next: s.index, left: s.count, term: w.leaderTerm(n)}
 	case proposesBarrier:
-		n.batch = batch{next: s.index, left: 1, term: w.tenure(n), label: catalog.TypeBarrier}
+		n.batch = entryBatch{next: s.index, left: 1, term: w.leaderTerm(n), label: catalog.TypeBarrier}
 	case sendsAppend:
 		w.send(n, s, r.twins)
 	case getsAppend:
@@ -196,17 +196,17 @@ func (w *writer) step(r *record) {
 	}
 }
 
-func (w *writer) changeRole(n *node, s *step) {
+func (w *eventWriter) changeRole(n *node, s *raftStep) {
 	switch s.to {
 	case unavailable:
 		w.endLife(n, "")
 	case leader:
-		w.tenure(n)
+		w.leaderTerm(n)
 	case candidate:
 		w.become(n, catalog.NodeCandidate, "")
 	case follower:
 		w.become(n, catalog.NodeFollower, "")
-		n.batch, n.before = batch{}, entryLog{}
+		n.batch, n.before = entryBatch{}, entryLog{}
 		if start := n.life.start; s.from == unavailable && start != nil && start.count > 0 {
 			w.raiseCommit(n, 1) // dqlite takes the first entry for committed, and does not move its machine
 		}
@@ -214,20 +214,20 @@ func (w *writer) changeRole(n *node, s *step) {
 }
 
 // become sets the role of a node, and the leader that it knows.
-func (w *writer) become(n *node, to sm.State, leader string) {
+func (w *eventWriter) become(n *node, to sm.State, leader string) {
 	if to != catalog.NodeLeader {
 		n.tenure, n.change = nil, nil
 	}
-	w.enter(&n.tracked, to)
+	w.enter(&n.recordedMachine, to)
 	if n.leader != leader {
 		n.leader = leader
-		w.text(&n.tracked, catalog.AttrLeader, leader)
+		w.text(&n.recordedMachine, catalog.AttrLeader, leader)
 	}
 }
 
-// tenure returns the term of a node that does what only a leader does. If its election is missing, it may be in a later term than
+// leaderTerm returns the term of a node that does what only a leader does. If its election is missing, it may be in a later term than
 // it shows. Then it keeps its role until confirm, or else the earlier term would get two leaders.
-func (w *writer) tenure(n *node) *uint64 {
+func (w *eventWriter) leaderTerm(n *node) *uint64 {
 	if n.tenure == nil {
 		n.tenure = new(uint64)
 		if n.term == 0 {
@@ -237,8 +237,8 @@ func (w *writer) tenure(n *node) *uint64 {
 	return n.tenure
 }
 
-// confirm sets the term of a tenure.
-func (w *writer) confirm(n *node, tenure *uint64, term uint64) {
+// confirmLeaderTerm sets the term of a tenure.
+func (w *eventWriter) confirmLeaderTerm(n *node, tenure *uint64, term uint64) {
 	*tenure = term
 	if n.tenure == tenure && !n.ended && term >= n.term {
 		w.raiseTerm(n, term)
@@ -247,7 +247,7 @@ func (w *writer) confirm(n *node, tenure *uint64, term uint64) {
 	}
 }
 
-func (w *writer) raiseTerm(n *node, term uint64) {
+func (w *eventWriter) raiseTerm(n *node, term uint64) {
 	if term <= n.term {
 		return
 	}
@@ -256,29 +256,29 @@ func (w *writer) raiseTerm(n *node, term uint64) {
 		w.become(n, catalog.NodeFollower, "")
 	}
 	n.term, n.tenure = term, nil
-	w.number(&n.tracked, catalog.AttrTerm, term)
+	w.number(&n.recordedMachine, catalog.AttrTerm, term)
 }
 
-func (w *writer) raiseCommit(n *node, index uint64) {
+func (w *eventWriter) raiseCommit(n *node, index uint64) {
 	if index > n.commit && !n.ended {
 		n.commit = index
-		w.number(&n.tracked, catalog.AttrCommit, index)
+		w.number(&n.recordedMachine, catalog.AttrCommit, index)
 		w.commitConfig(n)
 	}
 }
 
-func (w *writer) snapshot(n *node, s *step) {
+func (w *eventWriter) snapshot(n *node, s *raftStep) {
 	at := catalog.Position{Term: s.logTerm, Index: s.index}
 	switch s.verb {
 	case getsSnapshot:
-		n.offered, n.belief = at, belief{}
+		n.offered, n.gaplessState = at, gaplessState{}
 		return
 	case installsSnapshot:
 		if n.offered.Index == at.Index {
 			at = n.offered
 		}
-		n.log, n.belief = entryLog{}, belief{last: at.Index, hasLast: true}
+		n.log, n.gaplessState = entryLog{}, gaplessState{last: at.Index, hasLast: true}
 	}
-	w.text(&n.tracked, catalog.AttrSnapshot, at.String())
+	w.text(&n.recordedMachine, catalog.AttrSnapshot, at.String())
 	w.raiseCommit(n, at.Index)
 }

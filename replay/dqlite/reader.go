@@ -48,11 +48,11 @@ type Counts struct {
 	Clusters        int `json:"clusters"`
 }
 
-func (c *Counts) add(l *line) {
+func (c *Counts) add(l *traceLine) {
 	if l.dumped {
 		c.CrashLines++
 	}
-	switch l.form {
+	switch l.lineForm {
 	case raft:
 		c.RaftLines++
 		c.OtherLines++
@@ -81,9 +81,9 @@ const outlivedMin = int64(100 * time.Millisecond)
 // Reader reads traces. Its memory does not grow with their length.
 type Reader struct {
 	traces []*trace
-	memory memory
-	window window
-	writer writer
+	memory lineResolver
+	window reorderWindow
+	writer eventWriter
 	counts Counts
 	taken  int   // events that Next returned last
 	err    error // of a trace, or ErrNoMachines
@@ -92,7 +92,7 @@ type Reader struct {
 // NewReader returns a reader of traces. It merges them by time. It reads each one ahead, on another goroutine.
 func NewReader(traces ...io.Reader) *Reader {
 	r := &Reader{memory: newMemory()}
-	r.writer = writer{counts: &r.counts, kinds: kinds{byName: make(map[string]*kind)}, names: make(map[string]int)}
+	r.writer = eventWriter{counts: &r.counts, kinds: traceKinds{byName: make(map[string]*traceKind)}, names: make(map[string]int)}
 	for _, in := range traces {
 		r.traces = append(r.traces, newTrace(in))
 	}
@@ -124,7 +124,7 @@ func (r *Reader) Next() ([]sm.Event, error) {
 		}
 	}
 	r.taken = min(len(w.events), eventsMax)
-	w.settle(r.taken)
+	w.assignSubjects(r.taken)
 	switch {
 	case w.last == 0 && len(r.window.records) == 0:
 		r.err = ErrNoMachines
@@ -145,7 +145,7 @@ func (r *Reader) read() (more bool, err error) {
 		if err := t.advance(&r.counts); err != nil {
 			return false, err
 		}
-		if t.line.form != other && (first < 0 || t.line.at < r.traces[first].line.at) {
+		if t.line.lineForm != other && (first < 0 || t.line.at < r.traces[first].line.at) {
 			first = i
 		}
 	}
@@ -153,12 +153,12 @@ func (r *Reader) read() (more bool, err error) {
 		return false, nil
 	}
 	t := r.traces[first]
-	if rec := r.memory.record(first, &t.line); rec != nil {
+	if rec := r.memory.resolve(first, &t.line); rec != nil {
 		r.window.add(rec)
 	} else {
 		r.counts.SkippedLines++
 	}
-	t.line.form = other
+	t.line.lineForm = other
 	return true, nil
 }
 

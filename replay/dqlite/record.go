@@ -9,82 +9,82 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// process is one process of a trace. Each numbers its machines from 1.
-type process struct {
-	pace
+// traceProcess is one process of a trace. Each numbers its machines from 1.
+type traceProcess struct {
+	processTime
 	id     uint64
-	number int       // among all processes, from 1
-	top    uint64    // highest number of a machine
-	latest *machine  // that has it
-	births []*record // the first lines of its machines that are still in the window, by the number of the machine
+	number int             // among all processes, from 1
+	top    uint64          // highest number of a machine
+	latest *traceMachine   // that has it
+	births []*resolvedLine // the first lines of its machines that are still in the window, by the number of the machine
 
 	// Only for the writer.
 	base     int64  // added to the numbers of its machines
 	numbered bool   // base is set
 	reached  uint64 // highest number of a machine that is born
 	torn     bool   // the machine after that one is missing, and so may be any line until the next birth
-	cluster  *cluster
+	cluster  *tracedCluster
 }
 
-// thread is a thread of a process.
-type thread struct {
+// traceThread is a thread of a process.
+type traceThread struct {
 	id      uint64
-	process *process
-	exec    *machine // that is about to ask raft for something
-	apply   *record  // the birth of an apply-request that has no exec yet
-	node    string   // empty until it creates a machine
+	process *traceProcess
+	exec    *traceMachine // that is about to ask raft for something
+	apply   *resolvedLine // the birth of an apply-request that has no exec yet
+	node    string        // empty until it creates a machine
 }
 
-// machine is a machine of a trace.
-type machine struct {
-	process  *process
-	thread   *thread // that created it
-	number   uint64  // in its process
+// traceMachine is a machine of a trace.
+type traceMachine struct {
+	process  *traceProcess
+	thread   *traceThread // that created it
+	number   uint64       // in its process
 	name     string
-	life     *life    // nil if unknown
-	late     bool     // the line of its birth is missing
-	followed bool     // the trace has the birth of the next number
-	exec     *machine // of an apply-request
+	life     *nodeLife     // nil if unknown
+	late     bool          // the line of its birth is missing
+	followed bool          // the trace has the birth of the next number
+	exec     *traceMachine // of an apply-request
 
 	// Only for the writer.
-	tracked
-	kind    *kind
-	node    *node    // nil if unknown
-	epoch   epoch    // of its last move
-	entry   *entry   // of an entry whose index is known
-	request *request // of an append-follower and of its disk write, until they end
+	recordedMachine
+	kind    *traceKind
+	node    *node            // nil if unknown
+	epoch   gapEpoch         // of its last move
+	entry   *entry           // of an entry whose index is known
+	request *receivedRequest // of an append-follower and of its disk write, until they end
 }
 
-func (m *machine) is(k *sm.Kind) bool { return m.name == k.Name() }
+func (m *traceMachine) is(k *sm.Kind) bool { return m.name == k.Name() }
 
-func (m *machine) writes() bool {
+func (m *traceMachine) writes() bool {
 	return m.is(catalog.DqliteAppend) || m.is(catalog.DqliteFixtureAppend)
 }
 
-// record is a line with what the lines around it say about its machine and its node.
-type record struct {
-	form
+// resolvedLine is a line with what the lines around it say about its machine and its node.
+type resolvedLine struct {
+	lineForm
 	born     bool // it is the machine's first line
 	afterGap bool
 	at       int64 // nanoseconds since 1970
-	loop     *loop
-	life     *life // nil if unknown
+	loop     *eventLoop
+	life     *nodeLife // nil if unknown
 
 	// Of a line about a machine.
-	m     *machine
-	cause *machine // of a link, or the exec that caused a new apply-request
+	m     *traceMachine
+	cause *traceMachine // of a link, or the exec that caused a new apply-request
 	word  string
 	value string
 
 	// Of a line of raft.
-	step  *step
-	twins *twins  // if it sends a request
-	send  *record // if it gets a request: the only send in flight that looks like it
+	step  *raftStep
+	twins *equalRequests // if it sends a request
+	send  *resolvedLine  // if it gets a request: the only send in flight that looks like it
 }
 
 // newEntries returns how many new entries an append-follower has, if the record says so.
-func (r *record) newEntries() (n uint64, ok bool) {
-	if r.form != attr || r.word != catalog.AttrDqliteNewEntries {
+func (r *resolvedLine) newEntries() (n uint64, ok bool) {
+	if r.lineForm != attr || r.word != catalog.AttrDqliteNewEntries {
 		return 0, false
 	}
 	n, err := strconv.ParseUint(r.value, 10, 64)
@@ -119,40 +119,40 @@ type (
 	}
 )
 
-// memory finds processes, threads and machines by what a trace calls them. The lines of a trace must come in the order of the
+// lineResolver finds processes, threads and machines by what a trace calls them. The lines of a trace must come in the order of the
 // file: dqlite prints each before it continues, so a cause is always before its effects there.
-type memory struct {
-	processes recent[processKey, process]
-	threads   recent[threadKey, thread]
-	machines  recent[machineKey, machine]
-	loops     recent[loopKey, loop]
-	twins     recent[twinsKey, twins]
-	beats     map[uint64]*twins // by receiver: its newest request, if that is a heartbeat
-	texts     map[string]string // names, so that each is in memory only once
-	started   int               // number of processes
-	lasts     map[int]*record   // the newest one of each trace
-	afterGap  bool              // lines are missing before the next record
+type lineResolver struct {
+	processes recentMap[processKey, traceProcess]
+	threads   recentMap[threadKey, traceThread]
+	machines  recentMap[machineKey, traceMachine]
+	loops     recentMap[loopKey, eventLoop]
+	twins     recentMap[equalRequestsKey, equalRequests]
+	beats     map[uint64]*equalRequests // by receiver: its newest request, if that is a heartbeat
+	texts     map[string]string         // names, so that each is in memory only once
+	started   int                       // number of processes
+	lasts     map[int]*resolvedLine     // the newest one of each trace
+	afterGap  bool                      // lines are missing before the next record
 }
 
-func newMemory() memory {
-	return memory{
-		processes: newRecent[processKey, process](processesMax),
-		threads:   newRecent[threadKey, thread](threadsMax),
-		machines:  newRecent[machineKey, machine](machinesMax),
-		lasts:     make(map[int]*record),
-		loops:     newRecent[loopKey, loop](threadsMax),
-		twins:     newRecent[twinsKey, twins](twinsMax),
-		beats:     make(map[uint64]*twins),
+func newMemory() lineResolver {
+	return lineResolver{
+		processes: newRecent[processKey, traceProcess](processesMax),
+		threads:   newRecent[threadKey, traceThread](threadsMax),
+		machines:  newRecent[machineKey, traceMachine](machinesMax),
+		lasts:     make(map[int]*resolvedLine),
+		loops:     newRecent[loopKey, eventLoop](threadsMax),
+		twins:     newRecent[equalRequestsKey, equalRequests](twinsMax),
+		beats:     make(map[uint64]*equalRequests),
 		texts:     make(map[string]string),
 	}
 }
 
-// record returns the record of a line from a trace, or nil if it is about a machine that the trace does not have.
-func (y *memory) record(trace int, l *line) (r *record) {
-	o := y.loops.getOr(loopKey{trace, l.thread}, loop{trace: trace, thread: l.thread})
-	switch l.form {
+// resolve returns the record of a line from a trace, or nil if it is about a machine that the trace does not have.
+func (y *lineResolver) resolve(trace int, l *traceLine) (r *resolvedLine) {
+	o := y.loops.getOr(loopKey{trace, l.thread}, eventLoop{trace: trace, thread: l.thread})
+	switch l.lineForm {
 	case raft:
-		r = &record{form: raft, at: l.at, step: new(l.step)}
+		r = &resolvedLine{lineForm: raft, at: l.at, step: new(l.step)}
 		y.countTwins(r)
 	case state:
 		if r = y.state(o, l); r.born && r.m.is(catalog.DqliteAppendFollower) && !o.hasSeen(getsAppend) {
@@ -173,24 +173,24 @@ func (y *memory) record(trace int, l *line) (r *record) {
 }
 
 // detail returns the record of a link or an attribute.
-func (y *memory) detail(trace int, l *line) *record {
-	r := &record{form: l.form, at: l.at, m: y.machine(trace, l.key)}
-	if l.form == relate {
+func (y *lineResolver) detail(trace int, l *traceLine) *resolvedLine {
+	r := &resolvedLine{lineForm: l.lineForm, at: l.at, m: y.machine(trace, l.machineNumber)}
+	if l.lineForm == relate {
 		r.cause = y.machine(trace, l.cause)
 	} else {
 		r.word, r.value = y.text(l.word), human.Clean(string(l.value))
 	}
-	if r.m == nil || r.m == r.cause || l.form == relate && r.cause == nil {
+	if r.m == nil || r.m == r.cause || l.lineForm == relate && r.cause == nil {
 		return nil
 	}
 	return r
 }
 
-func (y *memory) state(o *loop, l *line) *record {
-	r := &record{form: state, at: l.at, word: y.text(l.word)}
+func (y *lineResolver) state(o *eventLoop, l *traceLine) *resolvedLine {
+	r := &resolvedLine{lineForm: state, at: l.at, word: y.text(l.word)}
 	name := y.text(l.name)
-	r.m = y.machine(o.trace, l.key)
-	if restarted := o.hasRestarted(r.m, l.key, name, r.word); r.m == nil || restarted {
+	r.m = y.machine(o.trace, l.machineNumber)
+	if restarted := o.hasRestarted(r.m, l.machineNumber, name, r.word); r.m == nil || restarted {
 		r.born = true
 		r.m = y.newMachine(o.trace, l, name, restarted)
 		y.order(r.m, r.word)
@@ -201,7 +201,7 @@ func (y *memory) state(o *loop, l *line) *record {
 
 // findExec finds the exec that causes an apply-request. In 2024, it is polled right before, and may make another request when
 // that one is complete. In 2026, several run at a time, and the right one begins to wait right after.
-func (t *thread) findExec(r *record) {
+func (t *traceThread) findExec(r *resolvedLine) {
 	switch m := r.m; {
 	case m.is(catalog.DqliteExec):
 		if r.word == catalog.DqliteWaitingApply && t.apply != nil {
@@ -223,7 +223,7 @@ func (t *thread) findExec(r *record) {
 }
 
 // order notes whether a new machine begins with its birth, and whether its neighbors do.
-func (y *memory) order(m *machine, state string) {
+func (y *lineResolver) order(m *traceMachine, state string) {
 	p := m.process
 	_, m.late = stageOf(m.name, state)
 	before := p.latest
@@ -242,21 +242,21 @@ func (y *memory) order(m *machine, state string) {
 	}
 }
 
-func (y *memory) newMachine(trace int, l *line, name string, restarted bool) *machine {
+func (y *lineResolver) newMachine(trace int, l *traceLine, name string, restarted bool) *traceMachine {
 	k := processKey{trace, l.process}
 	p := y.processes.get(k)
 	if p == nil || restarted {
 		y.started++
-		p = &process{id: l.process, number: y.started}
+		p = &traceProcess{id: l.process, number: y.started}
 		y.processes.set(k, p)
 	}
-	m := &machine{process: p, number: l.number, name: name}
-	m.thread = y.threads.getOr(threadKey{p.number, l.thread}, thread{id: l.thread, process: p})
+	m := &traceMachine{process: p, number: l.number, name: name}
+	m.thread = y.threads.getOr(threadKey{p.number, l.thread}, traceThread{id: l.thread, process: p})
 	y.machines.set(machineKey{p.number, l.number}, m)
 	return m
 }
 
-func (y *memory) machine(trace int, k key) *machine {
+func (y *lineResolver) machine(trace int, k machineNumber) *traceMachine {
 	p := y.processes.get(processKey{trace, k.process})
 	if p == nil {
 		return nil
@@ -265,7 +265,7 @@ func (y *memory) machine(trace int, k key) *machine {
 }
 
 // text returns a name as a string that is safe to show.
-func (y *memory) text(b []byte) string {
+func (y *lineResolver) text(b []byte) string {
 	if s, ok := y.texts[string(b)]; ok {
 		return s
 	}

@@ -5,14 +5,14 @@ import (
 	"strconv"
 )
 
-// scanner takes a text apart from its beginning. After something unexpected, bad is true and the results mean nothing.
-type scanner struct {
+// textScanner takes a text apart from its beginning. After something unexpected, bad is true and the results mean nothing.
+type textScanner struct {
 	rest []byte
 	bad  bool
 }
 
 // take takes the next n bytes. It returns nil if there are fewer.
-func (s *scanner) take(n int) []byte {
+func (s *textScanner) take(n int) []byte {
 	if len(s.rest) < n {
 		s.bad, s.rest = true, nil
 		return nil
@@ -23,14 +23,14 @@ func (s *scanner) take(n int) []byte {
 }
 
 // text takes exactly this text.
-func (s *scanner) text(want string) {
+func (s *textScanner) text(want string) {
 	if string(s.take(len(want))) != want {
 		s.bad = true
 	}
 }
 
 // word takes everything up to the next space. It must not be empty.
-func (s *scanner) word() []byte {
+func (s *textScanner) word() []byte {
 	n := bytes.IndexByte(s.rest, ' ')
 	if n < 0 {
 		n = len(s.rest)
@@ -42,7 +42,7 @@ func (s *scanner) word() []byte {
 }
 
 // spaces takes one space or more.
-func (s *scanner) spaces() {
+func (s *textScanner) spaces() {
 	s.text(" ")
 	for len(s.rest) > 0 && s.rest[0] == ' ' {
 		s.rest = s.rest[1:]
@@ -50,7 +50,7 @@ func (s *scanner) spaces() {
 }
 
 // number takes a number of up to 18 digits.
-func (s *scanner) number() uint64 {
+func (s *textScanner) number() uint64 {
 	n := s.countDigits()
 	if n == 0 || n > len("999999999999999999") {
 		s.bad = true
@@ -61,7 +61,7 @@ func (s *scanner) number() uint64 {
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
-func (s *scanner) countDigits() (n int) {
+func (s *textScanner) countDigits() (n int) {
 	for n < len(s.rest) && isDigit(s.rest[n]) {
 		n++
 	}
@@ -69,7 +69,7 @@ func (s *scanner) countDigits() (n int) {
 }
 
 // signed takes a number that may be negative.
-func (s *scanner) signed() int64 {
+func (s *textScanner) signed() int64 {
 	var negative bool
 	if s.rest, negative = bytes.CutPrefix(s.rest, []byte("-")); negative {
 		return -int64(s.number())
@@ -78,14 +78,14 @@ func (s *scanner) signed() int64 {
 }
 
 // serverID takes the ID of a server, which can use all 64 bits.
-func (s *scanner) serverID() uint64 {
+func (s *textScanner) serverID() uint64 {
 	id, err := strconv.ParseUint(string(s.take(s.countDigits())), 10, 64)
 	s.bad = s.bad || err != nil
 	return id
 }
 
 // role takes the number or the name of a role.
-func (s *scanner) role() role {
+func (s *textScanner) role() serverRole {
 	switch string(s.word()) {
 	case "0", "UNAVAILABLE":
 	case "1", "FOLLOWER":
@@ -101,16 +101,16 @@ func (s *scanner) role() role {
 }
 
 // place takes "FILE:LINE".
-func (s *scanner) place() {
+func (s *textScanner) place() {
 	word := s.word()
 	colon := bytes.LastIndexByte(word, ':')
-	at := scanner{rest: word[colon+1:]}
+	at := textScanner{rest: word[colon+1:]}
 	at.signed()
 	s.bad = s.bad || colon <= 0 || at.bad || len(at.rest) > 0
 }
 
 // digits takes a number of n digits, at most 18.
-func (s *scanner) digits(n int) (sum int64) {
+func (s *textScanner) digits(n int) (sum int64) {
 	for _, c := range s.take(n) {
 		if !isDigit(c) {
 			s.bad = true
@@ -121,7 +121,7 @@ func (s *scanner) digits(n int) (sum int64) {
 }
 
 // key takes " pid: N sm_id: N ".
-func (s *scanner) key() (k key) {
+func (s *textScanner) key() (k machineNumber) {
 	s.text(" pid: ")
 	k.process = s.number()
 	s.text(" sm_id: ")
@@ -131,4 +131,4 @@ func (s *scanner) key() (k key) {
 }
 
 // ends reports whether " |" is left, and everything before it was as expected.
-func (s *scanner) ends() bool { return !s.bad && string(s.rest) == " |" }
+func (s *textScanner) ends() bool { return !s.bad && string(s.rest) == " |" }

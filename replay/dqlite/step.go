@@ -1,8 +1,8 @@
 package dqlite
 
-// step is what a line of dqlite's raft says. The wording of its verb shows which fields it has.
-type step struct {
-	verb       verb
+// raftStep is what a line of dqlite's raft says. The wording of its verb shows which fields it has.
+type raftStep struct {
+	verb       stepVerb
 	self, peer uint64 // IDs of servers
 	term       uint64
 	index      uint64 // in an AppendEntries, of the entry before its own
@@ -14,25 +14,25 @@ type step struct {
 	standing   uint64 // in a configuration: 0 is a standby, 1 a voter, 2 a spare
 	status     int64  // 0 is success
 
-	from, to         role
+	from, to         serverRole
 	preVote, granted bool
 }
 
-// role is the role of a server, with dqlite's number.
-type role uint8
+// serverRole is the role of a server, with dqlite's number.
+type serverRole uint8
 
 const (
-	unavailable role = iota
+	unavailable serverRole = iota
 	follower
 	candidate
 	leader
 )
 
-// verb is what a server does in a step.
-type verb uint8
+// stepVerb is what a server does in a step.
+type stepVerb uint8
 
 const (
-	starts verb = iota + 1
+	starts stepVerb = iota + 1
 	loadsSnapshot
 	changesRole
 	leads

@@ -4,9 +4,9 @@ import "io"
 
 // trace is one trace.
 type trace struct {
-	in    *lines
-	clock clock
-	line  line // the next usable one, or of form other
+	in    *lineReader
+	clock clockOffset
+	line  traceLine // the next usable one, or of form other
 	ended bool
 	used  bool // it had a line about a machine
 	talks bool // it had an AppendEntries
@@ -28,7 +28,7 @@ func (t *trace) advance(c *Counts) error {
 	l := &t.line
 	for gap := false; !l.usable() && !t.ended; {
 		if err := t.in.next(l); err != nil {
-			*l = line{}
+			*l = traceLine{}
 			if t.ended = err == io.EOF; t.ended {
 				return nil
 			}
@@ -36,7 +36,7 @@ func (t *trace) advance(c *Counts) error {
 		}
 		c.add(l)
 		t.lines++
-		if l.form == bad {
+		if l.lineForm == bad {
 			if t.damaged++; t.damaged == 1 {
 				t.firstBad = t.lines
 			}
@@ -47,8 +47,8 @@ func (t *trace) advance(c *Counts) error {
 			}
 		}
 		t.partial = t.partial || l.afterGap
-		t.used = t.used || l.usable() && l.form != raft
-		gap = gap || l.afterGap || l.form == bad
+		t.used = t.used || l.usable() && l.lineForm != raft
+		gap = gap || l.afterGap || l.lineForm == bad
 		if l.usable() {
 			l.afterGap, l.at = gap, t.clock.correct(l.at)
 			t.talks = t.talks || l.step.verb == sendsAppend || l.step.verb == getsAppend

@@ -49,7 +49,7 @@ func (r *Reader) IsDamaged() bool {
 }
 
 // difference describes the bound that proves the largest difference.
-func (c *clock) difference() string {
+func (c *clockOffset) difference() string {
 	b := c.bounds[0]
 	for _, next := range c.bounds {
 		if max(next.lo, -next.hi) > max(b.lo, -b.hi) {

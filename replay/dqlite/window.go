@@ -14,15 +14,15 @@ const (
 	backMax = int64(100 * time.Millisecond)
 )
 
-// pace is the time of a process.
-type pace struct {
+// processTime is the time of a process.
+type processTime struct {
 	newest int64 // time of its latest line
-	shift  int64 // added to its times, see window.add
+	shift  int64 // added to its times, see reorderWindow.add
 }
 
-// window puts records in order of their times. Those of the same time stay in the order in which they came.
-type window struct {
-	records []*record
+// reorderWindow puts records in order of their times. Those of the same time stay in the order in which they came.
+type reorderWindow struct {
+	records []*resolvedLine
 	newest  int64 // the latest time so far
 	passed  int64 // time of the last record that left
 	late    int   // records whose time was moved
@@ -31,10 +31,10 @@ type window struct {
 // add adds a record. It moves the time of a record that comes too late, so that time never runs backwards. If a whole process is
 // earlier than what has left the window, it keeps its pace: it then begins now. This happens if traces were joined in the
 // wrong order.
-func (w *window) add(r *record) {
-	p := &r.loop.pace
+func (w *reorderWindow) add(r *resolvedLine) {
+	p := &r.loop.processTime
 	if r.loop.process != nil {
-		p = &r.loop.process.pace
+		p = &r.loop.process.processTime
 	}
 	if p.newest == 0 && r.at < w.passed {
 		p.shift = w.newest - r.at
@@ -51,15 +51,15 @@ func (w *window) add(r *record) {
 	}
 	r.at, r.loop.at = at, at
 	p.newest, w.newest = max(p.newest, at), max(w.newest, at)
-	w.records = insert(w.records, r, func(x *record) bool { return x.at <= at })
+	w.records = insert(w.records, r, func(x *resolvedLine) bool { return x.at <= at })
 	if r.born && !r.m.late {
 		p := r.m.process
-		p.births = insert(p.births, r, func(x *record) bool { return x.m.number <= r.m.number })
+		p.births = insert(p.births, r, func(x *resolvedLine) bool { return x.m.number <= r.m.number })
 	}
 }
 
 // insert inserts r after those that must come first. Nearly always, that is the end.
-func insert(list []*record, r *record, isBefore func(*record) bool) []*record {
+func insert(list []*resolvedLine, r *resolvedLine, isBefore func(*resolvedLine) bool) []*resolvedLine {
 	at := len(list)
 	if at > 0 && !isBefore(list[at-1]) {
 		at = sort.Search(at, func(i int) bool { return !isBefore(list[i]) })
@@ -68,7 +68,7 @@ func insert(list []*record, r *record, isBefore func(*record) bool) []*record {
 }
 
 // next removes and returns the first record, or nil if there is none.
-func (w *window) next() *record {
+func (w *reorderWindow) next() *resolvedLine {
 	if len(w.records) == 0 {
 		return nil
 	}

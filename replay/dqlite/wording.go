@@ -7,7 +7,7 @@ import (
 
 // wordings are the messages of dqlite's raft, by the function that prints them. They cover the releases 1.16.7 to 1.18.6.
 // Since 1.18.4, most colons are followed by a space, and roles are words instead of numbers. The fields accept both.
-var wordings = map[string][]wording{
+var wordings = map[string][]stepWording{
 	"raft_start": {
 		says(starts, "current_term:{term} voted_for:{peer} start_index:{index} n_entries:{count}"),
 		says(loadsSnapshot, "restore snapshot with last index {index} and last term {logTerm}"),
@@ -71,7 +71,7 @@ var wordings = map[string][]wording{
 const received = "self:{self} from:{peer}@{word} "
 
 // field takes what is in braces in a wording.
-func (s *scanner) field(name string, to *step) {
+func (s *textScanner) field(name string, to *raftStep) {
 	switch name {
 	case "self":
 		to.self = s.serverID()
@@ -110,15 +110,15 @@ func (s *scanner) field(name string, to *step) {
 	}
 }
 
-// wording is one message: texts with a field between each two.
-type wording struct {
-	verb   verb
+// stepWording is one message: texts with a field between each two.
+type stepWording struct {
+	verb   stepVerb
 	texts  []string
 	fields []string
 }
 
-func says(v verb, pattern string) wording {
-	w := wording{verb: v, texts: strings.Split(pattern, "{")}
+func says(v stepVerb, pattern string) stepWording {
+	w := stepWording{verb: v, texts: strings.Split(pattern, "{")}
 	for i, part := range w.texts[1:] {
 		name, text, _ := strings.Cut(part, "}")
 		w.fields, w.texts[i+1] = append(w.fields, name), text
@@ -127,7 +127,7 @@ func says(v verb, pattern string) wording {
 }
 
 // begins reports whether a message begins like w, even if it is cut off before the first field.
-func (w *wording) begins(message []byte) bool {
+func (w *stepWording) begins(message []byte) bool {
 	first := w.texts[0]
 	if first == "" {
 		return len(message) > 0 && isDigit(message[0])
@@ -137,12 +137,12 @@ func (w *wording) begins(message []byte) bool {
 }
 
 // parse parses a message that is not about a machine. It is bad if it only begins like one of the wordings.
-func (to *step) parse(function, message []byte) form {
+func (to *raftStep) parse(function, message []byte) lineForm {
 	for _, w := range wordings[string(function)] {
 		if !w.begins(message) {
 			continue
 		}
-		s := scanner{rest: message}
+		s := textScanner{rest: message}
 		s.text(w.texts[0])
 		for i, name := range w.fields {
 			s.rest = bytes.TrimPrefix(s.rest, []byte(" "))

@@ -23,9 +23,9 @@ func dumpedLine(at time.Duration, text string) string {
 }
 
 // usableLines reads a trace that is shorter than lineMax.
-func usableLines(t *testing.T, text string) (lines []line, c Counts) {
+func usableLines(t *testing.T, text string) (lines []traceLine, c Counts) {
 	t.Helper()
-	for in := newTrace(strings.NewReader(text)); ; in.line = (line{}) {
+	for in := newTrace(strings.NewReader(text)); ; in.line = (traceLine{}) {
 		if err := in.advance(&c); err != nil {
 			t.Fatal(err)
 		}
@@ -36,7 +36,7 @@ func usableLines(t *testing.T, text string) (lines []line, c Counts) {
 	}
 }
 
-var steps = map[string]step{
+var steps = map[string]raftStep{
 	"raft_start current_term:2 voted_for:3 start_index:4 n_entries:5":           {verb: starts, term: 2, peer: 3, index: 4, count: 5},
 	"convertSetState old_state:1 new_state:2":                                   {verb: changesRole, from: follower, to: candidate},
 	"convertSetState old_state: LEADER new_state: UNAVAILABLE":                  {verb: changesRole, from: leader, to: unavailable},

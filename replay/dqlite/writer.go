@@ -13,9 +13,9 @@ import (
 // OtherThreads is the node of the machines for which there are too many nodes.
 const OtherThreads = "others"
 
-// writer turns records into events. The records must come in order of their times.
-type writer struct {
-	kinds  kinds
+// eventWriter turns records into events. The records must come in order of their times.
+type eventWriter struct {
+	kinds  traceKinds
 	counts *Counts
 	events []sm.Event // not yet taken by the reader
 	seq    uint64
@@ -24,13 +24,13 @@ type writer struct {
 	last   sm.ID
 	names  map[string]int // of nodes, and how many would have the same
 
-	epoch     epoch
+	epoch     gapEpoch
 	lives     int
-	cluster   *cluster // the newest one that is not a fixture's
-	unsettled []*entry // whose births are in events
+	cluster   *tracedCluster // the newest one that is not a fixture's
+	unsettled []*entry       // whose births are in events
 }
 
-func (w *writer) add(r *record) {
+func (w *eventWriter) add(r *resolvedLine) {
 	w.now = r.at
 	if p := r.loop.process; p != nil && p.torn {
 		w.epoch++
@@ -57,7 +57,7 @@ func (w *writer) add(r *record) {
 }
 
 // change writes a record about a machine that is not its first one.
-func (w *writer) change(r *record) {
+func (w *eventWriter) change(r *resolvedLine) {
 	w.bear(r.m)
 	if r.cause != nil {
 		w.bear(r.cause)
@@ -65,9 +65,9 @@ func (w *writer) change(r *record) {
 	switch {
 	case r.m.id == 0 || r.cause != nil && r.cause.id == 0:
 		w.counts.SkippedLines++
-	case r.form == attr:
+	case r.lineForm == attr:
 		w.attribute(r)
-	case r.form == relate:
+	case r.lineForm == relate:
 		w.link(r)
 	default:
 		w.move(r)
@@ -76,7 +76,7 @@ func (w *writer) change(r *record) {
 
 // bear writes the birth of m, unless it was written before. To keep their numbers, the machines of a process must be born in that
 // order. If m has a higher number than others, these were created before it, and only printed later.
-func (w *writer) bear(m *machine) {
+func (w *eventWriter) bear(m *traceMachine) {
 	p := m.process
 	for i := 0; m.id == 0 && i < len(p.births) && p.births[i].m.number <= m.number; {
 		r := p.births[i]
@@ -93,7 +93,7 @@ func (w *writer) bear(m *machine) {
 	}
 }
 
-func (w *writer) birth(r *record) {
+func (w *eventWriter) birth(r *resolvedLine) {
 	m, p := r.m, r.m.process
 	k, s, ok := w.kinds.find(m.name, r.word)
 	if !ok {
@@ -106,20 +106,20 @@ func (w *writer) birth(r *record) {
 	if m.node = w.nodeOf(m.life); m.node != nil {
 		m.place = m.node.place
 	} else {
-		w.name(m.thread)
-		m.place = place{m.thread.node, 1}
+		w.nameThread(m.thread)
+		m.place = lifeKey{m.thread.node, 1}
 	}
 	w.counts.Machines++
 	m.id, m.kind, m.state, m.epoch = w.id(m), k, s, w.epoch
-	w.event(&m.tracked, sm.Event{Type: sm.Born, State: s, Kind: m.name})
+	w.event(&m.recordedMachine, sm.Event{Type: sm.Born, State: s, Kind: m.name})
 	if p.number > 1 {
-		w.number(&m.tracked, catalog.AttrProcess, p.id)
+		w.number(&m.recordedMachine, catalog.AttrProcess, p.id)
 	}
 	if p.number > 1 || uint64(m.id) != m.number {
-		w.number(&m.tracked, catalog.AttrNumber, m.number)
+		w.number(&m.recordedMachine, catalog.AttrNumber, m.number)
 	}
 	if m.place.node == OtherThreads {
-		w.number(&m.tracked, catalog.AttrThread, m.thread.id)
+		w.number(&m.recordedMachine, catalog.AttrThread, m.thread.id)
 	}
 	if !m.late {
 		w.violation(m, k.birth(s))
@@ -131,9 +131,9 @@ func (w *writer) birth(r *record) {
 }
 
 // explain writes what the lines before its birth say about a machine.
-func (w *writer) explain(m, exec *machine) {
+func (w *eventWriter) explain(m, exec *traceMachine) {
 	if exec != nil && exec.id != 0 && exec.epoch == w.epoch {
-		w.infer(&exec.tracked, &m.tracked, catalog.InferProposes)
+		w.infer(&exec.recordedMachine, &m.recordedMachine, catalog.InferProposes)
 	}
 	switch n := m.node; {
 	case n == nil:
@@ -145,12 +145,12 @@ func (w *writer) explain(m, exec *machine) {
 	case m.is(catalog.DqliteAppendFollower):
 		w.beginRequest(n, m)
 	case m.is(catalog.DqliteApply) && n.batch.left == 0 && n.tenure != nil && n.hasLast:
-		n.batch = batch{next: n.last + 1, left: 1, term: n.tenure}
+		n.batch = entryBatch{next: n.last + 1, left: 1, term: n.tenure}
 	}
 }
 
 // owner returns the node of a machine, or nil if it is unknown or the node now has another name.
-func (w *writer) owner(m *machine) *node {
+func (w *eventWriter) owner(m *traceMachine) *node {
 	if m.node == nil || w.nodeOf(m.life) != m.node {
 		return nil
 	}
@@ -159,7 +159,7 @@ func (w *writer) owner(m *machine) *node {
 
 // id returns the ID of a new machine. IDs go up, so only the machines of the first process keep their numbers, and only
 // until a machine is derived.
-func (w *writer) id(m *machine) sm.ID {
+func (w *eventWriter) id(m *traceMachine) sm.ID {
 	p := m.process
 	if p.number > 1 && !p.numbered {
 		p.numbered, p.base = true, int64(w.last)+1-int64(m.number)
@@ -170,9 +170,9 @@ func (w *writer) id(m *machine) sm.ID {
 	return w.last + 1
 }
 
-// name gives a thread the name of a node, for machines whose node is unknown: "t7530" for thread 7530. Each test of dqlite's
+// nameThread gives a thread the name of a node, for machines whose node is unknown: "t7530" for thread 7530. Each test of dqlite's
 // raft runs in the main thread of its own process, so it is "p5990". The cockpit would shorten names of more than 8 characters.
-func (w *writer) name(t *thread) {
+func (w *eventWriter) nameThread(t *traceThread) {
 	switch {
 	case t.node != "":
 		return
@@ -186,23 +186,23 @@ func (w *writer) name(t *thread) {
 	if t.id == t.process.id {
 		letter = "p"
 	}
-	t.node = w.unique(letter + strconv.FormatUint(t.id, 10))
+	t.node = w.uniqueName(letter + strconv.FormatUint(t.id, 10))
 }
 
-func (w *writer) link(r *record) {
+func (w *eventWriter) link(r *resolvedLine) {
 	w.counts.Links++
 	// A follower is linked to the entries that it is about to truncate. But one that was truncated before comes back.
 	removed := r.m.id < r.cause.id && r.m.kind.spec.States[r.m.state].Name != catalog.Truncated
-	w.event(&r.m.tracked, sm.Event{Type: sm.Linked, Other: r.cause.id, Key: catalog.DqliteRole(r.cause.name, r.m.name, removed)})
+	w.event(&r.m.recordedMachine, sm.Event{Type: sm.Linked, Other: r.cause.id, Key: catalog.DqliteRole(r.cause.name, r.m.name, removed)})
 	if e := r.cause.entry; e != nil && r.m.writes() {
-		w.cover(r.m, catalog.Range{First: e.index, Last: e.index})
+		w.extendSubject(r.m, catalog.Range{First: e.index, Last: e.index})
 	}
 	if n := w.owner(r.cause); n != nil && r.cause.request != nil {
 		w.relateRequest(n, r.cause.request, r.m)
 	}
 }
 
-func (w *writer) move(r *record) {
+func (w *eventWriter) move(r *resolvedLine) {
 	m := r.m
 	k, to, ok := w.kinds.find(m.name, r.word)
 	if !ok {
@@ -222,7 +222,7 @@ func (w *writer) move(r *record) {
 		e.Type = sm.Failed
 	}
 	m.state, m.epoch = to, w.epoch
-	w.event(&m.tracked, e)
+	w.event(&m.recordedMachine, e)
 	switch n, q := w.owner(m), m.request; {
 	case n == nil:
 	case m.is(catalog.DqliteEntry):
@@ -241,20 +241,20 @@ func (w *writer) move(r *record) {
 	}
 }
 
-func (w *writer) attribute(r *record) {
+func (w *eventWriter) attribute(r *resolvedLine) {
 	e := sm.Event{Type: sm.Attributed, Key: r.word, Text: r.value, IsText: true}
 	if n, err := strconv.ParseInt(r.value, 10, 64); err == nil {
 		e.Num, e.Text, e.IsText = n, "", false
 	}
-	w.event(&r.m.tracked, e)
+	w.event(&r.m.recordedMachine, e)
 	if fresh, ok := r.newEntries(); ok && r.m.request != nil && w.owner(r.m) != nil {
 		w.accept(r.m.node, r.m.request, fresh)
 	}
 }
 
-func (w *writer) violation(m *machine, why string) {
+func (w *eventWriter) violation(m *traceMachine, why string) {
 	if why != "" {
 		w.counts.Violations++
-		w.event(&m.tracked, sm.Event{Type: sm.Violation, Text: why})
+		w.event(&m.recordedMachine, sm.Event{Type: sm.Violation, Text: why})
 	}
 }

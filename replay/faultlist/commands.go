@@ -59,7 +59,7 @@ func (o *Origin) lastsOn(kind Kind, end grammar.Command, scope ...Target) {
 	o.Scope = scope
 }
 
-func (o *Origin) aimsAt(kind Kind, ops grammar.Ops, op sm.ID) {
+func (o *Origin) aimsAt(kind Kind, ops grammar.OpSelector, op sm.ID) {
 	o.lastsOn(kind, nil, Target{cmp.Or(ops.Node, ops.From), ops.To})
 	o.Ops = ops
 	o.Op = op

@@ -26,8 +26,8 @@ type Fault struct {
 	Origin
 
 	// The history's lock guards these.
-	ends []ending
-	hits hits
+	ends []faultEnd
+	hits faultHits
 }
 
 // Origin is a fault as it began.
@@ -39,8 +39,8 @@ type Origin struct {
 	Rule    int // the number of a Rule
 
 	Scope []Target
-	Ops   grammar.Ops // what a Rule selects there, or what a rule would have to select to hit Op
-	Op    sm.ID       // the operation of a Single
+	Ops   grammar.OpSelector // what a Rule selects there, or what a rule would have to select to hit Op
+	Op    sm.ID              // the operation of a Single
 
 	End grammar.Command // that would end it, or nil
 }
@@ -51,8 +51,8 @@ func (o *Origin) Node() string { return o.Scope[0].Node }
 // Target is a node, or the link from a node to a peer. Those of a rule can be cond.AllNodes.
 type Target struct{ Node, Peer string }
 
-// ending says that a command has ended a fault for one of its targets.
-type ending struct {
+// faultEnd says that a command has ended a fault for one of its targets.
+type faultEnd struct {
 	event  int
 	at     sm.Time
 	target Target

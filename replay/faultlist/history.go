@@ -15,18 +15,18 @@ import (
 type History struct {
 	mu    sync.RWMutex // readers can keep a slice after they unlock, because its elements never change
 	all   []*Fault
-	lanes [Once + 1]map[Target]*lane // by kind
-	rules map[string]*Fault          // by the name that their hits have in the events
+	lanes [Once + 1]map[Target]*targetFaults // by kind
+	rules map[string]*Fault                  // by the name that their hits have in the events
 }
 
-// lane has the faults of one kind on one target. A command only visits the lanes that it can end, so its cost does not grow with the run.
-type lane struct {
+// targetFaults has the faults of one kind on one target. A command only visits the lanes that it can end, so its cost does not grow with the run.
+type targetFaults struct {
 	begun []*Fault
-	steps []step
+	steps []standingFaults
 }
 
-// step has the faults of a lane that stand after a command.
-type step struct {
+// standingFaults has the faults of a lane that stand after a command.
+type standingFaults struct {
 	event    int
 	standing []*Fault
 }
@@ -51,8 +51,8 @@ type Command struct {
 
 	Options *grammar.Cluster
 	Nodes   []string
-	Op      sm.ID       // the operation that it names, if that is known
-	Ops     grammar.Ops // what a rule would have to select to hit Op
+	Op      sm.ID              // the operation that it names, if that is known
+	Ops     grammar.OpSelector // what a rule would have to select to hit Op
 }
 
 // Take adds a command. That can end faults, and begin one.
@@ -102,16 +102,16 @@ func (h *History) number(rule *Fault) {
 // enter adds a fault to the lane of a target.
 func (h *History) enter(f *Fault, target Target) {
 	if h.lanes[f.Kind] == nil {
-		h.lanes[f.Kind] = map[Target]*lane{}
+		h.lanes[f.Kind] = map[Target]*targetFaults{}
 	}
 	lanes := h.lanes[f.Kind]
 	if lanes[target] == nil && len(lanes) < lanesMax {
-		lanes[target] = new(lane)
+		lanes[target] = new(targetFaults)
 	}
 
 	if l := lanes[target]; l != nil {
 		l.begun = append(l.begun, f)
-		l.steps = append(l.steps, step{f.Event, append(l.standing(f.Event+1), f)}) // steps share their memory until a fault ends
+		l.steps = append(l.steps, standingFaults{f.Event, append(l.standing(f.Event+1), f)}) // steps share their memory until a fault ends
 	}
 }
 
@@ -124,13 +124,13 @@ func (h *History) end(by Command, kind Kind, state State, isMeant func(*Fault) b
 		var left []*Fault
 		for _, f := range before {
 			if isMeant == nil || isMeant(f) {
-				f.ends = append(f.ends, ending{by.Event, by.At, target, state})
+				f.ends = append(f.ends, faultEnd{by.Event, by.At, target, state})
 			} else {
 				left = append(left, f)
 			}
 		}
 		if len(left) < len(before) {
-			l.steps = append(l.steps, step{by.Event, left})
+			l.steps = append(l.steps, standingFaults{by.Event, left})
 		}
 	}
 }
@@ -146,7 +146,7 @@ func (h *History) targets(kind Kind, events int) (all []Target) {
 }
 
 // standing returns the faults that stand after a number of events. The lane may be nil.
-func (l *lane) standing(events int) []*Fault {
+func (l *targetFaults) standing(events int) []*Fault {
 	if l == nil {
 		return nil
 	}

@@ -7,8 +7,8 @@ import (
 	"raftscope/sm"
 )
 
-// hits is what a Rule or a Single has done to operations.
-type hits struct {
+// faultHits is what a Rule or a Single has done to operations.
+type faultHits struct {
 	earlier uint64   // how many there were before the keyframe
 	events  []uint32 // the positions of the others
 	spent   int      // the position of the one that has reached the rule's count, or 0
@@ -41,7 +41,7 @@ func (h *History) Hit(by string, op sm.ID, event int) {
 	}
 }
 
-func (l List) hitsOf(f *Fault) hits {
+func (l List) hitsOf(f *Fault) faultHits {
 	l.h.mu.RLock()
 	defer l.h.mu.RUnlock()
 

@@ -117,7 +117,7 @@ func (l List) Status(f *Fault) Status {
 	}
 
 	hasEnded := func(target Target) bool {
-		return slices.ContainsFunc(ends[:n], func(e ending) bool { return e.target == target })
+		return slices.ContainsFunc(ends[:n], func(e faultEnd) bool { return e.target == target })
 	}
 	return Status{PartlyEnded, slices.DeleteFunc(slices.Clone(f.Scope), hasEnded), Forever}
 }

@@ -22,53 +22,53 @@ import (
 // Any goroutine may use it. The zero value is empty.
 type Reports struct {
 	mu    sync.RWMutex
-	rules map[int]reported // by number
+	rules map[int]ruleReports // by number
 }
 
-// reported has the reports about one rule, the oldest first.
-type reported struct {
-	unseen []plateau // from exact reports
-	fired  []plateau // from the others, which only give a lower bound
+// ruleReports has the reports about one rule, the oldest first.
+type ruleReports struct {
+	unseen []steadyCount // from exact reports
+	fired  []steadyCount // from the others, which only give a lower bound
 }
 
-// plateau is a count that has not changed from one report to another.
-type plateau struct {
+// steadyCount is a count that has not changed from one report to another.
+type steadyCount struct {
 	count       uint64
-	first, last moment
+	first, last runMoment
 }
 
-// moment is a place in a run. Time can pass without an event.
-type moment struct {
+// runMoment is a place in a run. Time can pass without an event.
+type runMoment struct {
 	events int
 	at     sm.Time
 }
 
-func (m moment) isBefore(other moment) bool {
+func (m runMoment) isBefore(other runMoment) bool {
 	return cmp.Or(cmp.Compare(m.events, other.events), cmp.Compare(m.at, other.at)) < 0
 }
 
 // Add takes the rules of a cluster that is paused at a time, after the events of a list.
 func (r *Reports) Add(l List, at sm.Time, rules []grammar.RuleState) {
-	r.take(l, rules, func(of *reported, fired, seen uint64) {
-		of.unseen = extended(of.unseen, fired-min(fired, seen), moment{l.events, at})
+	r.take(l, rules, func(of *ruleReports, fired, seen uint64) {
+		of.unseen = extended(of.unseen, fired-min(fired, seen), runMoment{l.events, at})
 	})
 }
 
 // AddOutdated is Add for a report after which the cluster may have run on.
 func (r *Reports) AddOutdated(l List, at sm.Time, rules []grammar.RuleState) {
-	r.take(l, rules, func(of *reported, fired, seen uint64) {
+	r.take(l, rules, func(of *ruleReports, fired, seen uint64) {
 		if fired > seen {
-			of.fired = extended(of.fired, fired, moment{l.events, at})
+			of.fired = extended(of.fired, fired, runMoment{l.events, at})
 		}
 	})
 }
 
-func (r *Reports) take(l List, rules []grammar.RuleState, add func(of *reported, fired, seen uint64)) {
+func (r *Reports) take(l List, rules []grammar.RuleState, add func(of *ruleReports, fired, seen uint64)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
 	if r.rules == nil {
-		r.rules = map[int]reported{}
+		r.rules = map[int]ruleReports{}
 	}
 	for _, state := range rules {
 		if rule := l.Rule(state.N); rule != nil {
@@ -80,7 +80,7 @@ func (r *Reports) take(l List, rules []grammar.RuleState, add func(of *reported,
 }
 
 // extended returns some plateaus with one more report. It ignores a report that is older than the last one.
-func extended(all []plateau, count uint64, now moment) []plateau {
+func extended(all []steadyCount, count uint64, now runMoment) []steadyCount {
 	if n := len(all); n > 0 {
 		switch last := &all[n-1]; {
 		case now.isBefore(last.last):
@@ -90,7 +90,7 @@ func extended(all []plateau, count uint64, now moment) []plateau {
 			return all
 		}
 	}
-	return append(all, plateau{count, now, now})
+	return append(all, steadyCount{count, now, now})
 }
 
 // Unseen is how often a rule has matched without an event.
@@ -127,21 +127,21 @@ func (r *Reports) Unseen(l List, at sm.Time, rule *Fault) Unseen {
 }
 
 // newestBy returns the last plateau that has begun by a moment, or the zero value.
-func newestBy(all []plateau, now moment) plateau {
+func newestBy(all []steadyCount, now runMoment) steadyCount {
 	n := sort.Search(len(all), func(i int) bool { return now.isBefore(all[i].first) })
 	if n == 0 {
-		return plateau{}
+		return steadyCount{}
 	}
 	return all[n-1]
 }
 
 // lastChance returns the list's own moment, or the one before a rule was cleared. The cluster forgets such a rule.
-func (l List) lastChance(rule *Fault, at sm.Time) moment {
+func (l List) lastChance(rule *Fault, at sm.Time) runMoment {
 	l.h.mu.RLock()
 	defer l.h.mu.RUnlock()
 
 	if len(rule.ends) > 0 && rule.ends[0].event < l.events {
-		return moment{rule.ends[0].event, rule.ends[0].at}
+		return runMoment{rule.ends[0].event, rule.ends[0].at}
 	}
-	return moment{l.events, at}
+	return runMoment{l.events, at}
 }

@@ -14,8 +14,8 @@ type Tally struct {
 	Spent int    `json:"spent,omitempty"` // the position of the hit that has reached the rule's count
 
 	// These are of a Single. In a window, a name like append@n2 could find another operation.
-	Op  sm.ID       `json:"op,omitempty"`
-	Ops grammar.Ops `json:"ops,omitzero"`
+	Op  sm.ID              `json:"op,omitempty"`
+	Ops grammar.OpSelector `json:"ops,omitzero"`
 
 	Pending []sm.ID `json:"pending,omitempty"` // the operations on which it may still act
 	Settled sm.Time `json:"settled,omitempty"` // its last effect on the others
@@ -54,7 +54,7 @@ func (h *History) Restore(tallies []Tally) bool {
 
 	for i, f := range faults {
 		t := tallies[i]
-		f.hits = hits{earlier: t.Hits, spent: t.Spent, ops: slices.Clip(t.Pending), settled: t.Settled}
+		f.hits = faultHits{earlier: t.Hits, spent: t.Spent, ops: slices.Clip(t.Pending), settled: t.Settled}
 		if f.Kind == Single {
 			f.aimsAt(Single, t.Ops, t.Op)
 		}

@@ -9,8 +9,8 @@ import (
 	"raftscope/sm"
 )
 
-// decoder decodes frames. It reuses its memory for the next frame.
-type decoder struct {
+// frameDecoder decodes frames. It reuses its memory for the next frame.
+type frameDecoder struct {
 	unpacker wire.Unpacker
 	strings  []string
 	events   []sm.Event
@@ -21,7 +21,7 @@ const keptMax = 1 << 20
 
 // decode returns the frame at offset. It fails with a *Damage, or with ErrVersion if the
 // compression is unknown.
-func (d *decoder) decode(offset int64, h wire.FrameHeader, payload []byte) (Frame, error) {
+func (d *frameDecoder) decode(offset int64, h wire.FrameHeader, payload []byte) (Frame, error) {
 	if err := checkPayload(h, payload, offset); err != nil {
 		return Frame{}, err
 	}
@@ -46,7 +46,7 @@ func (d *decoder) decode(offset int64, h wire.FrameHeader, payload []byte) (Fram
 	return Frame{}, &Damage{Offset: offset, What: bad.What, Expected: bad.Want, Lost: eventsOf(h)}
 }
 
-func (d *decoder) parse(f *Frame, h wire.FrameHeader, payload []byte) (err error) {
+func (d *frameDecoder) parse(f *Frame, h wire.FrameHeader, payload []byte) (err error) {
 	switch h.Kind {
 	case wire.FrameKinds:
 		f.Kinds, err = wire.ParseKinds(payload, h)

@@ -14,13 +14,13 @@ func Open(src interface {
 func (f *File) OnSizeCheck(act func()) { f.src = watched{f.src, act} }
 
 type watched struct {
-	source
+	byteSource
 	act func()
 }
 
 func (w watched) length() (int64, error) {
 	defer w.act()
-	return w.source.length()
+	return w.byteSource.length()
 }
 
 type memory struct {

@@ -12,7 +12,7 @@ import (
 // File reads a recording, even while another process writes it. It keeps a list of all frames in
 // memory, but the content of only one. It is not safe for concurrent use.
 type File struct {
-	src       source
+	src       byteSource
 	file      *os.File // behind src
 	size      int64    // of src, when it was last checked
 	header    wire.Header
@@ -20,16 +20,16 @@ type File struct {
 	start     int64   // offset of the first frame
 	runEnd    sm.Time // see End
 
-	contents
+	frameDirectory
 	hints []int64          // offsets of frames in a wrong index, in order
 	bad   map[int64]Damage // damaged payloads, by offset of the frame
 
-	dec decoder
+	dec frameDecoder
 	buf []byte // one stored payload
 }
 
-// contents is what a File knows about its frames.
-type contents struct {
+// frameDirectory is what a File knows about its frames.
+type frameDirectory struct {
 	attached wire.Attachments
 	kinds    []frameInfo
 	events   []frameInfo  // by sequence number, without overlaps
@@ -38,14 +38,14 @@ type contents struct {
 	complete bool         // there is an end frame
 	summary  wire.Summary // of the end frame
 
-	report report  // all damage before end
-	tail   *Damage // the bytes after end; they may still become a frame
+	report damageReport // all damage before end
+	tail   *Damage      // the bytes after end; they may still become a frame
 }
 
 // frameInfo describes a frame, as the index or its header does.
 type frameInfo = wire.Located
 
-func open(src source) (*File, error) {
+func open(src byteSource) (*File, error) {
 	f := &File{src: src, bad: make(map[int64]Damage)}
 	var err error
 	if f.size, err = src.length(); err != nil {

@@ -15,7 +15,7 @@ func (f *File) openIndex() error {
 		return f.walk()
 	}
 	if found, ok := f.readIndex(s, at); ok {
-		f.contents = contents{complete: true, summary: s, end: f.size}
+		f.frameDirectory = frameDirectory{complete: true, summary: s, end: f.size}
 		f.runEnd = s.End
 		if f.arrange(found); f.Damaged() == 0 {
 			return nil

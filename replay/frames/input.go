@@ -2,9 +2,9 @@ package frames
 
 import "io"
 
-// input buffers a reader. It can look ahead any number of bytes, and never waits for more than
+// peekBuffer buffers a reader. It can look ahead any number of bytes, and never waits for more than
 // it needs.
-type input struct {
+type peekBuffer struct {
 	src        io.Reader
 	buf        []byte
 	start, end int   // of the unused bytes in buf
@@ -19,7 +19,7 @@ const (
 
 // peek returns the next n bytes without using them. If there are fewer, it returns those and the
 // error. The buffer grows with the bytes that arrive, because n may come from a hostile header.
-func (in *input) peek(n int) ([]byte, error) {
+func (in *peekBuffer) peek(n int) ([]byte, error) {
 	for empty := 0; in.end-in.start < n; {
 		if in.err != nil {
 			return in.buf[in.start:in.end], in.err
@@ -40,7 +40,7 @@ func (in *input) peek(n int) ([]byte, error) {
 
 // makeRoom makes room for the next read. It moves the unused bytes to the front, or doubles the
 // buffer.
-func (in *input) makeRoom() {
+func (in *peekBuffer) makeRoom() {
 	if in.end < len(in.buf) {
 		return
 	}
@@ -54,7 +54,7 @@ func (in *input) makeRoom() {
 }
 
 // skip uses n bytes, which must have been peeked.
-func (in *input) skip(n int) {
+func (in *peekBuffer) skip(n int) {
 	in.start += n
 	in.offset += int64(n)
 	if in.start == in.end {

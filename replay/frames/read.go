@@ -68,7 +68,7 @@ func (f *File) EachKinds(offset int64, do func(Frame) error) (next int64, err er
 // Kinds returns all kinds. It fails with ErrTooLarge, or as EachFrame does.
 func (f *File) Kinds() ([]sm.KindSpec, error) {
 	var kinds []sm.KindSpec
-	var room Room
+	var room MemoryBudget
 	_, err := f.EachKinds(0, func(frame Frame) error {
 		kinds = append(kinds, frame.Kinds...)
 		return room.Take(&frame, f.size, 0)

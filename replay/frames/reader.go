@@ -25,17 +25,17 @@ type Frame struct {
 // before it is decoded. On a pipe, it returns a frame as soon as all of it has arrived. It is not
 // safe for concurrent use.
 type Reader struct {
-	in        input
+	in        peekBuffer
 	begun     bool // the header has been read
 	header    wire.Header
 	headerErr error
 	lost      bool // the position of the next frame is unknown
-	dec       decoder
+	dec       frameDecoder
 	err       error // why there are no more frames
 }
 
 // NewReader returns a reader of src. It reads nothing yet.
-func NewReader(src io.Reader) *Reader { return &Reader{in: input{src: src}} }
+func NewReader(src io.Reader) *Reader { return &Reader{in: peekBuffer{src: src}} }
 
 // Header returns the stream's header. It fails with ErrNotRecording, ErrVersion, ErrDamaged or the
 // error of the stream. Then Next fails too.

@@ -8,14 +8,14 @@ import (
 // damageMax is how many damaged places a File lists. It only counts the rest.
 const damageMax = 1000
 
-// report collects the damage of a file.
-type report struct {
+// damageReport collects the damage of a file.
+type damageReport struct {
 	list []Damage // by offset
 	more int      // number of places that are not in list
 	lost uint64   // events
 }
 
-func (r *report) add(d Damage) {
+func (r *damageReport) add(d Damage) {
 	r.lost += d.Lost
 	if len(r.list) >= damageMax {
 		r.more++
@@ -27,7 +27,7 @@ func (r *report) add(d Damage) {
 
 // missing reports lost events between two offsets. If there is already damage between them, that
 // is the reason, and it gets the events.
-func (r *report) missing(first, count uint64, from, to int64) {
+func (r *damageReport) missing(first, count uint64, from, to int64) {
 	for i := range r.list {
 		if d := &r.list[i]; d.Offset >= from && d.Offset < to && d.Lost == 0 {
 			d.First, d.Lost = first, count

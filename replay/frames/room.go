@@ -28,13 +28,13 @@ const (
 	memoryKinds = 16
 )
 
-// Room limits the memory for the content of a file. If you keep data from frames, call Take for
+// MemoryBudget limits the memory for the content of a file. If you keep data from frames, call Take for
 // each frame first. The zero value is ready.
-type Room struct{ used int64 }
+type MemoryBudget struct{ used int64 }
 
 // Take reserves memory for the content of f. It fails with ErrTooLarge if that is too much for a
 // file of size bytes, or more than limit. A limit of 0 means none.
-func (r *Room) Take(f *Frame, size, limit int64) error {
+func (r *MemoryBudget) Take(f *Frame, size, limit int64) error {
 	room := roomMin + roomPerByte*size
 	if limit > 0 {
 		room = min(room, limit)
@@ -51,15 +51,15 @@ func (r *Room) Take(f *Frame, size, limit int64) error {
 }
 
 // Add reserves memory for some events, without a limit.
-func (r *Room) Add(events []sm.Event) {
+func (r *MemoryBudget) Add(events []sm.Event) {
 	r.used += (&Frame{Kind: wire.FrameEvents, Events: events}).memory()
 }
 
 // Used returns how many bytes are reserved.
-func (r *Room) Used() int64 { return r.used }
+func (r *MemoryBudget) Used() int64 { return r.used }
 
 // Tight reports whether Take would soon fail for a file of size bytes.
-func (r *Room) Tight(size int64) bool { return r.used > roomMin/2+roomPerByte*size }
+func (r *MemoryBudget) Tight(size int64) bool { return r.used > roomMin/2+roomPerByte*size }
 
 // memory returns how much memory f needs, to keep it and to show it. Events may share a text, but
 // each needs its own memory to show it.

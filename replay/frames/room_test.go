@@ -68,7 +68,7 @@ func TestLongNames(t *testing.T) {
 // All texts of a frame share their memory, even those that no event uses.
 func TestUnusedTextsCount(t *testing.T) {
 	frame := frames.Frame{Kind: wire.FrameEvents, Unpacked: wire.PayloadMax, Events: []sm.Event{{Seq: 1, Text: "x"}}}
-	var room frames.Room
+	var room frames.MemoryBudget
 	if first, second := room.Take(&frame, 1000, 0), room.Take(&frame, 1000, 0); first != nil || !errors.Is(second, frames.ErrTooLarge) {
 		t.Errorf("got %v and %v", first, second)
 	}

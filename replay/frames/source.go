@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/base/fsutil"
 )
 
-// source is where a File reads from. It can change at any time.
-type source interface {
+// byteSource is where a File reads from. It can change at any time.
+type byteSource interface {
 	io.ReaderAt
 	io.Closer
 	// length returns the current size in bytes.
@@ -61,7 +61,7 @@ func openFile(path string) (*File, error) {
 // NewFile reads the recording in a file that is already open, even if that was renamed or deleted since. Several goroutines can
 // share the file, each with its own File. The caller closes the file: [File.Close] does not. NewFile fails like [OpenFile].
 func NewFile(file *os.File) (*File, error) {
-	f, err := open(borrowed{&diskFile{file, file.Name()}})
+	f, err := open(borrowedSource{&diskFile{file, file.Name()}})
 	if err != nil {
 		return nil, err
 	}
@@ -71,20 +71,22 @@ func NewFile(file *os.File) (*File, error) {
 }
 
 // ReadThrough makes the File take its bytes from a reader that has the same ones as its file, such as a copy.
-func (f *File) ReadThrough(r io.ReaderAt) { f.src = redirected{f.src, r} }
+func (f *File) ReadThrough(r io.ReaderAt) { f.src = redirectedSource{f.src, r} }
 
-// redirected is a source whose bytes come from elsewhere.
-type redirected struct {
-	source
+// redirectedSource is a source whose bytes come from elsewhere.
+type redirectedSource struct {
+	byteSource
 	bytes io.ReaderAt
 }
 
-func (r redirected) ReadAt(b []byte, offset int64) (int, error) { return r.bytes.ReadAt(b, offset) }
+func (r redirectedSource) ReadAt(b []byte, offset int64) (int, error) {
+	return r.bytes.ReadAt(b, offset)
+}
 
-// borrowed is a source that its owner closes.
-type borrowed struct{ source }
+// borrowedSource is a source that its owner closes.
+type borrowedSource struct{ byteSource }
 
-func (borrowed) Close() error { return nil }
+func (borrowedSource) Close() error { return nil }
 
 type diskFile struct {
 	*os.File

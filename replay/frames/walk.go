@@ -18,7 +18,7 @@ const (
 
 // walk lists the frames again, from their headers.
 func (f *File) walk() error {
-	f.contents = contents{end: f.start, walked: true}
+	f.frameDirectory = frameDirectory{end: f.start, walked: true}
 	found, err := f.walkOn()
 	if err != nil {
 		return err

@@ -27,14 +27,14 @@ func validApp(name string) bool {
 var appNames = orZero(noneWord, verbatim(Values{Unit: "NAME", Range: "the name of a sim.App", letters: words.AnyText}, validApp))
 
 // appConflict returns an option that only the built-in state machine has.
-func (c *Cluster) appConflict() conflict {
+func (c *Cluster) appConflict() optionConflict {
 	switch {
 	case c.App != "" && c.DataOnDisk:
-		return conflict{"fsm", AppOption, "no fsm= with an app, which decides itself where its data is"}
+		return optionConflict{"fsm", AppOption, "no fsm= with an app, which decides itself where its data is"}
 	case c.App != "" && c.Batching:
-		return conflict{"fsm-batch", AppOption, "no fsm-batch= with an app, which gets batches if it is a raft.BatchingFSM"}
+		return optionConflict{"fsm-batch", AppOption, "no fsm-batch= with an app, which gets batches if it is a raft.BatchingFSM"}
 	}
-	return conflict{}
+	return optionConflict{}
 }
 
 // Refuses says why a command does not work with the cluster's state machine, and what to type instead. It returns nil
@@ -86,18 +86,18 @@ func onlyBuiltIn(cmd Command) (what, instead string) {
 }
 
 // hasApp reports whether the cluster is known to run an app.
-func (s *script) hasApp() bool { return s.app != nil && *s.app != "" }
+func (s *scriptState) hasApp() bool { return s.app != nil && *s.app != "" }
 
 // offers reports whether completion offers a command.
-func (s *script) offers(v Verb) bool {
+func (s *scriptState) offers(v Verb) bool {
 	if v.Class == SetupClass {
 		return !s.begun
 	}
 	return !v.needsKeys || !s.hasApp()
 }
 
-// fits fails if the cluster is known to refuse a command.
-func (r *Reader) fits(cmd Command) {
+// checkFitsCluster fails if the cluster is known to refuse a command.
+func (r *Reader) checkFitsCluster(cmd Command) {
 	if r.Err != nil || r.script.app == nil {
 		return
 	}

@@ -29,8 +29,8 @@ func ReadUndo(r *Reader) Command {
 // String returns the command as text.
 func (c Undo) String() string { return "undo" + optional(c.N != 1, strconv.Itoa(c.N)) }
 
-// back returns the commands after the mark #<. It returns nil for a line without that mark.
-func (s script) back(l Line) ([]Command, error) {
+// backCommands returns the commands after the mark #<. It returns nil for a line without that mark.
+func (s scriptState) backCommands(l Line) ([]Command, error) {
 	if !strings.HasPrefix(strings.TrimSpace(l.Text), backMark) {
 		return nil, nil
 	}

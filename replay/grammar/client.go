@@ -29,7 +29,7 @@ type Client struct {
 
 	Rate  int // calls per second. With Concurrency it is a limit, and 0 means none
 	Keys  int
-	Mix   Mix
+	Mix   CallMix
 	Retry bool
 	Node  string        // LeaderNode or a node
 	Calls int           // 0: no limit
@@ -39,15 +39,15 @@ type Client struct {
 	Stale   bool          // its reads are stale
 }
 
-// Mix has a weight for each kind of call. A call with weight 30 of 100 is 30% of all calls. The
+// CallMix has a weight for each kind of call. A call with weight 30 of 100 is 30% of all calls. The
 // sum must be above 0.
-type Mix struct{ Set, Del, Incr, Add, CAS, Append, Get int }
+type CallMix struct{ Set, Del, Incr, Add, CAS, Append, Get int }
 
 // Sum returns the sum of the weights.
-func (m Mix) Sum() int { return m.Set + m.Del + m.Incr + m.Add + m.CAS + m.Append + m.Get }
+func (m CallMix) Sum() int { return m.Set + m.Del + m.Incr + m.Add + m.CAS + m.Append + m.Get }
 
 // defaultMix applies if no weight is given.
-var defaultMix = Mix{Set: 50, Get: 50}
+var defaultMix = CallMix{Set: 50, Get: 50}
 
 // ClientStop stops background clients. They still finish their pending calls, including retries.
 type ClientStop struct {
@@ -58,25 +58,25 @@ type ClientStop struct {
 const rateOption = "rate"
 
 // clientOptions lists all options of a background client, in the order of String. Only parsing needs the scope.
-func clientOptions(scope cond.Scope) []setting[Client] {
+func clientOptions(scope cond.Scope) []optionSpec[Client] {
 	target := verbatim(Values{Range: "leader or a node", Words: scope.Nodes, closed: true}, func(text string) bool {
 		return text == LeaderNode || scope.HasNode(words.Word{Text: text})
 	})
-	return []setting[Client]{
+	return []optionSpec[Client]{
 		declare("concurrency", noneWord, zeroAs(noneWord, number(1, concurrencyMax)), func(c *Client) *int { return &c.Concurrency },
 			"Number of callers. Each sends its next call after its response, so the rate is a result."),
 		declare(rateOption, "10", number(1, RateMax), func(c *Client) *int { return &c.Rate },
 			"Average number of calls per virtual second, at random intervals. With concurrency, it is a limit, and there is none by default."),
 		declare("keys", "10", number(1, clientKeysMax), func(c *Client) *int { return &c.Keys },
 			"Number of keys: k1, k2 and so on. incr and add use i1 and so on, appends s1 and so on.", needsKeys),
-		weight("set", func(m *Mix) *int { return &m.Set }, "Weight of writes that set a key. Every value is new, such as c1-17."),
-		weight("del", func(m *Mix) *int { return &m.Del }, "Weight of writes that delete a key."),
-		weight("incr", func(m *Mix) *int { return &m.Incr }, "Weight of writes that add 1 to a key."),
-		weight("add", func(m *Mix) *int { return &m.Add }, "Like incr, but each FSM computes the sum."),
-		weight("cas", func(m *Mix) *int { return &m.CAS },
+		weight("set", func(m *CallMix) *int { return &m.Set }, "Weight of writes that set a key. Every value is new, such as c1-17."),
+		weight("del", func(m *CallMix) *int { return &m.Del }, "Weight of writes that delete a key."),
+		weight("incr", func(m *CallMix) *int { return &m.Incr }, "Weight of writes that add 1 to a key."),
+		weight("add", func(m *CallMix) *int { return &m.Add }, "Like incr, but each FSM computes the sum."),
+		weight("cas", func(m *CallMix) *int { return &m.CAS },
 			"Weight of writes that set a key if it still holds what the client last saw. At first, they just set it."),
-		weight("append", func(m *Mix) *int { return &m.Append }, "Weight of writes that append to a key. Every text is new."),
-		weight("get", func(m *Mix) *int { return &m.Get }, "Weight of reads."),
+		weight("append", func(m *CallMix) *int { return &m.Append }, "Weight of writes that append to a key. Every text is new."),
+		weight("get", func(m *CallMix) *int { return &m.Get }, "Weight of reads."),
 		declare("size", realWord, orZero(realWord, entrySizes), func(c *Client) *quantity.Size { return &c.Size },
 			"How many bytes the entry of each write counts for."),
 		declare("timeout", noneWord, orZero(noneWord, duration(timeoutMin)), func(c *Client) *time.Duration { return &c.Timeout },
@@ -96,7 +96,7 @@ func clientOptions(scope cond.Scope) []setting[Client] {
 const timeoutMin = time.Millisecond
 
 // weight returns an option with a weight of the mix.
-func weight(name string, field func(*Mix) *int, doc string) setting[Client] {
+func weight(name string, field func(*CallMix) *int, doc string) optionSpec[Client] {
 	byDefault := strconv.Itoa(*field(&defaultMix))
 	return declare(name, byDefault, number(0, WeightMax), func(c *Client) *int { return field(&c.Mix) }, doc, inMix, needsKeys)
 }

@@ -14,13 +14,13 @@ import (
 // NodesMax is the largest cluster.
 const NodesMax = 9
 
-// Range is a simulated delay. Each one is random, evenly distributed from Lo to Hi.
-type Range struct {
+// DelayRange is a simulated delay. Each one is random, evenly distributed from Lo to Hi.
+type DelayRange struct {
 	Lo, Hi time.Duration // Lo <= Hi
 }
 
 // String returns LO..HI, or a single duration.
-func (r Range) String() string {
+func (r DelayRange) String() string {
 	if r.Lo == r.Hi {
 		return FormatDuration(r.Lo)
 	}
@@ -41,17 +41,17 @@ type Cluster struct {
 	Wall       bool   // clock
 	Seed       uint64
 	Schedule   uint64
-	Net        Range
-	Disk       Range
+	Net        DelayRange
+	Disk       DelayRange
 	Pipelined  bool // disk-mode
 	SharedDisk bool // snapshot-disk
 	DataOnDisk bool // fsm
 	Batching   bool // fsm-batch
 	Monotonic  bool // log-store
 	LogCache   int  // entries; 0: no cache
-	Exec       Range
-	Apply      Range
-	Capture    Range // fsm-snapshot
+	Exec       DelayRange
+	Apply      DelayRange
+	Capture    DelayRange // fsm-snapshot
 	RPCTimeout time.Duration
 	Retransmit bool // it only counts with a long RPCTimeout: see Retransmits
 	Inflight   int

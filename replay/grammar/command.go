@@ -92,20 +92,20 @@ type Delete struct {
 	N int // the breakpoint's number, from 1; 0 for all
 }
 
-// Op is an operation of a write.
-type Op string
+// WriteOp is an operation of a write.
+type WriteOp string
 
 // The operations, with their arguments after the key.
 const (
-	Set    Op = "set"    // VALUE
-	Del    Op = "del"    //
-	Incr   Op = "incr"   // [N]: a decimal number, perhaps negative; default 1
-	AddTo  Op = "add"    // like Incr, but each node's state machine computes the sum
-	CAS    Op = "cas"    // OLD NEW
-	Append Op = "append" // TEXT
+	Set    WriteOp = "set"    // VALUE
+	Del    WriteOp = "del"    //
+	Incr   WriteOp = "incr"   // [N]: a decimal number, perhaps negative; default 1
+	AddTo  WriteOp = "add"    // like Incr, but each node's state machine computes the sum
+	CAS    WriteOp = "cas"    // OLD NEW
+	Append WriteOp = "append" // TEXT
 
 	// ApplyOp sends the key, which can be any bytes, as a command to an app.
-	ApplyOp Op = "apply"
+	ApplyOp WriteOp = "apply"
 )
 
 // Write sends a write from a client, or the same write from several clients at once. The clock
@@ -113,9 +113,9 @@ const (
 type Write struct {
 	Pos
 	Node    string // LeaderNode or a node
-	Op      Op
+	Op      WriteOp
 	Key     string
-	Args    []string      // see Op
+	Args    []string      // see WriteOp
 	Times   int           // number of clients, from 2 to TimesMax; 0 for one
 	Size    quantity.Size // that its entry counts for; 0: the real one
 	Timeout time.Duration // how long it waits until raft takes it; 0: forever
@@ -203,42 +203,44 @@ type Expect struct {
 	Cond cond.Cond
 }
 
-// What is a subject of Print.
-type What string
+// PrintSubject is a subject of Print.
+type PrintSubject string
 
 // The subjects.
 const (
-	PrintTree     What = "tree"     // a machine and everything that it caused
-	PrintPages    What = "pages"    // the transaction of a disk operation
-	PrintView     What = "view"     // a page of the cockpit, for a slide
-	PrintLogs     What = "logs"     // the logs of all nodes
-	PrintWinners  What = "winners"  // who can win the next election
-	PrintNodes    What = "nodes"    // role, term and indexes of all nodes
-	PrintSettings What = "settings" // the options of all nodes
-	PrintDigest   What = "digest"   // the digest of the events so far
-	PrintEvents   What = "events"   // all events
-	PrintOutcomes What = "outcomes" // what happened to every write, and what its client was told
-	PrintHistory  What = "history"  // all calls with their answers, and whether they are linearizable
-	PrintLog      What = "log"      // raft's own log lines
-	PrintHeld     What = "held"     // held operations, and what waits for them
-	PrintRules    What = "rules"    // fault rules, and how often they matched
-	PrintBreaks   What = "breaks"   // all breakpoints
-	PrintData     What = "data"     // the keys and values of a node
-	PrintNode     What = "node"     // the fields of a node; the word is optional
-	PrintMachine  What = "machine"  // the fields of a machine; it has no word
+	PrintTree     PrintSubject = "tree"     // a machine and everything that it caused
+	PrintPages    PrintSubject = "pages"    // the transaction of a disk operation
+	PrintView     PrintSubject = "view"     // a page of the cockpit, for a slide
+	PrintLogs     PrintSubject = "logs"     // the logs of all nodes
+	PrintWinners  PrintSubject = "winners"  // who can win the next election
+	PrintNodes    PrintSubject = "nodes"    // role, term and indexes of all nodes
+	PrintSettings PrintSubject = "settings" // the options of all nodes
+	PrintDigest   PrintSubject = "digest"   // the digest of the events so far
+	PrintEvents   PrintSubject = "events"   // all events
+	PrintOutcomes PrintSubject = "outcomes" // what happened to every write, and what its client was told
+	PrintHistory  PrintSubject = "history"  // all calls with their answers, and whether they are linearizable
+	PrintLog      PrintSubject = "log"      // raft's own log lines
+	PrintHeld     PrintSubject = "held"     // held operations, and what waits for them
+	PrintRules    PrintSubject = "rules"    // fault rules, and how often they matched
+	PrintBreaks   PrintSubject = "breaks"   // all breakpoints
+	PrintData     PrintSubject = "data"     // the keys and values of a node
+	PrintNode     PrintSubject = "node"     // the fields of a node; the word is optional
+	PrintMachine  PrintSubject = "machine"  // the fields of a machine; it has no word
 
-	PrintGoroutines What = "goroutines" // where each goroutine of a node is, and what it waits for
-	PrintStack      What = "stack"      // the stack of a machine's latest move that raft caused
-	PrintRaft       What = "raft"       // raft's own fields on a node
+	PrintGoroutines PrintSubject = "goroutines" // where each goroutine of a node is, and what it waits for
+	PrintStack      PrintSubject = "stack"      // the stack of a machine's latest move that raft caused
+	PrintRaft       PrintSubject = "raft"       // raft's own fields on a node
 )
 
 // AboutSource reports whether the subject needs raft's stacks or fields, which events do not have.
-func (w What) AboutSource() bool { return w == PrintGoroutines || w == PrintStack || w == PrintRaft }
+func (w PrintSubject) AboutSource() bool {
+	return w == PrintGoroutines || w == PrintStack || w == PrintRaft
+}
 
 // Print prints something about the current moment.
 type Print struct {
 	Pos
-	What    What
+	What    PrintSubject
 	Machine cond.Ref // PrintTree: the root; PrintPages, PrintMachine, PrintStack
 	Node    string   // PrintNode, PrintData, PrintGoroutines, PrintRaft: a node or LeaderNode
 	Options PrintOptions

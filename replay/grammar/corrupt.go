@@ -60,7 +60,7 @@ func (r *Reader) settableField(node string) raftvar.Field {
 	}
 
 	if field.Variable.PerPeer() {
-		key := piece(field.Peer, w.Column+strings.Index(w.Text, "[")+1)
+		key := wordPart(field.Peer, w.Column+strings.Index(w.Text, "[")+1)
 		inBrackets := Reader{Cursor: words.NewCursor(r.Line(), []words.Word{key}, key.Column), script: r.script}
 		field.Peer = inBrackets.otherNode(noPeersOf(field.Variable, node)...)
 		r.Err = inBrackets.Err

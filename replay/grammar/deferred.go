@@ -15,11 +15,11 @@ import (
 )
 
 // Deferred is a command whose standard form depends on the moment at which it runs, like "crash leader". A cluster never
-// gets one, so no recording has one: see State.Resolve.
+// gets one, so no recording has one: see ClusterState.Resolve.
 type Deferred struct {
 	Pos
 	words   []string
-	script  script
+	script  scriptState
 	example Command // what it can turn into
 }
 
@@ -37,28 +37,28 @@ func Plain(c Command) Command {
 	return c
 }
 
-// State is what decides the standard form of a command.
-type State struct {
-	All    []Node
+// ClusterState is what decides the standard form of a command.
+type ClusterState struct {
+	All    []NodeStatus
 	Loaded bool // a client runs in the background
 }
 
 // supposedState returns a healthy cluster in which the node at an index leads.
-func supposedState(names []string, leader int) (s State) {
+func supposedState(names []string, leader int) (s ClusterState) {
 	for i, name := range slices.Concat(names[leader:], names[:leader]) {
-		s.All = append(s.All, Node{Name: name, Up: true, Leads: i == 0, Suffrage: VoterWord})
+		s.All = append(s.All, NodeStatus{Name: name, Up: true, Leads: i == 0, Suffrage: VoterWord})
 	}
 	return s
 }
 
-// DependsOnState reports whether State.Resolve can change a command.
+// DependsOnState reports whether ClusterState.Resolve can change a command.
 func DependsOnState(c Command) bool {
 	return is[Deferred](c) || is[Restart](c) || is[Change](c) || CutsPower(c)
 }
 
 // Resolve returns the standard commands that do what a user means by a command, at least one. Recorded commands must not
 // be resolved again: what a cluster has refused, it must refuse when the run repeats.
-func (s State) Resolve(c Command) (all []Command, err error) {
+func (s ClusterState) Resolve(c Command) (all []Command, err error) {
 	named := []Command{c}
 	if d, ok := c.(Deferred); ok {
 		if named, err = s.cast(d); err != nil {
@@ -75,7 +75,7 @@ func (s State) Resolve(c Command) (all []Command, err error) {
 			all = append(all, c)
 		case Change:
 			forced, n := c, s.node(c.Node)
-			if forced.Anyway = true; slices.ContainsFunc(s.All, Node.leads) && n.Refuses(c) != nil && n.Refuses(forced) == nil {
+			if forced.Anyway = true; slices.ContainsFunc(s.All, NodeStatus.leads) && n.Refuses(c) != nil && n.Refuses(forced) == nil {
 				c = forced
 			}
 			all = append(all, c)
@@ -87,7 +87,7 @@ func (s State) Resolve(c Command) (all []Command, err error) {
 }
 
 // cast replaces roles with nodes. follower is the first one that can do the command, and a group leaves out those that cannot.
-func (s State) cast(d Deferred) (fallback []Command, err error) {
+func (s ClusterState) cast(d Deferred) (fallback []Command, err error) {
 	if len(s.All) == 0 {
 		return nil, errors.New("there are no nodes at this moment")
 	}
@@ -96,7 +96,7 @@ func (s State) cast(d Deferred) (fallback []Command, err error) {
 		d.script.scope.Nodes = append(d.script.scope.Nodes, n.Name)
 	}
 	for skip := range max(1, len(s.followers())) {
-		roles := &casting{script: &d.script, State: s, skip: skip}
+		roles := &roleResolver{script: &d.script, ClusterState: s, skip: skip}
 		r := d.reword(roles)
 		able := slices.DeleteFunc(slices.Clone(r.commands), func(c Command) bool { return s.refuses(c) && !(roles.group && is[Restart](c)) })
 		switch {
@@ -121,16 +121,16 @@ func (s State) cast(d Deferred) (fallback []Command, err error) {
 // ErrNoLeader is why a command for the leader is refused.
 var ErrNoLeader = human.Advise(errors.New("there is no leader"), "To wait for one, type: run until leader")
 
-func (n Node) leads() bool { return n.Leads }
+func (n NodeStatus) leads() bool { return n.Leads }
 
-func (s State) node(name string) Node {
-	if i := slices.IndexFunc(s.All, func(n Node) bool { return n.Name == name }); i >= 0 {
+func (s ClusterState) node(name string) NodeStatus {
+	if i := slices.IndexFunc(s.All, func(n NodeStatus) bool { return n.Name == name }); i >= 0 {
 		return s.All[i]
 	}
-	return Node{Name: name}
+	return NodeStatus{Name: name}
 }
 
-func (s State) refuses(c Command) bool {
+func (s ClusterState) refuses(c Command) bool {
 	name := NodeOf(Plain(c))
 	switch c := c.(type) {
 	case Start:
@@ -142,9 +142,9 @@ func (s State) refuses(c Command) bool {
 }
 
 // followers returns the members that do not lead, the running ones first.
-func (s State) followers() []string {
+func (s ClusterState) followers() []string {
 	var up, down []string
-	known := slices.ContainsFunc(s.All, func(n Node) bool { return n.Suffrage != "" })
+	known := slices.ContainsFunc(s.All, func(n NodeStatus) bool { return n.Suffrage != "" })
 	for _, n := range s.All {
 		switch {
 		case n.Leads, known && n.Suffrage == "":
@@ -157,10 +157,10 @@ func (s State) followers() []string {
 	return append(up, down...)
 }
 
-// casting is the synonym.Cluster for one command.
-type casting struct {
-	State
-	script *script
+// roleResolver is the synonym.Cluster for one command.
+type roleResolver struct {
+	ClusterState
+	script *scriptState
 	skip   int // followers to pass over
 	used   int // followers that the command has named
 
@@ -169,19 +169,21 @@ type casting struct {
 	missing string // a role that no node has
 }
 
-func (c *casting) IsNode(word string) bool { return slices.Contains(c.script.scope.Nodes, word) }
-func (c *casting) HasApp() bool            { return c.script.hasApp() }
-func (c *casting) Shown() string           { return c.script.shown }
+func (c *roleResolver) IsNode(word string) bool { return slices.Contains(c.script.scope.Nodes, word) }
+func (c *roleResolver) HasApp() bool            { return c.script.hasApp() }
+func (c *roleResolver) Shown() string           { return c.script.shown }
 
-func (*casting) IsMessage(kind string) bool   { return kind == AnyMessage || isMessageKind(kind) }
-func (*casting) IsOperation(kind string) bool { return slices.Contains(operationKinds(), kind) }
+func (*roleResolver) IsMessage(kind string) bool   { return kind == AnyMessage || isMessageKind(kind) }
+func (*roleResolver) IsOperation(kind string) bool { return slices.Contains(operationKinds(), kind) }
 
 var operationKinds = sync.OnceValue(func() []string { return words.Texts(operations(Hold)) })
 
-func (*casting) HitsOnlyMessages(verb string) bool { return VerbIn(verb).hits&(disks|applies) == 0 }
-func (*casting) HitsOnlyRequests(verb string) bool { return VerbIn(verb).hits == requests }
+func (*roleResolver) HitsOnlyMessages(verb string) bool {
+	return VerbIn(verb).hits&(disks|applies) == 0
+}
+func (*roleResolver) HitsOnlyRequests(verb string) bool { return VerbIn(verb).hits == requests }
 
-func (*casting) Setting(word string) string {
+func (*roleResolver) Setting(word string) string {
 	word = strings.ReplaceAll(strings.ReplaceAll(word, "_", ""), "-", "")
 	for _, o := range raftOptions() {
 		if strings.EqualFold(o.Name, word) {
@@ -191,22 +193,22 @@ func (*casting) Setting(word string) string {
 	return ""
 }
 
-func (c *casting) ToSet(settings []string, mayReload bool) string {
+func (c *roleResolver) ToSet(settings []string, mayReload bool) string {
 	return c.script.toSet(settings, mayReload)
 }
 
-func (c *casting) IsUp(node string) bool {
+func (c *roleResolver) IsUp(node string) bool {
 	c.asked = true
 	return c.node(node).Up
 }
 
-func (c *casting) HasLoad() bool {
+func (c *roleResolver) HasLoad() bool {
 	c.asked = true
 	return c.Loaded
 }
 
 // Nodes returns the nodes of a role. If there are none, it notes that, and returns a stand-in.
-func (c *casting) Nodes(role string) (names []string) {
+func (c *roleResolver) Nodes(role string) (names []string) {
 	c.asked, c.group = true, c.group || role != synonym.Leader && role != synonym.Follower
 	var leader, all []string
 	for _, n := range c.All {

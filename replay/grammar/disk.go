@@ -9,7 +9,7 @@ import (
 // To add a state of a disk, like "disk n2 readonly":
 //
 //  1. Add its constant below. Parse it and its end: Reader.disk in replay/grammar/read_world.go, and healedFault there.
-//  2. Say when a node refuses it: Node.Refuses in replay/grammar/node.go. engine/internal/cluster/do.go and replay/refused.go
+//  2. Say when a node refuses it: NodeStatus.Refuses in replay/grammar/node.go. engine/internal/cluster/do.go and replay/refused.go
 //     both fill that Node, and must agree.
 //  3. Let operations fail, as engine/internal/fault/space.go does. Begin and end that: World.doDisk in
 //     engine/internal/cluster/baddisk.go. It takes an unknown state for heal, and hasDiskFault takes it for unreadable.
@@ -21,7 +21,7 @@ import (
 //  6. Let readers ask for it, like facts.BadDisk does. View.BadDisk is a released name, so it cannot get another result.
 //  7. Keep the liveness invariants from expecting progress, in replay/calm.go and engine/internal/cluster/servesagain.go.
 //  8. Blame it for a failed operation: hitOf in internal/explain/blame/operation.go. Blame it for a wait:
-//     tracer.diskFails in internal/explain/latency/replication_retry.go.
+//     pathTracer.diskFails in internal/explain/latency/replication_retry.go.
 //  9. Word the command in internal/explain/narrate/{command,reason_faults}.go and internal/explain/injected/label.go.
 //  10. Offer it in tui/internal/dialog/faults_disk.go, and its end in tui/internal/dialog/faults_active.go.
 //  11. Let the search inject and repair it, in internal/sidejobs/explore/random/{fault,repair}.go.

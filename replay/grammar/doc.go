@@ -22,7 +22,7 @@
 //     administrator's gets it elsewhere: faultStatement in internal/explain/narrate/reason_faults.go. That also needs a label:
 //     phraseOf in internal/explain/injected/label.go.
 //  6. If it always has an event unless it is refused, say so: View.showsAtOnce in replay/refused.go.
-//  7. If it starts an operation, let the screen follow that: causes in tui/subject.go.
+//  7. If it starts an operation, let the screen follow that: causedKind in tui/subject.go.
 //
 // A fault, or a command that ends one, has further steps. engine/internal/fault/doc.go lists them.
 //
@@ -39,7 +39,7 @@
 //   - A fault needs an item in the menu of the key x and an action of explore, or the reasons NotInMenu and NotInSearch in its row.
 //     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/yield_unix_test.go.
 //   - One with the trait Lasts needs the command that ends it: World.effectsOf in engine/internal/cluster/effects.go.
-//   - One with the trait onNode must say when a node cannot do it: Node.Refuses in replay/grammar/node.go.
+//   - One with the trait onNode must say when a node cannot do it: NodeStatus.Refuses in replay/grammar/node.go.
 //
 // Finally, update the golden files, which list the commands. CONTRIBUTING.md says how.
 //

@@ -27,11 +27,11 @@ const (
 	CrashAt   FaultVerb = "crash"     // disk operations: the node crashes
 )
 
-// targets is the set of operations that a verb applies to.
-type targets uint8
+// targetSet is the set of operations that a verb applies to.
+type targetSet uint8
 
 const (
-	requests targets = 1 << iota
+	requests targetSet = 1 << iota
 	answers
 	disks
 	applies
@@ -39,7 +39,7 @@ const (
 	anyOperation = requests | answers | disks | applies
 )
 
-func (v FaultVerb) targets() targets { return VerbIn(string(v)).hits }
+func (v FaultVerb) targets() targetSet { return VerbIn(string(v)).hits }
 
 // Meets reports whether the verb applies to a kind of operation: one of MessageKinds or
 // DiskKinds, or FSM.
@@ -54,8 +54,8 @@ const (
 	FSM        = "fsm"     // applying an entry to a state machine
 )
 
-// Ops selects the operations of a rule.
-type Ops struct {
+// OpSelector selects the operations of a rule.
+type OpSelector struct {
 	Kind     string // one of MessageKinds or DiskKinds, AnyMessage, AnyDisk or FSM
 	From, To string // messages: nodes, or cond.AllNodes
 	Node     string // disks and state machines: a node, or cond.AllNodes
@@ -63,23 +63,25 @@ type Ops struct {
 }
 
 // IncludesReads reports whether the operations include the reads of snapshots.
-func (o Ops) IncludesReads() bool { return o.Kind == AnyDisk || o.Kind == catalog.Restore.Name() }
+func (o OpSelector) IncludesReads() bool {
+	return o.Kind == AnyDisk || o.Kind == catalog.Restore.Name()
+}
 
 // Fault injects a fault into one pending operation. Or it sets a rule, which injects the fault
 // into future operations.
 type Fault struct {
 	Pos
 	Verb    FaultVerb
-	Machine cond.Ref // the operation; its Form is 0 for a rule
-	Ops     Ops      // rules: the operations
+	Machine cond.Ref   // the operation; its Form is 0 for a rule
+	Ops     OpSelector // rules: the operations
 
-	By     Range   // Delay: extra time; Duplicate: time between both copies, perhaps 0
-	With   string  // Fail: name of the error, one of Errors
-	After  bool    // Fail, CrashAt on disks: complete the operation first
-	Wrote  int     // Fail on appends: number of entries that are still written; 0: none, or all if After is set
-	Skip   uint64  // rules: number of operations to skip first
-	Count  uint64  // rules: largest number of faults; 0: no limit
-	Chance float64 // rules: probability of the fault, above 0; 1 by default
+	By     DelayRange // Delay: extra time; Duplicate: time between both copies, perhaps 0
+	With   string     // Fail: name of the error, one of Errors
+	After  bool       // Fail, CrashAt on disks: complete the operation first
+	Wrote  int        // Fail on appends: number of entries that are still written; 0: none, or all if After is set
+	Skip   uint64     // rules: number of operations to skip first
+	Count  uint64     // rules: largest number of faults; 0: no limit
+	Chance float64    // rules: probability of the fault, above 0; 1 by default
 }
 
 // Release releases one held operation, or all.
@@ -161,7 +163,7 @@ func (c Fault) String() string {
 		target = c.Machine.String()
 	}
 	return string(c.Verb) + " " + target +
-		optional(c.Verb == Delay || c.Verb == Duplicate && c.By != Range{}, byPrefix+c.By.String()) +
+		optional(c.Verb == Delay || c.Verb == Duplicate && c.By != DelayRange{}, byPrefix+c.By.String()) +
 		optional(c.Verb == Fail, withPrefix+c.With) +
 		cmp.Or(optional(c.After, afterWord), optional(c.Verb == CrashAt, beforeWord), nonzero(wrotePrefix, c.Wrote)) +
 		nonzero(skipPrefix, c.Skip) + nonzero(countPrefix, c.Count) +
@@ -169,7 +171,7 @@ func (c Fault) String() string {
 }
 
 // String returns the operations as text.
-func (o Ops) String() string {
+func (o OpSelector) String() string {
 	if o.From == "" {
 		return o.Kind + " " + o.Node
 	}

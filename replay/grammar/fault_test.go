@@ -36,21 +36,21 @@ func (m maker) fault() Fault {
 		f.By.Hi = f.By.Lo + time.Duration(m.Int63n(int64(time.Minute)))
 	case Duplicate:
 		if m.yes() {
-			f.By = Range{Lo: time.Second, Hi: time.Second}
+			f.By = DelayRange{Lo: time.Second, Hi: time.Second}
 		}
 	}
 	return f
 }
 
-func (m maker) ops(verb FaultVerb) Ops {
+func (m maker) ops(verb FaultVerb) OpSelector {
 	messages := MessageKinds()
-	message := Ops{Kind: pick(m, append(messages, AnyMessage)...), From: pick(m, cond.AllNodes, "n1", "n2"), To: pick(m, cond.AllNodes, "n3")}
+	message := OpSelector{Kind: pick(m, append(messages, AnyMessage)...), From: pick(m, cond.AllNodes, "n1", "n2"), To: pick(m, cond.AllNodes, "n3")}
 	kinds := append(append(DiskKinds(), MetaKeys()...), AnyDisk)
 	switch verb {
 	case Duplicate, Reorder:
 		return message
 	case Corrupt:
-		return Ops{Kind: FSM, Node: m.node()}
+		return OpSelector{Kind: FSM, Node: m.node()}
 	case Hold, Delay, Fail:
 		kinds = append(kinds, FSM)
 	}
@@ -58,28 +58,28 @@ func (m maker) ops(verb FaultVerb) Ops {
 	if verb == Drop || verb != CrashAt && m.yes() {
 		return message
 	}
-	return Ops{Kind: pick(m, kinds...), Node: pick(m, cond.AllNodes, m.node())}
+	return OpSelector{Kind: pick(m, kinds...), Node: pick(m, cond.AllNodes, m.node())}
 }
 
 func TestParseFaults(t *testing.T) {
 	ref := cond.Ref{Form: cond.NewestOn, Kind: "append", Node: "n2"}
-	link := Ops{Kind: "append-rpc", From: "n1", To: "n3"}
+	link := OpSelector{Kind: "append-rpc", From: "n1", To: "n3"}
 	for _, tt := range []struct {
 		text  string
 		want  Command
 		print string // empty: text
 	}{
 		{text: "hold append@n2", want: Fault{Verb: Hold, Machine: ref}},
-		{text: "hold append n2", want: Fault{Verb: Hold, Ops: Ops{Kind: "append", Node: "n2"}, Chance: 1}},
-		{text: "hold fsm all count=2", want: Fault{Verb: Hold, Ops: Ops{Kind: FSM, Node: "all"}, Count: 2, Chance: 1}},
-		{text: "hold message all > n3 answers", want: Fault{Verb: Hold, Ops: Ops{Kind: AnyMessage, From: "all", To: "n3", Answers: true}, Chance: 1},
+		{text: "hold append n2", want: Fault{Verb: Hold, Ops: OpSelector{Kind: "append", Node: "n2"}, Chance: 1}},
+		{text: "hold fsm all count=2", want: Fault{Verb: Hold, Ops: OpSelector{Kind: FSM, Node: "all"}, Count: 2, Chance: 1}},
+		{text: "hold message all > n3 answers", want: Fault{Verb: Hold, Ops: OpSelector{Kind: AnyMessage, From: "all", To: "n3", Answers: true}, Chance: 1},
 			print: "hold message all>n3 answers"},
 		{text: "drop append-rpc n1>n3 skip=1 count=2 p=0.25", want: Fault{Verb: Drop, Ops: link, Skip: 1, Count: 2, Chance: 0.25}},
 		{text: "fail append@n2", want: Fault{Verb: Fail, Machine: ref, With: "EIO"}, print: "fail append@n2 with=EIO"},
 		{text: "fail append-rpc n1>n3", want: Fault{Verb: Fail, Ops: link, With: "ECONNRESET", Chance: 1}, print: "fail append-rpc n1>n3 with=ECONNRESET"},
-		{text: "fail disk n1 with=ENOSPC", want: Fault{Verb: Fail, Ops: Ops{Kind: AnyDisk, Node: "n1"}, With: "ENOSPC", Chance: 1}},
-		{text: "delay append@n2 by=5ms..10ms", want: Fault{Verb: Delay, Machine: ref, By: Range{Lo: 5 * time.Millisecond, Hi: 10 * time.Millisecond}}},
-		{text: "duplicate append-rpc n1>n3 by=2s", want: Fault{Verb: Duplicate, Ops: link, By: Range{Lo: 2 * time.Second, Hi: 2 * time.Second}, Chance: 1}},
+		{text: "fail disk n1 with=ENOSPC", want: Fault{Verb: Fail, Ops: OpSelector{Kind: AnyDisk, Node: "n1"}, With: "ENOSPC", Chance: 1}},
+		{text: "delay append@n2 by=5ms..10ms", want: Fault{Verb: Delay, Machine: ref, By: DelayRange{Lo: 5 * time.Millisecond, Hi: 10 * time.Millisecond}}},
+		{text: "duplicate append-rpc n1>n3 by=2s", want: Fault{Verb: Duplicate, Ops: link, By: DelayRange{Lo: 2 * time.Second, Hi: 2 * time.Second}, Chance: 1}},
 		{text: "duplicate append-rpc n1>n3", want: Fault{Verb: Duplicate, Ops: link, Chance: 1}},
 		{text: "reorder append-rpc n1>n3", want: Fault{Verb: Reorder, Ops: link, Chance: 1}},
 		{text: "release append@n2", want: Release{Machine: ref}},

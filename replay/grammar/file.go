@@ -102,7 +102,7 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 	if flaw := plaintext.Check([]byte(whole)); flaw != nil {
 		return Pos{flaw.Line, flaw.Column}.problem(flaw.Error())
 	}
-	s := &script{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new(f.Cluster.App)}
+	s := &scriptState{scope: cond.Scope{Nodes: f.Cluster.NodeNames(), Kinds: kinds()}, app: new(f.Cluster.App)}
 	accents := accentedWords{}
 	commands := 0
 	for number := 1; text != ""; number++ {
@@ -122,7 +122,7 @@ func (f *File) parse(text string, tooLarge bool) (err error) {
 			return err
 		}
 		l.Reworded, l.Keyed = s.reworded, s.keyed
-		if l.Back, err = s.back(l); err != nil {
+		if l.Back, err = s.backCommands(l); err != nil {
 			return err
 		}
 		if commands += len(l.Commands); commands > CommandsMax {

@@ -17,8 +17,8 @@ func namesLine(text string) bool {
 	return strings.Contains(text, forExample) || hintedLine.MatchString(text)
 }
 
-// usable leaves out the hints whose line would be refused. They may repeat a mistake of the user, or need the cockpit.
-func (s *script) usable(advice string) string {
+// usableHints leaves out the hints whose line would be refused. They may repeat a mistake of the user, or need the cockpit.
+func (s *scriptState) usableHints(advice string) string {
 	sentences := slices.DeleteFunc(strings.Split(advice, ". "), func(sentence string) bool {
 		found := hintedLine.FindStringSubmatch(sentence)
 		if found == nil || strings.HasPrefix(found[1], "raftscope ") {
@@ -42,7 +42,7 @@ func (c Cluster) Instead(repeatable bool) string {
 }
 
 // toSet returns the hint for settings like disk=10ms, or "" if no cluster can have them.
-func (s *script) toSet(settings []string, mayReload bool) string {
+func (s *scriptState) toSet(settings []string, mayReload bool) string {
 	running := DefaultCluster()
 	if s.options != nil {
 		running = *s.options
@@ -65,7 +65,7 @@ func (s *script) toSet(settings []string, mayReload bool) string {
 }
 
 // hasMore reports whether a verb is among the additional ones, which only the cockpit has.
-func (s *script) hasMore(verb string) bool {
+func (s *scriptState) hasMore(verb string) bool {
 	return slices.ContainsFunc(s.more, func(v Verb) bool { return v.Name == verb })
 }
 

@@ -22,10 +22,10 @@ func (c Cluster) Electable() []string {
 }
 
 // leaderConflict needs valid numbers of nodes, voters and non-voters.
-func (c *Cluster) leaderConflict() conflict {
+func (c *Cluster) leaderConflict() optionConflict {
 	voters, _ := c.Members()
 	if c.Leader == "" || slices.Contains(voters, c.Leader) {
-		return conflict{}
+		return optionConflict{}
 	}
-	return conflict{LeaderOption, LeaderOption, "a voter as the leader: " + words.OneOf(voters)}
+	return optionConflict{LeaderOption, LeaderOption, "a voter as the leader: " + words.OneOf(voters)}
 }

@@ -9,19 +9,19 @@ import (
 	"raftscope/internal/base/plaintext"
 )
 
-// Mark says what a comment on a line of its own is when a scenario is read as a lesson. When it runs, all of them are
+// CommentMark says what a comment on a line of its own is when a scenario is read as a lesson. When it runs, all of them are
 // comments.
-type Mark uint8
+type CommentMark uint8
 
 // The marks.
 const (
-	Text     Mark = iota // "# text"
-	Question             // "#? text": the next expect is the answer
-	Task                 // "#! text": the next expect is the goal, and the commands before it are a solution
+	Text     CommentMark = iota // "# text"
+	Question                    // "#? text": the next expect is the answer
+	Task                        // "#! text": the next expect is the goal, and the commands before it are a solution
 )
 
 // Comment returns the text of a line without commands. It is empty for a blank line.
-func (l Line) Comment() (mark Mark, text string) {
+func (l Line) Comment() (mark CommentMark, text string) {
 	text = strings.TrimSpace(plaintext.TidyString(l.Text))
 	switch {
 	case strings.HasPrefix(text, "#?"):
@@ -83,4 +83,4 @@ func noExpect(l Line) error {
 }
 
 // String returns "text", "question" or "task".
-func (m Mark) String() string { return [...]string{"text", "question", "task"}[m] }
+func (m CommentMark) String() string { return [...]string{"text", "question", "task"}[m] }

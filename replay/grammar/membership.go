@@ -52,5 +52,5 @@ func (c Elect) String() string { return "elect " + c.Node + optional(c.Wait, wai
 
 const anywayWord = "anyway"
 
-// anyway reads that word, but does not offer it, because State.Resolve adds it where it is needed.
+// anyway reads that word, but does not offer it, because ClusterState.Resolve adds it where it is needed.
 func (r *Reader) anyway() bool { return r.Peek().Is(anywayWord) && r.Word(anywayWord, "") }

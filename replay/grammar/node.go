@@ -9,9 +9,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Node is the state of a node that decides which commands are possible. The engine gets it from
+// NodeStatus is the state of a node that decides which commands are possible. The engine gets it from
 // the node, and the cockpit from the events.
-type Node struct {
+type NodeStatus struct {
 	Name     string
 	Up       bool // raft is running
 	Queue    bool // raft is not running, but a disk-queue is open
@@ -36,7 +36,7 @@ type Node struct {
 // VoterWord is the Suffrage of a voter.
 const VoterWord = "voter"
 
-// NodeOf returns the one node whose own state decides whether a command is possible, or "". See Node.Refuses.
+// NodeOf returns the one node whose own state decides whether a command is possible, or "". See NodeStatus.Refuses.
 func NodeOf(c Command) string {
 	if c, ok := c.(CorruptRaft); ok { // the other form of its verb is a fault rule
 		return c.Node
@@ -48,7 +48,7 @@ func NodeOf(c Command) string {
 }
 
 // Refuses returns an error if the node's state makes a command impossible. The error says why.
-func (n Node) Refuses(c Command) error {
+func (n NodeStatus) Refuses(c Command) error {
 	type reason struct {
 		holds  bool
 		text   string

@@ -8,8 +8,8 @@ import (
 	"raftscope/replay/cond/words"
 )
 
-// option is a keyword, or NAME= with a value. A command's options can be in any order.
-type option struct {
+// commandOption is a keyword, or NAME= with a value. A command's options can be in any order.
+type commandOption struct {
 	name   string // with its equals sign, if it takes a value
 	doc    string
 	values string                 // allowed values, for errors; may be empty
@@ -20,12 +20,12 @@ type option struct {
 }
 
 // excludes reports whether the two options cannot be combined.
-func (o option) excludes(other option) bool {
+func (o commandOption) excludes(other commandOption) bool {
 	return slices.Contains(o.unless, other.name) || slices.Contains(other.unless, o.name)
 }
 
 // value returns the value in a word. ok is false if the word is not this option.
-func (o option) value(w words.Word) (v words.Word, ok bool) {
+func (o commandOption) value(w words.Word) (v words.Word, ok bool) {
 	prefix := o.name
 	switch {
 	case w.Label != "":
@@ -38,17 +38,17 @@ func (o option) value(w words.Word) (v words.Word, ok bool) {
 		prefix += "="
 	}
 	text, ok := strings.CutPrefix(w.Text, prefix)
-	return piece(text, w.Column+len(prefix)), ok && strings.HasSuffix(prefix, "=")
+	return wordPart(text, w.Column+len(prefix)), ok && strings.HasSuffix(prefix, "=")
 }
 
-// piece returns a part of a word as a word. An empty one counts as quoted, or an error would take it for the end of the line.
-func piece(text string, column int) words.Word {
+// wordPart returns a part of a word as a word. An empty one counts as quoted, or an error would take it for the end of the line.
+func wordPart(text string, column int) words.Word {
 	return words.Word{Text: text, Column: column, Quoted: text == ""}
 }
 
 // prefixed reads an optional word like size=SIZE, and returns its value. unit stands for that in errors.
 func (r *Reader) prefixed(prefix, unit, doc string) (v words.Word, ok bool) {
-	v, ok = option{name: prefix}.value(r.Peek())
+	v, ok = commandOption{name: prefix}.value(r.Peek())
 	if !ok || r.Err != nil {
 		r.suggest(r.Peek(), prefix, doc)
 		r.Also(prefix + unit)
@@ -59,7 +59,7 @@ func (r *Reader) prefixed(prefix, unit, doc string) (v words.Word, ok bool) {
 }
 
 // options reads all remaining words as options. It returns the words by option name.
-func (r *Reader) options(all []option) map[string]words.Word {
+func (r *Reader) options(all []commandOption) map[string]words.Word {
 	given := map[string]words.Word{}
 	for r.Err == nil && !r.Done() {
 		r.option(all, given)
@@ -68,7 +68,7 @@ func (r *Reader) options(all []option) map[string]words.Word {
 }
 
 // option reads one option.
-func (r *Reader) option(all []option, given map[string]words.Word) {
+func (r *Reader) option(all []commandOption, given map[string]words.Word) {
 	w := r.Peek()
 	for _, o := range all {
 		v, ok := o.value(w)
@@ -97,7 +97,7 @@ func (r *Reader) option(all []option, given map[string]words.Word) {
 }
 
 // unknownOption fails because of a word that is not an option.
-func (r *Reader) unknownOption(w words.Word, all []option, given map[string]words.Word) {
+func (r *Reader) unknownOption(w words.Word, all []commandOption, given map[string]words.Word) {
 	all = possible(all, given)
 	r.Offer(w, choices(all)...)
 	var names, plain []string
@@ -127,8 +127,8 @@ func (r *Reader) unknownOption(w words.Word, all []option, given map[string]word
 }
 
 // possible returns the options that can still follow.
-func possible(all []option, given map[string]words.Word) []option {
-	return slices.DeleteFunc(slices.Clone(all), func(o option) bool {
+func possible(all []commandOption, given map[string]words.Word) []commandOption {
+	return slices.DeleteFunc(slices.Clone(all), func(o commandOption) bool {
 		_, out := given[o.name]
 		for _, other := range all {
 			_, there := given[other.name]
@@ -138,7 +138,7 @@ func possible(all []option, given map[string]words.Word) []option {
 	})
 }
 
-func choices(all []option) (out []words.Choice) {
+func choices(all []commandOption) (out []words.Choice) {
 	for _, o := range all {
 		if !o.hidden {
 			out = append(out, words.Choice{Text: o.name, Doc: o.doc})
@@ -148,9 +148,9 @@ func choices(all []option) (out []words.Choice) {
 }
 
 // conditionAndOptions reads a condition and the options after it.
-func (r *Reader) conditionAndOptions(all []option) cond.Cond {
+func (r *Reader) conditionAndOptions(all []commandOption) cond.Cond {
 	after := r.CutEnd(func(w words.Word) bool {
-		return w.Label == "" && slices.ContainsFunc(all, func(o option) bool { _, ok := o.value(w); return ok })
+		return w.Label == "" && slices.ContainsFunc(all, func(o commandOption) bool { _, ok := o.value(w); return ok })
 	})
 	c := r.Condition()
 	if w, ok := r.MayEnd(); ok {

@@ -36,15 +36,15 @@ const (
 
 func (o OptionInfo) is(t optionTrait) bool { return slices.Contains(o.traits, t) }
 
-// setting is an option of the command C. It is an alias, so that a setting[Cluster] is assignable to Option.
-type setting[C any] = struct {
+// optionSpec is an option of the command C. It is an alias, so that a setting[Cluster] is assignable to Option.
+type optionSpec[C any] = struct {
 	OptionInfo
 	set func(*C, string) bool // returns false, and changes nothing, if the value is wrong
 	get func(*C) string       // returns the value as text
 }
 
 // declare returns the option for a field of a command.
-func declare[C, T any](name, byDefault string, s syntax[T], field func(*C) *T, doc string, traits ...optionTrait) setting[C] {
+func declare[C, T any](name, byDefault string, s valueSyntax[T], field func(*C) *T, doc string, traits ...optionTrait) optionSpec[C] {
 	set := func(c *C, text string) bool {
 		value, ok := s.parse(text)
 		if ok {
@@ -53,11 +53,11 @@ func declare[C, T any](name, byDefault string, s syntax[T], field func(*C) *T, d
 		return ok
 	}
 	get := func(c *C) string { return s.format(*field(c)) }
-	return setting[C]{OptionInfo{name, byDefault, s.Values, doc, traits}, set, get}
+	return optionSpec[C]{OptionInfo{name, byDefault, s.Values, doc, traits}, set, get}
 }
 
 // Option is an option of a cluster.
-type Option setting[Cluster]
+type Option optionSpec[Cluster]
 
 // Set parses a value and sets c's option. The error says which values are allowed. Set does not
 // check whether the options fit together; Cluster.Check does.
@@ -125,9 +125,9 @@ func worldOptions() []Option {
 			"Seed of all random numbers. The same seed and commands give the same run."),
 		declare("schedule", "0", anyNumber, func(c *Cluster) *uint64 { return &c.Schedule },
 			"Picks the interleaving of raft's goroutines, and changes nothing else.", simulated),
-		declare("net", "1ms..3ms", delay(), func(c *Cluster) *Range { return &c.Net },
+		declare("net", "1ms..3ms", delay(), func(c *Cluster) *DelayRange { return &c.Net },
 			"How long a message takes, one way."),
-		declare("disk", "1ms..4ms", delay(), func(c *Cluster) *Range { return &c.Disk },
+		declare("disk", "1ms..4ms", delay(), func(c *Cluster) *DelayRange { return &c.Disk },
 			"How long a disk operation takes.", simulated),
 		declare("bandwidth", noneWord, linkRates, func(c *Cluster) *quantity.Rate { return &c.Bandwidth },
 			"How fast each direction of each link carries bytes. Its connections share that."),
@@ -147,11 +147,11 @@ func worldOptions() []Option {
 			"A monotonic store refuses gaps and overwrites, like raft-wal."),
 		declare("log-cache", "0", number(0, logCacheMax), func(c *Cluster) *int { return &c.LogCache },
 			"Size of a raft.LogCache in front of the log store. 0 means none."),
-		declare("exec", "100us..300us", delay(), func(c *Cluster) *Range { return &c.Exec },
+		declare("exec", "100us..300us", delay(), func(c *Cluster) *DelayRange { return &c.Exec },
 			"How long the leader executes a command before it proposes the writes.", simulated),
-		declare("apply", "50us..200us", delay(), func(c *Cluster) *Range { return &c.Apply },
+		declare("apply", "50us..200us", delay(), func(c *Cluster) *DelayRange { return &c.Apply },
 			"How long an FSM takes to apply an entry.", simulated),
-		declare("fsm-snapshot", noneWord, orZero(noneWord, delay()), func(c *Cluster) *Range { return &c.Capture },
+		declare("fsm-snapshot", noneWord, orZero(noneWord, delay()), func(c *Cluster) *DelayRange { return &c.Capture },
 			"How long FSM.Snapshot takes. No entry is applied meanwhile.", simulated),
 		declare("rpc-timeout", FormatDuration(defaultRPCTimeout), duration(time.Millisecond), func(c *Cluster) *time.Duration { return &c.RPCTimeout },
 			"How long a node waits for the response to a request."),

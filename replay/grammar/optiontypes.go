@@ -27,8 +27,8 @@ type Values struct {
 	letters string   // what all other values consist of: see words.Cursor.OfferFree
 }
 
-// syntax reads and writes the values of a type.
-type syntax[T any] struct {
+// valueSyntax reads and writes the values of a type.
+type valueSyntax[T any] struct {
 	Values
 	parse  func(string) (T, bool)
 	format func(T) string
@@ -48,7 +48,7 @@ func quantities(unit, lo, hi string, examples ...string) Values {
 }
 
 // zeroAs writes the zero value as a word.
-func zeroAs[T comparable](word string, s syntax[T]) syntax[T] {
+func zeroAs[T comparable](word string, s valueSyntax[T]) valueSyntax[T] {
 	format := s.format
 	s.format = func(value T) string {
 		var zero T
@@ -61,7 +61,7 @@ func zeroAs[T comparable](word string, s syntax[T]) syntax[T] {
 }
 
 // orZero is zeroAs, and also accepts the word.
-func orZero[T comparable](word string, s syntax[T]) syntax[T] {
+func orZero[T comparable](word string, s valueSyntax[T]) valueSyntax[T] {
 	parse := s.parse
 	s.Range += ", or " + word
 	s.Words = []string{word}
@@ -74,23 +74,23 @@ func orZero[T comparable](word string, s syntax[T]) syntax[T] {
 	return zeroAs(word, s)
 }
 
-func number(lo, hi int) syntax[int] {
+func number(lo, hi int) valueSyntax[int] {
 	parse := func(text string) (int, bool) {
 		n, ok := words.ParseUint(words.Word{Text: text}, uint64(lo), uint64(hi))
 		return int(n), ok
 	}
-	return syntax[int]{between("N", strconv.Itoa(lo), strconv.Itoa(hi)), parse, strconv.Itoa}
+	return valueSyntax[int]{between("N", strconv.Itoa(lo), strconv.Itoa(hi)), parse, strconv.Itoa}
 }
 
-var anyNumber = syntax[uint64]{
+var anyNumber = valueSyntax[uint64]{
 	between("N", "0", "2^64-1"),
 	func(text string) (uint64, bool) { return words.ParseUint(words.Word{Text: text}, 0, math.MaxUint64) },
 	func(n uint64) string { return strconv.FormatUint(n, 10) },
 }
 
 // duration accepts durations of at least lo.
-func duration(lo time.Duration) syntax[time.Duration] {
-	return syntax[time.Duration]{
+func duration(lo time.Duration) valueSyntax[time.Duration] {
+	return valueSyntax[time.Duration]{
 		between("DURATION", FormatDuration(lo), FormatDuration(DurationMax)),
 		func(text string) (time.Duration, bool) { return parseDuration(text, lo, DurationMax) },
 		FormatDuration,
@@ -98,26 +98,26 @@ func duration(lo time.Duration) syntax[time.Duration] {
 }
 
 // delay accepts a range of durations.
-func delay() syntax[Range] {
+func delay() valueSyntax[DelayRange] {
 	v := between("LO..HI", FormatDuration(delayMin), FormatDuration(delayMax))
 	v.Range += ", LO not above HI"
-	return syntax[Range]{v, func(text string) (Range, bool) { return parseRange(text, delayMin, delayMax) }, Range.String}
+	return valueSyntax[DelayRange]{v, func(text string) (DelayRange, bool) { return parseRange(text, delayMin, delayMax) }, DelayRange.String}
 }
 
 // parseRange reads LO..HI or one duration. Both ends must be from lo to hi.
-func parseRange(s string, lo, hi time.Duration) (Range, bool) {
+func parseRange(s string, lo, hi time.Duration) (DelayRange, bool) {
 	low, high, isRange := strings.Cut(s, "..")
 	if !isRange {
 		high = low
 	}
 	from, ok := parseDuration(low, lo, hi)
 	to, alsoOK := parseDuration(high, from, hi)
-	return Range{Lo: from, Hi: to}, ok && alsoOK
+	return DelayRange{Lo: from, Hi: to}, ok && alsoOK
 }
 
 // toggle accepts two words.
-func toggle(yes, no string) syntax[bool] {
-	return zeroAs(no, syntax[bool]{
+func toggle(yes, no string) valueSyntax[bool] {
+	return zeroAs(no, valueSyntax[bool]{
 		Values{Unit: yes + "|" + no, Range: yes + " or " + no, Words: []string{yes, no}, closed: true},
 		func(text string) (bool, bool) { return text == yes, text == yes || text == no },
 		func(bool) string { return yes },
@@ -127,16 +127,16 @@ func toggle(yes, no string) syntax[bool] {
 var onOrOff = toggle("on", "off")
 
 // verbatim accepts the valid texts as they are.
-func verbatim(v Values, valid func(string) bool) syntax[string] {
-	return syntax[string]{v, func(text string) (string, bool) { return text, valid(text) }, strings.Clone}
+func verbatim(v Values, valid func(string) bool) valueSyntax[string] {
+	return valueSyntax[string]{v, func(text string) (string, bool) { return text, valid(text) }, strings.Clone}
 }
 
 // level accepts a level of raft's log. Case does not matter.
-func level() syntax[string] {
+func level() valueSyntax[string] {
 	all := []string{"TRACE", "DEBUG", "INFO", "WARN", "ERROR", "OFF"}
 	parse := func(text string) (string, bool) {
 		text = strings.ToUpper(text)
 		return text, slices.Contains(all, text)
 	}
-	return syntax[string]{Values{Unit: "LEVEL", Range: strings.Join(all, ", "), Words: all, closed: true}, parse, strings.Clone}
+	return valueSyntax[string]{Values{Unit: "LEVEL", Range: strings.Join(all, ", "), Words: all, closed: true}, parse, strings.Clone}
 }

@@ -109,19 +109,19 @@ func (p Parser) Complete(text string) (words.Offers, error) {
 	return offers, err
 }
 
-func (p Parser) script() *script {
+func (p Parser) script() *scriptState {
 	scope := cond.Scope{Nodes: p.Nodes, Kinds: p.Kinds}
 	if scope.Nodes == nil && !p.anyNode {
 		scope.Nodes = Cluster{Nodes: NodesMax}.NodeNames()
 	}
-	return &script{
+	return &scriptState{
 		scope: scope, more: p.More, only: p.Only, roles: p.Roles, app: p.App,
 		options: p.Options, shown: p.Shown, recorded: p.Recorded, strict: p.Recorded,
 	}
 }
 
-// script is what the parser knows from earlier commands.
-type script struct {
+// scriptState is what the parser knows from earlier commands.
+type scriptState struct {
 	scope cond.Scope
 	more  []Verb
 	only  bool
@@ -144,7 +144,7 @@ type script struct {
 	recorded bool // see Parser.Recorded
 }
 
-func (s *script) line(scanner *words.Scanner) ([]Command, error) {
+func (s *scriptState) line(scanner *words.Scanner) ([]Command, error) {
 	var all []Command
 	for {
 		for scanner.Separator() {
@@ -161,7 +161,7 @@ func (s *script) line(scanner *words.Scanner) ([]Command, error) {
 }
 
 // command reads one command, which has at least one word. If that is not in its standard form, it can stand for several.
-func (s *script) command(scanner *words.Scanner) ([]Command, error) {
+func (s *scriptState) command(scanner *words.Scanner) ([]Command, error) {
 	first, _, err := scanner.Next()
 	if err != nil {
 		return nil, err
@@ -201,7 +201,7 @@ func (s *script) command(scanner *words.Scanner) ([]Command, error) {
 }
 
 // standard reads a command in its standard form.
-func (s *script) standard(first words.Word, c *words.Cursor, at Pos) (Command, error) {
+func (s *scriptState) standard(first words.Word, c *words.Cursor, at Pos) (Command, error) {
 	v, ours, known := s.verb(first)
 	if !known {
 		return nil, s.unknown(c, first)
@@ -213,7 +213,7 @@ func (s *script) standard(first words.Word, c *words.Cursor, at Pos) (Command, e
 	r := &Reader{Cursor: c, At: at, script: s}
 	command := r.timed(v)
 	r.end()
-	if r.fits(command); r.Err == nil && !s.recorded {
+	if r.checkFitsCluster(command); r.Err == nil && !s.recorded {
 		r.Err = checkOperands(command, args)
 	}
 	if err := cmp.Or(checkQuotes(at.Line, args), r.Err); err != nil {
@@ -224,7 +224,7 @@ func (s *script) standard(first words.Word, c *words.Cursor, at Pos) (Command, e
 }
 
 // verb finds a command by its first word. ours is false for additional commands.
-func (s *script) verb(first words.Word) (v Verb, ours, known bool) {
+func (s *scriptState) verb(first words.Word) (v Verb, ours, known bool) {
 	for i, all := range [][]Verb{s.more, s.ours()} {
 		for _, v := range all {
 			if first.Is(v.Name) {
@@ -236,7 +236,7 @@ func (s *script) verb(first words.Word) (v Verb, ours, known bool) {
 }
 
 // ours returns the commands of the language that are allowed and not replaced.
-func (s *script) ours() []Verb {
+func (s *scriptState) ours() []Verb {
 	if len(s.more) == 0 {
 		return verbs
 	}
@@ -246,7 +246,7 @@ func (s *script) ours() []Verb {
 }
 
 // unknown returns the error for an unknown command.
-func (s *script) unknown(c *words.Cursor, first words.Word) error {
+func (s *scriptState) unknown(c *words.Cursor, first words.Word) error {
 	var names []string
 	for _, v := range slices.Concat(s.ours(), s.more) {
 		if v.Name == RunBackVerb { // run offers its second word
@@ -277,7 +277,7 @@ func (s *script) unknown(c *words.Cursor, first words.Word) error {
 const noteVerb = "note"
 
 // note reads the rest of the line. Semicolons, number signs and quotes have no meaning in it.
-func (s *script) note(scanner *words.Scanner, at Pos) (Command, error) {
+func (s *scriptState) note(scanner *words.Scanner, at Pos) (Command, error) {
 	text, column := scanner.Rest()
 	if !s.recorded {
 		text = plaintext.TidyString(text)

@@ -37,10 +37,10 @@ func TestParseLine(t *testing.T) {
 	}{
 		{text: "cluster", want: DefaultCluster()},
 		{text: "cluster nodes=5 seed=18446744073709551615 net=5ms", want: cluster(func(c *Cluster) {
-			c.Nodes, c.Seed, c.Net = 5, 1<<64-1, Range{5 * time.Millisecond, 5 * time.Millisecond}
+			c.Nodes, c.Seed, c.Net = 5, 1<<64-1, DelayRange{5 * time.Millisecond, 5 * time.Millisecond}
 		})},
 		{text: "cluster disk=1.5ms..1s exec=1us..2µs quiet=off inflight=130", want: cluster(func(c *Cluster) {
-			c.Disk, c.Exec = Range{1500 * time.Microsecond, time.Second}, Range{time.Microsecond, 2 * time.Microsecond}
+			c.Disk, c.Exec = DelayRange{1500 * time.Microsecond, time.Second}, DelayRange{time.Microsecond, 2 * time.Microsecond}
 			c.Quiet, c.Inflight = false, 130
 		}), print: "cluster disk=1.5ms..1s exec=1us..2us inflight=130 quiet=off"},
 		{text: "cluster LogLevel=warn PreVoteDisabled=true HeartbeatTimeout=500ms nodes=3", want: cluster(func(c *Cluster) {
@@ -76,9 +76,9 @@ func TestParseLine(t *testing.T) {
 		{text: "read leader get x wait retry", want: Read{Node: "leader", Op: Get, Key: "x", Retry: true, Wait: true}, print: "read leader get x retry wait"},
 		{text: "client", want: DefaultClient()},
 		{text: "client set=50 get=50 rate=10", want: DefaultClient(), print: "client"},
-		{text: "client rate=200 keys=10 set=80 incr=20", want: Client{Rate: 200, Keys: 10, Mix: Mix{Set: 80, Incr: 20}, Node: LeaderNode}, print: "client rate=200 set=80 incr=20"},
-		{text: "client get=1", want: Client{Rate: 10, Keys: 10, Mix: Mix{Get: 1}, Node: LeaderNode}},
-		{text: "client node=n2 retry=on calls=5 cas=0 append=3", want: Client{Rate: 10, Keys: 10, Mix: Mix{Append: 3}, Retry: true, Node: "n2", Calls: 5}, print: "client append=3 retry=on node=n2 calls=5"},
+		{text: "client rate=200 keys=10 set=80 incr=20", want: Client{Rate: 200, Keys: 10, Mix: CallMix{Set: 80, Incr: 20}, Node: LeaderNode}, print: "client rate=200 set=80 incr=20"},
+		{text: "client get=1", want: Client{Rate: 10, Keys: 10, Mix: CallMix{Get: 1}, Node: LeaderNode}},
+		{text: "client node=n2 retry=on calls=5 cas=0 append=3", want: Client{Rate: 10, Keys: 10, Mix: CallMix{Append: 3}, Retry: true, Node: "n2", Calls: 5}, print: "client append=3 retry=on node=n2 calls=5"},
 		{text: "client stop", want: ClientStop{}},
 		{text: "client stop 12", want: ClientStop{N: 12}},
 		{text: "read leader get x", want: Read{Node: "leader", Op: Get, Key: "x"}},

@@ -50,7 +50,7 @@ func (m maker) kind() cond.Kind { return pick(m, m.kinds...) }
 
 func (m maker) ref() cond.Ref {
 	n := uint64(1 + m.Int63n(1<<40))
-	r := cond.Ref{Form: cond.Form(1 + m.Intn(int(cond.EntryAt))), Kind: m.kind().Name}
+	r := cond.Ref{Form: cond.RefForm(1 + m.Intn(int(cond.EntryAt))), Kind: m.kind().Name}
 	switch r.Form {
 	case cond.ByID:
 		r.ID = n
@@ -119,12 +119,12 @@ func (m maker) cond(depth int) cond.Cond {
 	order := cond.Order{}
 	for range 2 + m.Intn(3) {
 		s := m.ref()
-		order.Steps = append(order.Steps, cond.Step{Machine: s, State: m.state(s.Kind)})
+		order.Steps = append(order.Steps, cond.OrderStep{Machine: s, State: m.state(s.Kind)})
 	}
 	return pick[cond.Cond](m,
 		cond.Leader{}, cond.Leader{Node: m.node()},
 		cond.NodeState{Node: m.node(), Role: pick(m, cond.Roles()...)},
-		cond.Index{What: cond.Mark(1 + m.Intn(int(cond.Term))), Node: pick(m, cond.AllNodes, m.node()), Op: m.op(), N: m.Uint64()},
+		cond.Index{What: cond.NodeNumber(1 + m.Intn(int(cond.Term))), Node: pick(m, cond.AllNodes, m.node()), Op: m.op(), N: m.Uint64()},
 		cond.MachineIs{Machine: r, State: m.state(r.Kind)},
 		cond.LogsEqual{}, cond.StatesEqual{}, cond.Answered{}, cond.Idle{}, order,
 		cond.Attr{Machine: r, Key: pick(m, "real-sync", "term", "x_1.y"), Op: op, Value: value},
@@ -153,7 +153,7 @@ func (m maker) client() Command {
 	}
 	if m.yes() {
 		weight := func() int { return pick(m, 0, m.Intn(WeightMax+1)) }
-		c.Mix = Mix{Set: weight(), Del: weight(), Incr: weight(), Add: weight(), CAS: weight(), Append: weight(), Get: 1 + m.Intn(WeightMax)}
+		c.Mix = CallMix{Set: weight(), Del: weight(), Incr: weight(), Add: weight(), CAS: weight(), Append: weight(), Get: 1 + m.Intn(WeightMax)}
 	}
 	return c
 }
@@ -223,7 +223,7 @@ func (m maker) cluster() Cluster {
 	c := DefaultCluster()
 	c.Nodes, c.Seed, c.Quiet, c.Pipelined, c.Start = 1+m.Intn(NodesMax), m.Uint64(), m.yes(), m.yes(), m.yes()
 	if c.SharedDisk = m.yes(); m.yes() {
-		c.Capture = Range{time.Millisecond, time.Second}
+		c.Capture = DelayRange{time.Millisecond, time.Second}
 	}
 	c.Batching, c.Monotonic, c.LogCache = m.yes(), m.yes(), m.Intn(logCacheMax)
 	if c.Nonvoters = m.Intn(c.Nodes); m.yes() {
@@ -232,7 +232,7 @@ func (m maker) cluster() Cluster {
 	if m.yes() {
 		c.Leader = pick(m, c.Electable()...)
 	}
-	for _, r := range []*Range{&c.Net, &c.Disk, &c.Exec, &c.Apply} {
+	for _, r := range []*DelayRange{&c.Net, &c.Disk, &c.Exec, &c.Apply} {
 		r.Lo = delayMin + time.Duration(m.Int63n(int64(delayMax-delayMin)))
 		r.Hi = r.Lo + time.Duration(m.Int63n(int64(delayMax-r.Lo)+1))
 	}

@@ -37,14 +37,14 @@ func writes() []words.Choice {
 }
 
 // writeOp reads the operation of a write. It also accepts those that it does not offer, so that fits can explain them.
-func (r *Reader) writeOp() Op {
+func (r *Reader) writeOp() WriteOp {
 	w, known, example := r.Peek(), writes(), "write leader set x 1"
 	if w.Is(string(ApplyOp)) || r.script.hasApp() && !slices.ContainsFunc(words.Texts(known), w.Is) {
 		known, example = []words.Choice{{Text: string(ApplyOp), Doc: "COMMAND: pass these bytes to the app"}}, `write leader apply "a command"`
 	}
 	op := r.Choose("", known)
 	r.example(example)
-	return Op(op)
+	return WriteOp(op)
 }
 
 // write reads NODE OP KEY [ARGUMENT ...] and then xN, size=, timeout=, retry and wait, in any order.
@@ -55,7 +55,7 @@ func (r *Reader) write() Command {
 		return w
 	}
 	w.Op = r.writeOp()
-	if r.fits(w); w.Op == ApplyOp {
+	if r.checkFitsCluster(w); w.Op == ApplyOp {
 		w.Key = r.bytes("a command", CommandBytesMax)
 	} else {
 		w.Key = r.key()
@@ -89,7 +89,7 @@ func (r *Reader) write() Command {
 
 // read reads NODE get KEY and then stale, retry and wait, in any order.
 func (r *Reader) read() Command {
-	r.fits(Read{})
+	r.checkFitsCluster(Read{})
 	c := Read{Pos: r.At, Node: r.target()}
 	c.Op = r.Choose("", []words.Choice{{Text: Get, Doc: "KEY: read a key"}})
 	r.example("read leader get x")
@@ -204,7 +204,7 @@ func (r *Reader) client() Command {
 	c := DefaultClient()
 	c.Pos = r.At
 	weighted := false // the first weight resets the default mix
-	var all []option
+	var all []commandOption
 	var weights []string
 	for _, o := range clientOptions(r.script.scope) {
 		name := o.Name + "="
@@ -212,9 +212,9 @@ func (r *Reader) client() Command {
 			weights = append(weights, name)
 		}
 		hidden := r.script.hasApp() && o.is(needsKeys)
-		all = append(all, option{name: name, hidden: hidden, doc: o.Doc, values: o.Range, set: func(v words.Word) {
+		all = append(all, commandOption{name: name, hidden: hidden, doc: o.Doc, values: o.Range, set: func(v words.Word) {
 			if o.is(inMix) && !weighted {
-				c.Mix, weighted = Mix{}, true
+				c.Mix, weighted = CallMix{}, true
 			}
 			r.setting(v, o.OptionInfo, func(text string) bool { return o.set(&c, text) })
 		}})
@@ -226,7 +226,7 @@ func (r *Reader) client() Command {
 	if c.Mix.Sum() == 0 && r.Err == nil {
 		// The last weight is wrong: it made the sum 0.
 		last := slices.MaxFunc(weights, func(a, b string) int { return given[a].Column - given[b].Column })
-		r.unfinished(given[last], "a number above 0 for at least one of set, del, incr, add, cas, append and get")
+		r.failUnfinished(given[last], "a number above 0 for at least one of set, del, incr, add, cas, append and get")
 	}
 	return c
 }
@@ -251,8 +251,8 @@ func (r *Reader) setting(v words.Word, o OptionInfo, set func(string) bool) {
 	}
 }
 
-// unfinished fails because of a word that a later word could still make right.
-func (r *Reader) unfinished(w words.Word, expected string) {
+// failUnfinished fails because of a word that a later word could still make right.
+func (r *Reader) failUnfinished(w words.Word, expected string) {
 	r.Fail(w, expected)
 	if e, ok := r.Err.(*Error); ok {
 		e.Unfinished = true

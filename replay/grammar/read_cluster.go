@@ -33,7 +33,7 @@ func (r *Reader) cluster() Command {
 		if high := given[conflict.high+"="]; high.Column > w.Column {
 			w = high
 		}
-		r.unfinished(w, conflict.expected)
+		r.failUnfinished(w, conflict.expected)
 	}
 	if r.Err == nil {
 		r.script.scope.Nodes, r.script.app = c.NodeNames(), &c.App
@@ -61,13 +61,13 @@ func (r *Reader) ClusterOptions() string {
 }
 
 // optionsOf returns the options that set the fields of a cluster.
-func (r *Reader) optionsOf(c *Cluster) (all []option) {
+func (r *Reader) optionsOf(c *Cluster) (all []commandOption) {
 	known := options()
 	if r.script.recorded {
 		known = storedOptions()
 	}
 	for _, o := range known {
-		next := option{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
+		next := commandOption{name: o.Name + "=", doc: o.Doc, values: o.Range, set: func(v words.Word) {
 			if o.Name == LeaderOption {
 				o.Words = c.Electable() // only for completion, because later options can add voters
 			}
@@ -91,7 +91,7 @@ func (r *Reader) names(c *Cluster, v words.Word) {
 	all, column := strings.Split(v.Text, ","), v.Column
 	for i, name := range all {
 		if err := c.Name(all[:i+1]); err != nil {
-			r.Fail(piece(name, column), err.Error())
+			r.Fail(wordPart(name, column), err.Error())
 			return
 		}
 		column += len(name) + 1
@@ -107,10 +107,10 @@ func (c Cluster) Check() error {
 	return nil
 }
 
-// conflict is a pair of options with values that do not fit together. The zero value means that all fit.
-type conflict struct{ low, high, expected string }
+// optionConflict is a pair of options with values that do not fit together. The zero value means that all fit.
+type optionConflict struct{ low, high, expected string }
 
-func (c *Cluster) conflict() conflict {
+func (c *Cluster) conflict() optionConflict {
 	for _, rule := range []struct {
 		low, high       string
 		lowest, highest time.Duration
@@ -119,12 +119,12 @@ func (c *Cluster) conflict() conflict {
 		{"HeartbeatTimeout", "ElectionTimeout", c.HeartbeatTimeout, c.ElectionTimeout},
 	} {
 		if rule.lowest > rule.highest {
-			return conflict{rule.low, rule.high, fmt.Sprintf("%s (%s) to be at most %s (%s)", rule.low,
+			return optionConflict{rule.low, rule.high, fmt.Sprintf("%s (%s) to be at most %s (%s)", rule.low,
 				FormatDuration(rule.lowest), rule.high, FormatDuration(rule.highest))}
 		}
 	}
 	if n := len(c.NodeNames()); n != c.Nodes {
-		return conflict{namesOption, nodesOption, fmt.Sprintf("%d nodes, one for each name", n)}
+		return optionConflict{namesOption, nodesOption, fmt.Sprintf("%d nodes, one for each name", n)}
 	}
 	if n := max(c.Voters, 1) + c.Nonvoters; n > c.Nodes {
 		low := "nonvoters"
@@ -135,7 +135,7 @@ func (c *Cluster) conflict() conflict {
 		if c.Names != "" {
 			high = namesOption
 		}
-		return conflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}
+		return optionConflict{low, high, fmt.Sprintf("at least %d nodes for the voters and nonvoters", n)}
 	}
 	return cmp.Or(c.leaderConflict(), c.appConflict(), c.wallConflict())
 }

@@ -32,7 +32,7 @@ const (
 func fault(verb FaultVerb) func(*Reader) Command {
 	return func(r *Reader) Command {
 		f := Fault{Pos: r.At, Verb: verb}
-		r.fits(f)
+		r.checkFitsCluster(f)
 		if r.atMachine(words.Operation, string(verb)) {
 			f.Machine = r.ref()
 		} else {
@@ -78,7 +78,7 @@ func operations(verb FaultVerb) (all []words.Choice) {
 }
 
 // ops reads KIND FROM>TO [answers], or KIND NODE.
-func (r *Reader) ops(verb FaultVerb) Ops {
+func (r *Reader) ops(verb FaultVerb) OpSelector {
 	example := "append#57"
 	if verb == Corrupt {
 		example = "entry n2:2/5"
@@ -87,7 +87,7 @@ func (r *Reader) ops(verb FaultVerb) Ops {
 	if verb == Fail && r.script.hasApp() && !r.Peek().Is(FSM) {
 		kinds = slices.DeleteFunc(kinds, func(c words.Choice) bool { return c.Text == FSM })
 	}
-	o := Ops{Kind: r.Choose("an operation "+human.LikeMark+example+", or a kind of operation: ", kinds)}
+	o := OpSelector{Kind: r.Choose("an operation "+human.LikeMark+example+", or a kind of operation: ", kinds)}
 	if o.Kind != AnyMessage && !isMessageKind(o.Kind) {
 		o.Node = r.nodeOrAll()
 		return o
@@ -116,25 +116,25 @@ func (f Fault) kind() string {
 }
 
 // faultOptions returns the options for a fault.
-func (r *Reader) faultOptions(f *Fault) (all []option) {
+func (r *Reader) faultOptions(f *Fault) (all []commandOption) {
 	kind := f.kind()
 	after := func(words.Word) { f.After = true }
 	//raftscope:covers faultVerb
 	//raftscope:except Hold Drop Reorder Corrupt: they have no options of their own
 	switch f.Verb {
 	case Delay, Duplicate:
-		all = append(all, option{name: byPrefix, doc: "how long: 200ms, or LO..HI", set: func(v words.Word) { f.By = r.delay(v) }})
+		all = append(all, commandOption{name: byPrefix, doc: "how long: 200ms, or LO..HI", set: func(v words.Word) { f.By = r.delay(v) }})
 	case CrashAt:
 		all = append(all,
-			option{name: beforeWord, doc: "before the operation", unless: []string{afterWord}, set: func(words.Word) {}},
-			option{name: afterWord, doc: "after the operation", set: after})
+			commandOption{name: beforeWord, doc: "before the operation", unless: []string{afterWord}, set: func(words.Word) {}},
+			commandOption{name: afterWord, doc: "after the operation", set: after})
 	case Fail:
-		all = append(all, option{name: withPrefix, doc: "the error", set: func(v words.Word) { f.With = r.errorName(v) }})
+		all = append(all, commandOption{name: withPrefix, doc: "the error", set: func(v words.Word) { f.With = r.errorName(v) }})
 		if kind != AnyMessage && kind != FSM && !isMessageKind(kind) {
-			all = append(all, option{name: afterWord, doc: "complete the operation first", set: after})
+			all = append(all, commandOption{name: afterWord, doc: "complete the operation first", set: after})
 		}
 		if kind == "append" {
-			all = append(all, option{name: wrotePrefix, doc: "how many entries are still written", unless: []string{afterWord},
+			all = append(all, commandOption{name: wrotePrefix, doc: "how many entries are still written", unless: []string{afterWord},
 				set: func(v words.Word) { f.Wrote = int(r.number(v, "how many entries to write,", 1, wroteMax)) }})
 		}
 	}
@@ -142,16 +142,16 @@ func (r *Reader) faultOptions(f *Fault) (all []option) {
 		return all
 	}
 	return append(all,
-		option{name: skipPrefix, doc: "how many operations to skip first",
+		commandOption{name: skipPrefix, doc: "how many operations to skip first",
 			set: func(v words.Word) { f.Skip = r.number(v, "how many operations to skip first,", 1, CountMax) }},
-		option{name: countPrefix, doc: "how many operations to affect at most",
+		commandOption{name: countPrefix, doc: "how many operations to affect at most",
 			set: func(v words.Word) {
 				f.Count = r.number(v, "how many operations the fault rule applies to,", 1, CountMax)
 			}},
-		option{name: chancePrefix, doc: "probability, like 0.25", set: func(v words.Word) { f.Chance = r.chance(v) }})
+		commandOption{name: chancePrefix, doc: "probability, like 0.25", set: func(v words.Word) { f.Chance = r.chance(v) }})
 }
 
-func (r *Reader) delay(v words.Word) Range {
+func (r *Reader) delay(v words.Word) DelayRange {
 	by, ok := parseRange(v.Text, time.Microsecond, faultTimeMax)
 	if !ok {
 		r.OfferFree(v, words.Times)

@@ -28,16 +28,16 @@ const (
 )
 
 // forgeOptions lists the options of forge.
-func (r *Reader) forgeOptions(f *Forge) []option {
-	lost := func(name, doc string, field *bool) option {
-		return option{name: name, doc: noneWord + ": " + doc, values: noneWord, set: func(v words.Word) {
+func (r *Reader) forgeOptions(f *Forge) []commandOption {
+	lost := func(name, doc string, field *bool) commandOption {
+		return commandOption{name: name, doc: noneWord + ": " + doc, values: noneWord, set: func(v words.Word) {
 			r.suggest(v, noneWord, doc)
 			if *field = v.Is(noneWord); !*field {
 				r.Fail(v, noneWord+", to "+doc)
 			}
 		}, unless: []string{termsPrefix, fromPrefix, emptyWord, snapshotPrefix, firstPrefix, serversPrefix}}
 	}
-	return []option{
+	return []commandOption{
 		{name: termsPrefix, doc: "1,1,2: the terms of the entries, from index 1; 2x9 is nine entries of term 2",
 			set: func(v words.Word) { f.Terms = r.terms(v) }},
 		{name: fromPrefix, doc: "PATH: a copy of a real server's raft.db or data directory", unless: []string{termsPrefix}, set: func(v words.Word) {
@@ -90,10 +90,10 @@ func (r *Reader) term(v words.Word) uint64 { return r.number(v, "a term,", 1, Te
 func (r *Reader) terms(v words.Word) (terms []uint64) {
 	r.OfferFree(v, words.Digits+","+timesMark)
 	for part := range strings.SplitSeq(v.Text, ",") {
-		at := piece(part, v.Column)
+		at := wordPart(part, v.Column)
 		v.Column += len(part) + 1
 		number, times, repeated := strings.Cut(part, timesMark)
-		term, n := r.term(piece(number, at.Column)), uint64(1)
+		term, n := r.term(wordPart(number, at.Column)), uint64(1)
 		if repeated {
 			var ok bool
 			if n, ok = words.ParseUint(words.Word{Text: times}, 1, catalog.ForgedMax); !ok {
@@ -120,7 +120,7 @@ func (r *Reader) vote(f *Forge, v words.Word) {
 		return
 	}
 	node, term, hasTerm := strings.Cut(v.Text, voteAt)
-	if w := piece(node, v.Column); !r.script.scope.HasNode(w) {
+	if w := wordPart(node, v.Column); !r.script.scope.HasNode(w) {
 		nodes := r.script.scope.Nodes
 		r.Offer(w, words.Choices(cond.NodeDoc, nodes)...)
 		r.suggest(w, noneWord, "no vote")
@@ -131,7 +131,7 @@ func (r *Reader) vote(f *Forge, v words.Word) {
 	}
 	f.Vote = node
 	if hasTerm {
-		f.VoteTerm = r.term(piece(term, v.Column+len(node)+1))
+		f.VoteTerm = r.term(wordPart(term, v.Column+len(node)+1))
 	}
 }
 

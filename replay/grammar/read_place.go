@@ -24,7 +24,7 @@ func (r *Reader) view(c *Print) {
 	}
 
 	panes := []string{string(PaneNodes), string(PaneInspector), string(PaneWords)}
-	r.options([]option{
+	r.options([]commandOption{
 		{name: "--at", doc: "TIME: show this earlier moment", next: true, set: func(v words.Word) { c.At = new(r.instant(v)) }},
 		{name: "--row", doc: "OPERATION: select it", next: true, set: func(v words.Word) { p.Row = r.refIn(v) }},
 		{name: "--node", doc: "NODE: select it", next: true, set: func(v words.Word) { p.Node = r.nodeIn(v) }},
@@ -80,7 +80,7 @@ func (r *Reader) instant(v words.Word) (i Instant) {
 	at, events, isCut := strings.Cut(v.Text, "@")
 	i.At = r.timeIn(v, at, "a time since the start, like 3.2s")
 	if i.IsCut = isCut; isCut {
-		i.Events = int(r.number(piece(events, v.Column+len(at)+1), "a number of events", 0, countMax))
+		i.Events = int(r.number(wordPart(events, v.Column+len(at)+1), "a number of events", 0, countMax))
 	}
 	return i
 }
@@ -121,10 +121,10 @@ func (r *Reader) folds(v words.Word) Folds {
 	for item := range strings.SplitSeq(v.Text, ",") {
 		switch name, shown, isRow := strings.Cut(item, "="); {
 		case isRow:
-			r.refIn(piece(name, column))
-			r.number(piece(shown, column+len(name)+1), "a number of rows", 0, countMax)
+			r.refIn(wordPart(name, column))
+			r.number(wordPart(shown, column+len(name)+1), "a number of rows", 0, countMax)
 		case !partName.MatchString(name):
-			r.Fail(piece(item, column), "a fold, like pages or append#94=0")
+			r.Fail(wordPart(item, column), "a fold, like pages or append#94=0")
 		}
 		column += len(item) + 1
 	}

@@ -12,7 +12,7 @@ import (
 
 // PrintChoice describes a subject of print.
 type PrintChoice struct {
-	What    What
+	What    PrintSubject
 	Doc     string
 	Options []string // names of its options
 }
@@ -55,7 +55,7 @@ func (r *Reader) print() Command {
 		known = append(known, words.Choice{Text: string(p.What), Doc: p.Doc})
 	}
 	c, w := Print{Pos: r.At}, r.Peek()
-	needsArgument := What(w.Text).AboutSource() || What(w.Text) == PrintPages || What(w.Text) == PrintView
+	needsArgument := PrintSubject(w.Text).AboutSource() || PrintSubject(w.Text) == PrintPages || PrintSubject(w.Text) == PrintView
 	lacksArgument := needsArgument && r.PeekSecond().Text == "" // so a node of that name is the only meaning
 	switch isNode := w.Is(LeaderNode) || !r.Done() && r.script.scope.HasNode(w); {
 	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
@@ -68,7 +68,7 @@ func (r *Reader) print() Command {
 		}
 		r.suggest(w, LeaderNode, "the leader at that time")
 		r.Offer(w, words.Choices(cond.NodeDoc, slices.DeleteFunc(slices.Clone(r.script.scope.Nodes), isPrintWord))...)
-		c.What = What(r.Choose("a node, an operation or ", known))
+		c.What = PrintSubject(r.Choose("a node, an operation or ", known))
 		r.explainVariable(w)
 	}
 	switch c.What {
@@ -113,7 +113,7 @@ func (r *Reader) raftField(v words.Word) string {
 // printOptions reads the options with these names.
 func (r *Reader) printOptions(o *PrintOptions, names []string) {
 	flag := func(field *bool) func(words.Word) { return func(words.Word) { *field = true } }
-	all := map[string]option{
+	all := map[string]commandOption{
 		"--moves": {doc: "all moves of all operations", set: flag(&o.Moves)},
 		"--all":   {doc: "also other writes' entries, and the past of older ones", set: flag(&o.All)},
 		"--views": {doc: "the log according to raft, the store, the FSM and the leader", set: flag(&o.Views)},
@@ -128,7 +128,7 @@ func (r *Reader) printOptions(o *PrintOptions, names []string) {
 			o.Kinds, r.Err = cond.ReadKinds(r.Cursor, v, r.script.scope)
 		}},
 	}
-	var named []option
+	var named []commandOption
 	for _, name := range names {
 		option := all[name]
 		option.name = name

@@ -26,7 +26,7 @@ func (r *Reader) run() Command {
 		return nil
 	}
 	timeout := DefaultTimeout
-	options := []option{{name: timeoutPrefix, doc: "how long it may take; 30s by default",
+	options := []commandOption{{name: timeoutPrefix, doc: "how long it may take; 30s by default",
 		set: func(v words.Word) { timeout = r.duration(v) }}}
 	if r.Word("until", "run until a condition holds") {
 		c := r.conditionAndOptions(options)
@@ -57,7 +57,7 @@ func (r *Reader) breakpoint() Command {
 		}
 	}
 
-	isNamed := func(e synonym.Event) bool { return r.Peek().Is(e.Name) && r.script.canHappen(e) }
+	isNamed := func(e synonym.NamedEvent) bool { return r.Peek().Is(e.Name) && r.script.canHappen(e) }
 	if r.Completes(r.PeekSecond()) && slices.ContainsFunc(synonym.Operations, isNamed) { // the short form, which is only completed here
 		r.Take()
 		r.nodeOrAll()
@@ -68,7 +68,7 @@ func (r *Reader) breakpoint() Command {
 }
 
 // canHappen reports whether the run has the kinds of operations that an event is about.
-func (s *script) canHappen(e synonym.Event) bool {
+func (s *scriptState) canHappen(e synonym.NamedEvent) bool {
 	_, err := cond.Parse(1, e.Condition(), s.scope)
 	return err == nil
 }
@@ -80,8 +80,8 @@ func (r *Reader) watch() Command {
 	return b
 }
 
-func (r *Reader) breakOptions(b *Break) []option {
-	return []option{
+func (r *Reader) breakOptions(b *Break) []commandOption {
+	return []commandOption{
 		{name: onceWord, doc: "delete the breakpoint when it stops a run", set: func(words.Word) { b.Once = true }},
 		{name: ignorePrefix, doc: "how many hits to ignore first", set: func(v words.Word) {
 			b.Ignore = int(r.number(v, "how many matches to ignore,", 1, IgnoreMax))

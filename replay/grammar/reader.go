@@ -20,7 +20,7 @@ type Reader struct {
 	At  Pos // position of the command
 	Err error
 
-	script *script
+	script *scriptState
 	also   []string // what else is allowed at column, for errors
 	column int
 }

@@ -5,7 +5,7 @@ import "raftscope/sm/catalog"
 // RecordedCommand is a command as the events of a run have it.
 type RecordedCommand struct {
 	Typed   Command // see Lenient; may be nil. Do not change its slices.
-	Class   Class
+	Class   VerbClass
 	Refused bool // the events show that the cluster did not run it
 }
 

@@ -34,7 +34,7 @@ func (c Recover) String() string {
 // recover reads NODE ... [peers=NODE,...].
 func (r *Reader) recover() Command {
 	c := Recover{Pos: r.At}
-	all := []option{{name: peersPrefix, doc: "NODE,NODE: the voters in peers.json, if they are not the recovered nodes",
+	all := []commandOption{{name: peersPrefix, doc: "NODE,NODE: the voters in peers.json, if they are not the recovered nodes",
 		set: func(v words.Word) { c.Peers = r.nodeList(v) }}}
 	for r.Err == nil && (len(c.Nodes) == 0 || !r.Done() && !strings.Contains(r.Peek().Text, "=")) {
 		if len(c.Nodes) > 0 {
@@ -51,7 +51,7 @@ func (r *Reader) recover() Command {
 func (r *Reader) nodeList(v words.Word) (nodes []string) {
 	scope := r.script.scope
 	for name := range strings.SplitSeq(v.Text, ",") {
-		if w := piece(name, v.Column); !scope.HasNode(w) || slices.Contains(nodes, name) {
+		if w := wordPart(name, v.Column); !scope.HasNode(w) || slices.Contains(nodes, name) {
 			r.Offer(w, words.Choices(cond.NodeDoc, scope.Nodes)...)
 			r.OfferFree(w, words.AnyText)
 			r.Fail(w, "nodes with commas between them, each once")

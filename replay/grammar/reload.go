@@ -48,9 +48,9 @@ func (c Reload) appliedTo(old Cluster) *Cluster {
 // reload reads [NODE|all] NAME=VALUE ...
 func (r *Reader) reload() Command {
 	c := Reload{Pos: r.At, Node: cond.AllNodes, Values: map[string]string{}}
-	var all []option
+	var all []commandOption
 	for _, o := range options() {
-		all = append(all, option{name: o.Name + "=", doc: o.Doc, values: o.Range, hidden: !o.Reloadable(), set: func(v words.Word) {
+		all = append(all, commandOption{name: o.Name + "=", doc: o.Doc, values: o.Range, hidden: !o.Reloadable(), set: func(v words.Word) {
 			if !o.Reloadable() {
 				problem := o.Name + " cannot change while raft runs"
 				if hint := r.script.toSet([]string{o.Name + "=" + v.Text}, false); hint != "" {

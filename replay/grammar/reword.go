@@ -15,7 +15,7 @@ import (
 const rewordedMax = 40
 
 // reword reads a command that the standard grammar has refused with an error. end is the column after its words.
-func (s *script) reword(typed []words.Word, end int, refusal *Error) ([]Command, error) {
+func (s *scriptState) reword(typed []words.Word, end int, refusal *Error) ([]Command, error) {
 	d := Deferred{Line: refusal.Line, Column: typed[0].Column, script: *s}
 	for _, w := range typed {
 		if w.Quoted {
@@ -24,9 +24,9 @@ func (s *script) reword(typed []words.Word, end int, refusal *Error) ([]Command,
 		d.words = append(d.words, w.Text)
 	}
 	// The command is valid if it works with some leader.
-	var first rewording
+	var first rewordAttempt
 	for i := range min(len(s.scope.Nodes), NodesMax) {
-		roles := &casting{script: s, State: supposedState(s.scope.Nodes, i)}
+		roles := &roleResolver{script: s, ClusterState: supposedState(s.scope.Nodes, i)}
 		r := d.reword(roles)
 		if r.err == nil && len(r.commands) > 0 {
 			*s = r.after
@@ -49,7 +49,7 @@ func (s *script) reword(typed []words.Word, end int, refusal *Error) ([]Command,
 	if s.inHint {
 		return nil, refusal
 	}
-	first.Advice = s.usable(first.Advice)
+	first.Advice = s.usableHints(first.Advice)
 	err := first.explain(typed, end, refusal)
 	if call := d.asCall(); call != nil {
 		if err == refusal { // it would say that set is no command
@@ -75,18 +75,18 @@ func (d Deferred) asCall() Command {
 	return nil
 }
 
-// rewording is an attempt to give a command its standard form.
-type rewording struct {
+// rewordAttempt is an attempt to give a command its standard form.
+type rewordAttempt struct {
 	synonym.Reading
 	commands []Command
-	after    script
+	after    scriptState
 	err      *Error // its column is in the standard form
 }
 
 // reword first only replaces roles, so that a synonym never changes what a standard command means.
-func (d Deferred) reword(roles *casting) rewording {
+func (d Deferred) reword(roles *roleResolver) rewordAttempt {
 	before := *roles
-	var plain rewording
+	var plain rewordAttempt
 	if _, _, known := d.script.verb(words.Word{Text: d.words[0]}); known {
 		if plain = d.parse(synonym.Reading{Commands: []string{d.String()}}, roles); plain.err == nil {
 			return plain
@@ -102,9 +102,9 @@ func (d Deferred) reword(roles *casting) rewording {
 }
 
 // parseSynonym returns the first valid reading of a short form. If there is none, it returns the first that takes no node for a keyword.
-func (d Deferred) parseSynonym(roles *casting) rewording {
+func (d Deferred) parseSynonym(roles *roleResolver) rewordAttempt {
 	before := *roles
-	read := func(start int) rewording {
+	read := func(start int) rewordAttempt {
 		*roles = before
 		return d.parse(readSynonym(d.words, start, roles), roles)
 	}
@@ -126,8 +126,8 @@ func (d Deferred) parseSynonym(roles *casting) rewording {
 }
 
 // parse parses standard commands. Wherever the grammar stumbles over leader or follower, it tries that node's name.
-func (d Deferred) parse(reading synonym.Reading, roles *casting) rewording {
-	r := rewording{Reading: reading, after: d.script}
+func (d Deferred) parse(reading synonym.Reading, roles *roleResolver) rewordAttempt {
+	r := rewordAttempt{Reading: reading, after: d.script}
 	r.after.strict, r.after.completing, r.after.at = true, false, d.Pos
 	for _, text := range reading.Commands {
 		all, err := r.after.attempt(d.Line, text)
@@ -151,7 +151,7 @@ func (d Deferred) parse(reading synonym.Reading, roles *casting) rewording {
 }
 
 // explain returns the error of the reading that has understood more of the typed words.
-func (r rewording) explain(typed []words.Word, end int, refusal *Error) *Error {
+func (r rewordAttempt) explain(typed []words.Word, end int, refusal *Error) *Error {
 	last, unknownVerb := typed[len(typed)-1], refusal.Column == typed[0].Column && refusal.Problem == ""
 	if r.Advice != "" {
 		return &Error{Line: refusal.Line, Column: typed[0].Column, Problem: human.Clip(r.Advice, 4*shownMax), Unfinished: true}

@@ -24,22 +24,22 @@ var (
 	linkRates     = rate(quantity.Rate.String)
 )
 
-func size(most quantity.Size, examples ...string) syntax[quantity.Size] {
+func size(most quantity.Size, examples ...string) valueSyntax[quantity.Size] {
 	parse := func(text string) (quantity.Size, bool) {
 		s, ok := quantity.ParseSize(text)
 		return s, ok && s > 0 && s <= most
 	}
-	return syntax[quantity.Size]{quantities("SIZE", "1B", most.String(), examples...), parse, quantity.Size.String}
+	return valueSyntax[quantity.Size]{quantities("SIZE", "1B", most.String(), examples...), parse, quantity.Size.String}
 }
 
 // rate accepts a rate, which is zero without a limit.
-func rate(format func(quantity.Rate) string) syntax[quantity.Rate] {
+func rate(format func(quantity.Rate) string) valueSyntax[quantity.Rate] {
 	parse := func(text string) (quantity.Rate, bool) {
 		r, ok := quantity.ParseRate(text)
 		return r, ok && r >= rateMin && r <= rateMax
 	}
 	values := quantities("RATE", rateMin.String(), rateMax.String(), "100Mbit", "200MB/s")
-	return orZero(noneWord, syntax[quantity.Rate]{values, parse, format})
+	return orZero(noneWord, valueSyntax[quantity.Rate]{values, parse, format})
 }
 
 // entrySize reads size=SIZE.

@@ -13,22 +13,22 @@ import (
 	"raftscope/internal/base/plaintext"
 )
 
-// slip is a common way to write something that the language writes differently. It only explains an error,
+// commonMistake is a common way to write something that the language writes differently. It only explains an error,
 // and only if the corrected text parses, so a pattern may match too much.
-type slip struct {
+type commonMistake struct {
 	correct func(string) string
 	cause   string // follows the corrected text
 }
 
 // slips are applied in order, each to the result of the one before.
-var slips = sync.OnceValue(func() []slip {
+var slips = sync.OnceValue(func() []commonMistake {
 	replace := func(pattern, with string) func(string) string {
 		re := regexp.MustCompile(pattern)
 		return func(text string) string { return re.ReplaceAllString(text, with) }
 	}
 	const unit, number = `(ns|us|µs|ms|s|m|h)`, `(\d+(?:\.\d+)?)`
 	const shortUnit, ascii, dots = "with the unit us, ms, s, m or h", "in ASCII characters", "with two dots for a range"
-	return []slip{
+	return []commonMistake{
 		{straightQuotes, "without smart quotes"},
 		{width.Fold.String, ascii},
 		{replace(`(^|\s)[–—]([a-z])`, "$1--$2"), ascii},
@@ -99,7 +99,7 @@ func difference(a, b []string) (got, want string) {
 }
 
 // explain replaces the message of a line's error if a slip has caused it.
-func (s *script) explain(line string, err error) error {
+func (s *scriptState) explain(line string, err error) error {
 	e, ok := errors.AsType[*Error](err)
 	if !ok || e.Problem != "" || s.recorded {
 		return err

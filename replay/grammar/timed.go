@@ -67,7 +67,7 @@ func (r *Reader) timed(v Verb) Command {
 	}
 
 	var c Timed
-	lasts := option{name: forPrefix, doc: "how long it lasts", set: func(v words.Word) { c.For = r.duration(v) }}
+	lasts := commandOption{name: forPrefix, doc: "how long it lasts", set: func(v words.Word) { c.For = r.duration(v) }}
 	isDuration := func(w words.Word) bool {
 		_, ok := lasts.value(w)
 		return ok
@@ -82,13 +82,13 @@ func (r *Reader) timed(v Verb) Command {
 	c.Command = v.Read(r)
 	if duration.Done() && until.Done() {
 		if i := slices.IndexFunc(all, r.Completes); i > 0 && all[i].Typed() != "" && v.canEnd(c.Command) {
-			r.OfferClashing(all[i], choices([]option{lasts, untilOption})...)
+			r.OfferClashing(all[i], choices([]commandOption{lasts, untilOption})...)
 		}
 		return c.Command
 	}
 
 	r.end()
-	r.fits(c.Command)
+	r.checkFitsCluster(c.Command)
 	for _, ending := range []*words.Cursor{duration, until} {
 		if !ending.Done() && !v.canEnd(c.Command) {
 			r.Fail(ending.Peek(), nothingMore+", because this does not last")
@@ -101,13 +101,13 @@ func (r *Reader) timed(v Verb) Command {
 	}
 	r.Cursor = duration
 	if rest := wordsOf(*duration); len(rest) > 1 && c.Until == nil {
-		r.OfferClashing(rest[1], choices([]option{untilOption})...)
+		r.OfferClashing(rest[1], choices([]commandOption{untilOption})...)
 	}
-	r.options([]option{lasts})
+	r.options([]commandOption{lasts})
 	return c
 }
 
-var untilOption = option{name: untilPrefix, doc: "CONDITION: it ends when that holds"}
+var untilOption = commandOption{name: untilPrefix, doc: "CONDITION: it ends when that holds"}
 
 // cutUntil removes until= and all words after it. It returns a cursor for them.
 func (r *Reader) cutUntil() *words.Cursor {

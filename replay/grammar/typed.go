@@ -30,7 +30,7 @@ func eachBare(line string, replace func(word string) string) string {
 }
 
 // parse reads the commands of a line. It also returns the line as it has read it.
-func (s *script) parse(number int, line string) (all []Command, read string, err error) {
+func (s *scriptState) parse(number int, line string) (all []Command, read string, err error) {
 	s.reworded, s.keyed = nil, nil
 	if s.recorded || plaintext.IsASCII([]byte(line)) || words.CheckLine(number, line) != nil {
 		all, err = s.attempt(number, line)
@@ -65,7 +65,7 @@ func hidesMistake(c Command) bool {
 }
 
 // attempt parses a line. If that fails, the script stays as it was.
-func (s *script) attempt(number int, line string) ([]Command, error) {
+func (s *scriptState) attempt(number int, line string) ([]Command, error) {
 	scanner, err := words.NewScanner(number, line)
 	if err != nil {
 		return nil, err
@@ -182,7 +182,7 @@ func Resembles(text string) bool {
 	for line := range strings.Lines(text) {
 		if all := strings.Fields(line); len(all) == 0 || all[0][0] == '#' {
 			continue
-		} else if _, _, known := new(script).verb(words.Word{Text: strings.ToLower(all[0])}); known || synonym.Verb(all[0]) != "" {
+		} else if _, _, known := new(scriptState).verb(words.Word{Text: strings.ToLower(all[0])}); known || synonym.Verb(all[0]) != "" {
 			commands++
 		} else {
 			others++

@@ -10,7 +10,7 @@ import (
 // Verb is the one declaration of a command. The tests TestEveryVerb... check that the rest of raftscope agrees with it.
 type Verb struct {
 	Name  string // the command's first word
-	Class Class
+	Class VerbClass
 	Read  func(*Reader) Command // reads the arguments
 	Traits
 
@@ -32,9 +32,9 @@ type Traits struct {
 	NotInMenu   string // why the cockpit's fault menu lacks this fault
 	NotInSearch string // why random runs never inject this fault
 
-	onNode    bool    // the state of the node in the command's field Node decides whether it is possible
-	needsKeys bool    // it never works with an app
-	hits      targets // the operations that it applies to as a Fault
+	onNode    bool      // the state of the node in the command's field Node decides whether it is possible
+	needsKeys bool      // it never works with an app
+	hits      targetSet // the operations that it applies to as a Fault
 }
 
 // Verbs lists all commands, in the order in which a scenario usually needs them.

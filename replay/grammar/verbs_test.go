@@ -43,8 +43,8 @@ func TestEveryVerbIsDeclared(t *testing.T) {
 			if v.onNode && NodeOf(c) == "" {
 				t.Errorf("%T needs a field Node, because %s has onNode", c, row)
 			}
-			if v.onNode && (Node{}).Refuses(c) == nil && (Node{Up: true, Full: true}).Refuses(c) == nil {
-				t.Errorf("%s has onNode, but no node refuses it. Add it to Node.Refuses in replay/grammar/node.go", row)
+			if v.onNode && (NodeStatus{}).Refuses(c) == nil && (NodeStatus{Up: true, Full: true}).Refuses(c) == nil {
+				t.Errorf("%s has onNode, but no node refuses it. Add it to NodeStatus.Refuses in replay/grammar/node.go", row)
 			}
 			if v.needsKeys && (Cluster{App: "bank"}).Refuses(c) == nil {
 				t.Errorf("%s has needsKeys, but an app accepts it. Add it to onlyBuiltIn in replay/grammar/app.go", row)

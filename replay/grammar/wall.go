@@ -19,13 +19,13 @@ var (
 )
 
 // wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
-func (c *Cluster) wallConflict() conflict {
+func (c *Cluster) wallConflict() optionConflict {
 	for _, o := range options() {
 		if c.Wall && o.is(simulated) && o.get(c) != o.Default {
-			return conflict{o.Name, ClockOption, "no " + o.Name + "= on the wall clock, where disks, FSMs and goroutines are real"}
+			return optionConflict{o.Name, ClockOption, "no " + o.Name + "= on the wall clock, where disks, FSMs and goroutines are real"}
 		}
 	}
-	return conflict{}
+	return optionConflict{}
 }
 
 // NotOnWallClock says why a command does not work on the wall clock, and what to type instead. It

@@ -105,10 +105,10 @@ type App struct {
 
 // Finding is a violation or a divergence, with the position of the event at which the rules found it.
 type Finding struct {
-	Event      int               `json:"event"`
-	Violation  *rules.Violation  `json:"violation,omitempty"`
-	Overridden bool              `json:"overridden,omitempty"` // the JSON of a Violation lacks these three
-	App        bool              `json:"app,omitempty"`
-	Reason     rules.Reason      `json:"reason,omitzero"`
-	Divergence *rules.Divergence `json:"divergence,omitempty"`
+	Event      int                   `json:"event"`
+	Violation  *rules.Violation      `json:"violation,omitempty"`
+	Overridden bool                  `json:"overridden,omitempty"` // the JSON of a Violation lacks these three
+	App        bool                  `json:"app,omitempty"`
+	Reason     rules.Reason          `json:"reason,omitzero"`
+	Divergence *rules.DataDivergence `json:"divergence,omitempty"`
 }

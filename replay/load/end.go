@@ -14,7 +14,7 @@ func SetEnd(t *replay.Timeline, stated sm.Time) {
 		t.SetEnd(lastAdvance(t.View()))
 		return
 	}
-	t.Reach(stated)
+	t.AdvanceTo(stated)
 	t.SetEnd(stated)
 }
 

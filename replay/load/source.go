@@ -39,14 +39,14 @@ func From(src Source) *Loader {
 
 func newLoader(opt Options) *Loader {
 	l := &Loader{opt: opt, next: 1, progress: Progress{grew: time.Now()},
-		limits: limits{memory: MemoryMax, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
-	l.Target = whole{replay.NewTimeline()}
+		limits: loadLimits{memory: MemoryMax, poll: 50 * time.Millisecond, staleAfter: 3 * time.Second}}
+	l.Target = wholeTarget{replay.NewTimeline()}
 	return l
 }
 
 // readSource reads the source from its beginning, and skips the events that the timeline already has.
 func (l *Loader) readSource(ctx context.Context) error {
-	err := l.source.Read(ctx, filler{ctx, l})
+	err := l.source.Read(ctx, timelineSink{ctx, l})
 	if err == nil || ctx.Err() == nil { // else Run may continue in the middle of an instant
 		l.Target.EndInstant()
 	}
@@ -58,17 +58,17 @@ func (l *Loader) readSource(ctx context.Context) error {
 	return err
 }
 
-// filler is the Sink that fills the timeline of a loader.
-type filler struct {
+// timelineSink is the Sink that fills the timeline of a loader.
+type timelineSink struct {
 	ctx context.Context
 	*Loader
 }
 
 // AddKinds implements Sink.
-func (f filler) AddKinds(kinds []sm.KindSpec) error { return f.Target.AddKinds(kinds) }
+func (f timelineSink) AddKinds(kinds []sm.KindSpec) error { return f.Target.AddKinds(kinds) }
 
 // Take implements Sink.
-func (f filler) Take(events []sm.Event) error {
+func (f timelineSink) Take(events []sm.Event) error {
 	for len(events) > 0 && events[0].Seq < f.next {
 		events = events[1:]
 	}
@@ -86,7 +86,7 @@ func (f filler) Take(events []sm.Event) error {
 }
 
 // Reached implements Sink.
-func (f filler) Reached(done, total int64) {
+func (f timelineSink) Reached(done, total int64) {
 	p := &f.progress
 	if total != p.Size {
 		p.grew = time.Now()
@@ -96,7 +96,7 @@ func (f filler) Reached(done, total int64) {
 }
 
 // Waits implements Sink.
-func (f filler) Waits(awaited string) {
+func (f timelineSink) Waits(awaited string) {
 	f.Target.EndInstant()
 	f.progress.Following, f.progress.Awaited = f.next > 1, awaited // before the first event, most of the reading is still ahead
 	f.show()

@@ -11,9 +11,9 @@ import (
 )
 
 // Node returns what decides which commands about a node are possible.
-func Node(v replay.View, name string) grammar.Node {
+func Node(v replay.View, name string) grammar.NodeStatus {
 	full, unreadable := v.BadDisk(name)
-	n := grammar.Node{
+	n := grammar.NodeStatus{
 		Name: name, Up: IsUp(v, name), Queue: v.Node(name).Up && !IsUp(v, name), Frozen: v.Node(name).Frozen,
 		Held: heldOnDisk(v, name), Snapshot: isAskedForSnapshot(v, name), Paused: v.Node(name).Paused, Role: v.Node(name).Role,
 		Stopping: v.Node(name).Stopping || IsUp(v, name) && (isToldToStop(v, name) || isLeaving(v, name)), Full: full, Lost: unreadable != "",

@@ -8,12 +8,12 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// Command returns the standard commands for a command that is about to run. See grammar.State.Resolve.
+// Command returns the standard commands for a command that is about to run. See grammar.ClusterState.Resolve.
 func Command(v replay.View, c grammar.Command) ([]grammar.Command, error) {
 	if !grammar.DependsOnState(c) {
 		return []grammar.Command{c}, nil
 	}
-	s := grammar.State{Loaded: v.RunningClients() > 0}
+	s := grammar.ClusterState{Loaded: v.RunningClients() > 0}
 	for _, name := range v.Roster() {
 		s.All = append(s.All, Node(v, name))
 	}

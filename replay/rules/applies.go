@@ -29,7 +29,7 @@ func (a *fsmApply) attribute(w *Watcher, e *sm.Event) { a.got.attribute(w, e) }
 func (a *fsmApply) ended(w *Watcher, e *sm.Event)     { delete(w.machines, e.Machine) }
 
 // entered does not wait for the call to return, because a wrong entry can make it panic.
-func (a *fsmApply) entered(w *Watcher, e *sm.Event, to state) {
+func (a *fsmApply) entered(w *Watcher, e *sm.Event, to machineState) {
 	if to == stateApplying {
 		w.checkCommitted(a.got)
 		w.checkOrder(a.got)
@@ -53,15 +53,15 @@ func (w *Watcher) checkCommitted(got *entry) {
 	p.conflictReported = true
 
 	n := got.node
-	var f *finding
+	var f *violationBuilder
 	if got.term == want.term {
-		f = w.found(StateMachineSafety, "%s applied entry %s as %s, but %s had stored it as %s", n.name, got, got.brief(), want.node.name, want.brief())
+		f = w.newViolation(StateMachineSafety, "%s applied entry %s as %s, but %s had stored it as %s", n.name, got, got.brief(), want.node.name, want.brief())
 		if got.brief() == want.brief() {
-			f.say(", with other bytes")
+			f.addText(", with other bytes")
 		}
 	} else {
-		f = w.found(StateMachineSafety, "%s applied entry %s, %s, but the committed one is entry %s, %s", n.name, got, got.brief(), want, want.brief())
-		f.say(". The wrong entry came from %s's LogStore.GetLog", n.name)
+		f = w.newViolation(StateMachineSafety, "%s applied entry %s, %s, but the committed one is entry %s, %s", n.name, got, got.brief(), want, want.brief())
+		f.addText(". The wrong entry came from %s's LogStore.GetLog", n.name)
 	}
 	f.because(catalog.WrongApply).event(p.committedSeq, want.node).event(w.seq, n)
 	f.machine(p.original(got.term), got.id, want.id).report()
@@ -76,18 +76,18 @@ func (w *Watcher) checkOrder(got *entry) {
 
 	switch {
 	case got.index == n.lastApplied:
-		w.found(StateMachineSafety, "%s applied entry %s twice in a row", n.name, got).
+		w.newViolation(StateMachineSafety, "%s applied entry %s twice in a row", n.name, got).
 			because(catalog.WrongApply).event(w.seq, n).machine(got.id).report()
 	case got.index < n.lastApplied:
-		w.found(StateMachineSafety, "%s applied entry %s after index %d", n.name, got, n.lastApplied).
+		w.newViolation(StateMachineSafety, "%s applied entry %s after index %d", n.name, got, n.lastApplied).
 			because(catalog.WrongApply).event(w.seq, n).machine(got.id).report()
 	}
 	n.lastApplied = got.index
 }
 
 // original returns the machine of the first copy of a term's entry, or 0.
-func (p *place) original(term uint64) sm.ID {
-	for _, v := range slices.Concat([]variant{p.first}, p.more) {
+func (p *indexRecord) original(term uint64) sm.ID {
+	for _, v := range slices.Concat([]termVariant{p.first}, p.more) {
 		if v.term == term && v.by != nil {
 			return v.by.id
 		}

@@ -2,8 +2,8 @@ package rules
 
 import "raftscope/sm/catalog"
 
-// Cache is the write cache of a node's disk at one moment. It is zero for a disk that syncs.
-type Cache struct {
+// DiskCache is the write cache of a node's disk at one moment. It is zero for a disk that syncs.
+type DiskCache struct {
 	NoSync  bool
 	Command int // the position of the command that has stopped the syncs
 
@@ -15,7 +15,7 @@ type Cache struct {
 }
 
 // Holds reports whether a stored entry is only in the cache. snapshot is the last index in the node's snapshot, which raft syncs itself.
-func (c Cache) Holds(index, snapshot uint64) bool {
+func (c DiskCache) Holds(index, snapshot uint64) bool {
 	return c.IsDirty && index >= c.From && index > snapshot
 }
 
@@ -25,7 +25,7 @@ type PowerCut struct {
 	Event   int // the position of its note
 	Command int
 
-	Cache    Cache               // just before. The node is left with its Durable
+	Cache    DiskCache           // just before. The node is left with its Durable
 	Had      catalog.StoredState // with the cache
 	Snapshot catalog.Position    // the end of the node's snapshot, which stays
 }

@@ -40,11 +40,11 @@ func (n *node) checkCached(w *Watcher) bool {
 	n.cachedReported = true
 
 	cached := catalog.Position{Term: n.cachedTerm, Index: n.cachedIndex}
-	f := w.found(CachedLastEntry, "raft on %s takes entry %s for the last of its log, but ", n.name, cached)
+	f := w.newViolation(CachedLastEntry, "raft on %s takes entry %s for the last of its log, but ", n.name, cached)
 	if last == nil {
-		f.say("its store is empty")
+		f.addText("its store is empty")
 	} else {
-		f.say("its store's last is %s", catalog.Position{Term: term, Index: index})
+		f.addText("its store's last is %s", catalog.Position{Term: term, Index: index})
 	}
 	f.event(n.cachedSeq, n).machine(n.machine).report()
 	return true

@@ -10,25 +10,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// exec is a client's write in flight.
-type exec struct {
+// clientWrite is a client's write in flight.
+type clientWrite struct {
 	onlyMoves
 	id    sm.ID
 	entry *entry // nil until it is appended
 	waits bool   // raft has not confirmed that entry
 }
 
-// apply is a request to raft in flight.
-type apply struct {
+// raftRequest is a request to raft in flight.
+type raftRequest struct {
 	onlyMoves
-	of    *exec
+	of    *clientWrite
 	entry *entry // nil until it is appended
 }
 
-func (x *exec) machineKind() *sm.Kind  { return catalog.Exec }
-func (a *apply) machineKind() *sm.Kind { return catalog.Apply }
+func (x *clientWrite) machineKind() *sm.Kind { return catalog.Exec }
+func (a *raftRequest) machineKind() *sm.Kind { return catalog.Apply }
 
-func (a *apply) entered(w *Watcher, e *sm.Event, to state) {
+func (a *raftRequest) entered(w *Watcher, e *sm.Event, to machineState) {
 	if to.finished() {
 		delete(w.machines, e.Machine)
 	}
@@ -37,7 +37,7 @@ func (a *apply) entered(w *Watcher, e *sm.Event, to state) {
 	}
 }
 
-func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
+func (x *clientWrite) entered(w *Watcher, e *sm.Event, to machineState) {
 	if !to.finished() {
 		return
 	}
@@ -56,7 +56,7 @@ func (x *exec) entered(w *Watcher, e *sm.Event, to state) {
 	if n.term == 0 || !n.up {
 		return
 	}
-	m := mark{term: n.term, of: x.entry, seq: e.Seq, exec: x.id}
+	m := requiredEntry{term: n.term, of: x.entry, seq: e.Seq, exec: x.id}
 	if w.acked.add(m) {
 		w.checkLeaders(AcknowledgedWrite, m)
 	}
@@ -79,7 +79,7 @@ func (w *Watcher) lostCopy(x *entry, seq uint64, how string) {
 		slices.Sort(holders)
 		left = fmt.Sprintf("only %d of %d nodes may still have it: %s", len(holders), others, strings.Join(holders, ", "))
 	}
-	w.found(AcknowledgedWrite, "entry %s was acknowledged, but %s %s, and %s", x, x.node.name, how, left).
+	w.newViolation(AcknowledgedWrite, "entry %s was acknowledged, but %s %s, and %s", x, x.node.name, how, left).
 		event(p.ackedSeq, nil).event(seq, x.node).machine(p.ackedBy, x.id).report()
 }
 

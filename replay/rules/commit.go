@@ -19,16 +19,16 @@ func (w *Watcher) commit(x *entry, e *sm.Event) {
 	case !p.committed.same(x) && !p.conflictReported:
 		p.conflictReported = true
 		y := witness
-		f := w.found(StateMachineSafety, "entry %s is committed on %s, and at the same index entry %s on %s", y, y.node.name, x, x.node.name)
+		f := w.newViolation(StateMachineSafety, "entry %s is committed on %s, and at the same index entry %s on %s", y, y.node.name, x, x.node.name)
 		if y.term == x.term {
-			f = w.found(StateMachineSafety, "entry %s is committed on %s and on %s, with different contents", x, y.node.name, x.node.name)
+			f = w.newViolation(StateMachineSafety, "entry %s is committed on %s and on %s, with different contents", x, y.node.name, x.node.name)
 		}
 		f.event(p.committedSeq, y.node).event(e.Seq, x.node).machine(y.id, x.id).report()
 	}
 	if x.state != stateCommitted || x.node.term == 0 {
 		return
 	}
-	m := mark{term: w.committedBy(x), of: x, seq: e.Seq}
+	m := requiredEntry{term: w.committedBy(x), of: x, seq: e.Seq}
 	if w.committed.add(m) {
 		w.checkLeaders(LeaderCompleteness, m)
 	}
@@ -62,7 +62,7 @@ func (w *Watcher) stateHash(x *entry, e *sm.Event) {
 		w.cannotDecide(StateMachineSafety, "what an FSM held after an entry is not known")
 		return
 	}
-	w.compareState(n, hashed(e.Text), x.term, x.index, e.Seq, x.id)
+	w.compareState(n, hashNumber(e.Text), x.term, x.index, e.Seq, x.id)
 }
 
 // compareState compares the hash of a node's state machine with those of other nodes after the
@@ -88,18 +88,18 @@ func (w *Watcher) compareState(n *node, hash, term, index, seq uint64, machine s
 }
 
 // statesDiffer starts the violation for a node that holds s, unlike the first node after the same entry.
-func (w *Watcher) statesDiffer(n *node, p *place, s stateAt) *finding {
+func (w *Watcher) statesDiffer(n *node, p *indexRecord, s stateAt) *violationBuilder {
 	who := p.hashNode.name + " and " + n.name
 	if p.hashNode == n {
 		who = n.name + " now and in an earlier incarnation"
 	}
 
 	after := catalog.Position{Term: s.term, Index: s.index}
-	f := w.found(StateMachineSafety, "the state machines of %s hold different contents after the same entry %s", who, after)
+	f := w.newViolation(StateMachineSafety, "the state machines of %s hold different contents after the same entry %s", who, after)
 	if fields := n.fieldDiffers(s); fields != "" {
-		f = w.found(StateMachineSafety, "%s, after entry %s", fields, after)
+		f = w.newViolation(StateMachineSafety, "%s, after entry %s", fields, after)
 	}
-	f.say("%s", w.releasesCompared(n, p.hashNode, p.hashSeq))
+	f.addText("%s", w.releasesCompared(n, p.hashNode, p.hashSeq))
 	f.v.App = w.app.runs
 	return f.event(p.hashSeq, p.hashNode).event(s.seq, n).machine(s.machine)
 }

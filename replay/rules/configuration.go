@@ -14,7 +14,7 @@ func (n *node) usesConfig(w *Watcher, text string, seq uint64) {
 	c, _ := catalog.ParseConfig(text)
 	n.config = catalog.Label{Form: catalog.LabelConfiguration, Text: c.Members}.String()
 	n.configIndex, n.configSeq = c.Index, seq
-	n.adopts(w, parseConfiguration(text))
+	n.adoptConfig(w, parseConfiguration(text))
 	addNew(&w.configsToCheck, n)
 }
 
@@ -59,8 +59,8 @@ func (n *node) configFailed(w *Watcher, x *entry, e *sm.Event) {
 	}
 }
 
-func (n *node) phantomConfig(w *Watcher) *finding {
-	return w.found(StoredConfiguration, "%s uses the configuration of entry %d, which is not in its log", n.name, n.configIndex).
+func (n *node) phantomConfig(w *Watcher) *violationBuilder {
+	return w.newViolation(StoredConfiguration, "%s uses the configuration of entry %d, which is not in its log", n.name, n.configIndex).
 		event(n.configSeq, n).machine(n.machine)
 }
 
@@ -84,7 +84,7 @@ func (s *diskOp) checkMembers(w *Watcher, e *sm.Event) {
 	logged := catalog.ParseLabel(x.label)
 	known := !x.cut && logged.Form == catalog.LabelConfiguration && logged.Text != ""
 	if known && x.index <= s.index && logged.Text != e.Text {
-		w.found(StoredConfiguration, "the snapshot of %s up to entry %d has the members (%s), but entry %s has (%s)",
+		w.newViolation(StoredConfiguration, "the snapshot of %s up to entry %d has the members (%s), but entry %s has (%s)",
 			n.name, s.index, e.Text, x, logged.Text).event(x.born, n).event(e.Seq, n).machine(s.id).report()
 	}
 }

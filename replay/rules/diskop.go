@@ -31,7 +31,7 @@ func (w *Watcher) bornDiskOp(e *sm.Event, kind *sm.Kind) {
 	switch kind {
 	case catalog.Truncate, catalog.Compact:
 		if r, ok := catalog.ParseRange(e.Key); ok {
-			n.log.startRemoval(removal{e.Machine, r.First, r.Last})
+			n.log.startRemoval(removedRange{e.Machine, r.First, r.Last})
 		}
 	case catalog.Restore:
 		n.lastApplied = 0
@@ -47,7 +47,7 @@ func (w *Watcher) bornDiskOp(e *sm.Event, kind *sm.Kind) {
 	}
 }
 
-func (s *diskOp) entered(w *Watcher, e *sm.Event, to state) {
+func (s *diskOp) entered(w *Watcher, e *sm.Event, to machineState) {
 	if !to.finished() {
 		return
 	}
@@ -99,7 +99,7 @@ func (s *diskOp) attribute(w *Watcher, e *sm.Event) {
 func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	n.stateKnown = true
 	if s.install {
-		n.baked = log{}
+		n.baked = diskLog{}
 		w.installedAfterCuts(n, s.index)
 	}
 	if s.index == 0 {
@@ -108,7 +108,7 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	n.snapshotIndex = s.index
 	n.loadData(w, s.hash, s.index)
 	if s.hash != "" && s.term != 0 {
-		w.compareState(n, hashed(s.hash), s.term, s.index, e.Seq, s.id)
+		w.compareState(n, hashNumber(s.hash), s.term, s.index, e.Seq, s.id)
 	}
 	if n.loading || !n.complete || n.gapReported || !n.known || n.untracked.Has(s.index+1) {
 		return
@@ -123,7 +123,7 @@ func (n *node) restored(w *Watcher, s *diskOp, e *sm.Event) {
 	}
 	if x != nil && next > s.index+1 {
 		n.gapReported = true
-		w.found(DurableLog, "the snapshot that %s restores ends with entry %d, and its log continues with entry %d only: %s in neither",
+		w.newViolation(DurableLog, "the snapshot that %s restores ends with entry %d, and its log continues with entry %d only: %s in neither",
 			n.name, s.index, next, entriesAre(s.index+1, next-1)).because(catalog.LogHasGap).event(x.born, n).event(e.Seq, n).machine(s.id, x.id).report()
 	}
 }

@@ -12,18 +12,18 @@ import (
 // not raft's fault if an apply failed, gave a wrong result, or added to data that had the entry
 // already. Snapshots and data on disk pass such data on, until it equals that of an intact node again.
 
-// Divergence says why a node's data is not what its log leads to, although raft did nothing wrong.
-type Divergence struct {
+// DataDivergence says why a node's data is not what its log leads to, although raft did nothing wrong.
+type DataDivergence struct {
 	Node   string
 	Entry  sm.ID  // whose apply went wrong first and is not repaired, perhaps on another node; 0 if the data is right again
 	Reason string // what happened to that entry, and to later ones
 }
 
 // String returns a sentence, without the period.
-func (d Divergence) String() string { return d.Node + "'s data has diverged, because " + d.Reason }
+func (d DataDivergence) String() string { return d.Node + "'s data has diverged, because " + d.Reason }
 
 // Divergences returns each time so far that a node's data went wrong or became right again. Do not change them.
-func (w *Watcher) Divergences() []Divergence { return w.divergences }
+func (w *Watcher) Divergences() []DataDivergence { return w.divergences }
 
 // wrongState is data that a diverged node has held, from an index on.
 type wrongState struct {
@@ -44,8 +44,8 @@ func (x *entry) withContents() string {
 	return fmt.Sprintf("entry %d (%s)", x.index, x.brief())
 }
 
-// faulted handles a fault on the entry's apply.
-func (x *entry) faulted(text string) {
+// noteApplyFault handles a fault on the entry's apply.
+func (x *entry) noteApplyFault(text string) {
 	f, _ := catalog.ParseFault(text)
 	fault := "an injected fault"
 	if f.By != "" {
@@ -61,9 +61,9 @@ func (x *entry) faulted(text string) {
 	}
 }
 
-// repeated handles an entry that is applied to data that has it already. That only harms if it adds, and if the replay has not
+// noteRepeatedApply handles an entry that is applied to data that has it already. That only harms if it adds, and if the replay has not
 // rewritten its key before.
-func (x *entry) repeated() {
+func (x *entry) noteRepeatedApply() {
 	n, key := x.node, x.key()
 	switch {
 	case x.overwrites() && key != "":
@@ -83,14 +83,14 @@ func (x *entry) followData(w *Watcher, hash string) {
 	n := x.node
 	if origin := n.diverged.after(x); origin != nil {
 		n.diverge(w, origin)
-		w.wrongStates.add(hashed(hash), wrongState{origin, x.index})
+		w.wrongStates.add(hashNumber(hash), wrongState{origin, x.index})
 	}
 	x.wrong = nil
 }
 
 // loadData handles data up to an index that the node gets from a snapshot, or finds on its disk.
 func (n *node) loadData(w *Watcher, hash string, index uint64) {
-	s, known := w.wrongStates.find(hashed(hash))
+	s, known := w.wrongStates.find(hashNumber(hash))
 	switch gone := w.wrongStates.forgotten; {
 	case index < s.from: // a failed apply leaves data that was right before
 		s.origin = nil
@@ -103,8 +103,8 @@ func (n *node) loadData(w *Watcher, hash string, index uint64) {
 
 // isIntact reports whether an intact node is known to have held this data after the entry at index.
 func (w *Watcher) isIntact(hash string, index uint64) bool {
-	p := findRow(&w.places.table, index)
-	return p != nil && p.hash == hashed(hash)
+	p := findRow(&w.places.pagedTable, index)
+	return p != nil && p.hash == hashNumber(hash)
 }
 
 // diverge sets the origin of the node's wrong data. nil means that the data is right.
@@ -119,15 +119,15 @@ func (n *node) diverge(w *Watcher, origin *wrongData) {
 	}
 }
 
-func (n *node) divergence() Divergence {
+func (n *node) divergence() DataDivergence {
 	if n.diverged == nil {
-		return Divergence{Node: n.name}
+		return DataDivergence{Node: n.name}
 	}
-	return Divergence{Node: n.name, Entry: n.diverged.applies[0].entry.id, Reason: n.diverged.reasonOn(n)}
+	return DataDivergence{Node: n.name, Entry: n.diverged.applies[0].entry.id, Reason: n.diverged.reasonOn(n)}
 }
 
 // compareDiverged compares diverged nodes whose newest entry is at index with an intact one.
-func (w *Watcher) compareDiverged(p *place, index uint64) {
+func (w *Watcher) compareDiverged(p *indexRecord, index uint64) {
 	for _, n := range w.order {
 		s, origin := n.uncompared, n.diverged
 		if origin == nil || s.index != index || p.hash == 0 || p.hashTerm != s.term {
@@ -139,9 +139,9 @@ func (w *Watcher) compareDiverged(p *place, index uint64) {
 			n.diverge(w, nil)
 		case !origin.isInjected() && !origin.reported:
 			origin.reported = true
-			f := w.statesDiffer(n, p, s).say(". Raft cannot prevent that: %s", origin.reasonOn(n))
+			f := w.statesDiffer(n, p, s).addText(". Raft cannot prevent that: %s", origin.reasonOn(n))
 			f.v.Overridden = true
-			f.keep()
+			f.reportUnexplained()
 		}
 	}
 }

@@ -14,15 +14,15 @@ import (
 // notWatched is the watchedFrom of a server that may be running without a recording.
 const notWatched = math.MaxUint64
 
-// departure is how the last stretch of a server's recording ended.
-type departure struct {
+// recordingEnd is how the last stretch of a server's recording ended.
+type recordingEnd struct {
 	seq     uint64
-	members configuration
+	members indexedConfig
 	leftLog bool // it shut down with entries in its log
 }
 
-// departs handles the end of a stretch.
-func (n *node) departs(w *Watcher, how state) {
+// noteRecordingEnd handles the end of a stretch.
+func (n *node) noteRecordingEnd(w *Watcher, how machineState) {
 	if how == stateUnseen {
 		n.watchedFrom = notWatched
 	}
@@ -34,7 +34,7 @@ func (n *node) departs(w *Watcher, how state) {
 
 	n.doneLoading(w)
 	n.known = n.known && how == stateStopped
-	n.left = departure{seq: w.seq, members: n.members, leftLog: n.known && n.hasLog()}
+	n.left = recordingEnd{seq: w.seq, members: n.members, leftLog: n.known && n.hasLog()}
 }
 
 func (n *node) hasLog() bool { return n.log.last() != nil || n.untracked.Last > 0 }
@@ -109,15 +109,15 @@ func (n *node) wasRecovered() bool {
 
 // startsRecovered handles the first start of a server after RecoverCluster. Its members replace all earlier ones.
 func (n *node) startsRecovered(w *Watcher) {
-	w.overrides[causeRecovery].renew(occurrence{n.name, w.seq, n})
+	w.overrides[causeRecovery].renew(overrideEvent{n.name, w.seq, n})
 
 	for _, m := range w.order {
 		if m == n || !m.up { // the others may have joined after the recovery of another server
-			m.asMember = tenure{}
-			m.asVoter = tenure{}
+			m.asMember = roleTenure{}
+			m.asVoter = roleTenure{}
 		}
 	}
 	w.newestConfig = n.members
-	w.committedConfig = configuration{}
+	w.committedConfig = indexedConfig{}
 	w.commitMembers(n.members)
 }

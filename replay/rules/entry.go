@@ -19,7 +19,7 @@ type entry struct {
 	sum         uint64 // of its data; 0 unless a test has recorded it
 	id          sm.ID
 	life        uint32
-	state       state
+	state       machineState
 	loaded      bool
 	added       bool // it is in the log, and was compared with other nodes
 	config      bool // it is a configuration
@@ -53,7 +53,7 @@ func (x *entry) same(y *entry) bool {
 }
 
 // bornEntry adds an entry that is about to be stored, or that a starting node found on disk.
-func (w *Watcher) bornEntry(e *sm.Event, at state) {
+func (w *Watcher) bornEntry(e *sm.Event, at machineState) {
 	p, ok := catalog.ParsePosition(e.Key)
 	n := w.nodeOf(e.Node)
 	if !ok || p.Term == 0 || p.Index == 0 || e.Life != n.life || !n.up && !n.cache.relists {
@@ -65,7 +65,7 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 	_, x.cut = catalog.ParseClipped(e.Text)
 	w.machines[e.Machine] = x
 	if !n.up {
-		n.relist(x)
+		n.addSurvivingEntry(x)
 		return
 	}
 	if at == stateCreated {
@@ -78,8 +78,8 @@ func (w *Watcher) bornEntry(e *sm.Event, at state) {
 	}
 }
 
-// hashed returns a number that stands for the attribute hash, which can have any length.
-func hashed(text string) uint64 {
+// hashNumber returns a number that stands for the attribute hash, which can have any length.
+func hashNumber(text string) uint64 {
 	h := fnv.New64a()
 	h.Write([]byte(text))
 	return h.Sum64()
@@ -95,14 +95,14 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 	case catalog.AttrBytes:
 		x.size = e.Num
 	case catalog.AttrCommandHash:
-		x.sum = hashed(e.Text)
+		x.sum = hashNumber(e.Text)
 	case catalog.AttrAgain:
 		x.early = x.index < uint64(e.Num)
 		if !w.app.runs { // an app must skip the entry by itself
-			x.repeated()
+			x.noteRepeatedApply()
 		}
 	case catalog.AttrFault:
-		x.faulted(e.Text)
+		x.noteApplyFault(e.Text)
 	case catalog.AttrHash:
 		x.followData(w, e.Text)
 		if x.added && !x.early {
@@ -111,7 +111,7 @@ func (x *entry) attribute(w *Watcher, e *sm.Event) {
 	}
 }
 
-func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
+func (x *entry) entered(w *Watcher, e *sm.Event, to machineState) {
 	n := x.node
 	if x.life != n.life || !n.up {
 		return
@@ -119,7 +119,7 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 	x.addEarly(w)
 	was := x.state
 	if to == stateCompacted {
-		n.bake(x)
+		n.noteRecoveredEntry(x)
 	}
 	x.state = to
 	switch to {
@@ -149,9 +149,9 @@ func (x *entry) entered(w *Watcher, e *sm.Event, to state) {
 		if n.log.remove(x) {
 			n.snapshotIndex = max(n.snapshotIndex, x.index)
 		}
-		w.release(x)
+		w.dropEntryMachine(x)
 	case stateFailed:
-		w.release(x)
+		w.dropEntryMachine(x)
 		n.configFailed(w, x, e)
 		if was != stateCreated {
 			n.log.remove(x)
@@ -201,7 +201,7 @@ func (x *entry) addToLog(w *Watcher) {
 	last := n.log.last()
 	old, seq := n.log.find(x.index), w.seq
 	if old != nil {
-		w.release(old) // the new entry arrived before the old one's removal
+		w.dropEntryMachine(old) // the new entry arrived before the old one's removal
 	} else if n.replaced != nil && n.replaced.index == x.index {
 		old, seq = n.replaced, n.replacedBy
 	}
@@ -211,7 +211,7 @@ func (x *entry) addToLog(w *Watcher) {
 		return
 	}
 	delete(w.machines, x.id)
-	*addRow(&w.logged, uint64(x.id)) = address{n, x.index}
+	*addRow(&w.logged, uint64(x.id)) = entryLocation{n, x.index}
 	if old != nil && !n.alone {
 		x.replaces(w, old, seq)
 	}
@@ -258,7 +258,7 @@ func (w *Watcher) checkGap(x, last *entry) {
 		return
 	}
 	n.gapReported = true
-	f := w.found(DurableLog, "the log of %s has a hole: entry %d is stored, and %s not, nor in a snapshot", n.name, x.index, entriesAre(from, x.index-1))
+	f := w.newViolation(DurableLog, "the log of %s has a hole: entry %d is stored, and %s not, nor in a snapshot", n.name, x.index, entriesAre(from, x.index-1))
 	if last != nil {
 		f.entry(last)
 	}
@@ -276,7 +276,7 @@ func entriesAre(from, to uint64) string {
 // removed handles an entry that was truncated or overwritten.
 func (x *entry) removed(w *Watcher, e *sm.Event) {
 	n := x.node
-	w.release(x)
+	w.dropEntryMachine(x)
 	n.configRemoved(w, x, e)
 	if !n.log.remove(x) {
 		return
@@ -290,7 +290,7 @@ func (x *entry) removed(w *Watcher, e *sm.Event) {
 		return
 	}
 	if n.leads != nil {
-		w.found(LeaderAppendOnly, "%s leads term %d and truncated entry %s from its own log", n.name, n.leads.term, x).
+		w.newViolation(LeaderAppendOnly, "%s leads term %d and truncated entry %s from its own log", n.name, n.leads.term, x).
 			event(n.leads.seq, n).event(e.Seq, n).machine(x.id, n.leads.machine).report()
 	}
 	w.lostCopy(x, e.Seq, "truncated it")
@@ -303,7 +303,7 @@ func (x *entry) replaces(w *Watcher, old *entry, seq uint64) {
 		return
 	}
 	if n.leads != nil {
-		w.found(LeaderAppendOnly, "%s leads term %d and stored entry %s over entry %s of its own log", n.name, n.leads.term, x, old).
+		w.newViolation(LeaderAppendOnly, "%s leads term %d and stored entry %s over entry %s of its own log", n.name, n.leads.term, x, old).
 			event(n.leads.seq, n).event(seq, n).machine(old.id, x.id, n.leads.machine).report()
 	}
 	w.lostCopy(old, seq, "stored another over it")

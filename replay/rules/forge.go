@@ -83,7 +83,7 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	if !f.log {
 		return
 	}
-	w.drop(n)
+	w.dropLogMachines(n)
 	n.forget()
 	n.forgedTerm = f.lastTerm
 	n.edited, n.allForged, n.maxIndex, n.snapshotIndex = userEdit{seq: w.seq}, true, 0, 0
@@ -102,11 +102,11 @@ func (n *node) forged(w *Watcher, f forgeCommand) {
 	// All nodes have forged files, so this is a new cluster.
 	clear(w.leaders)
 	w.tampering.Election = StaleElection{}
-	w.newestConfig = configuration{}
-	w.committedConfig = configuration{}
+	w.newestConfig = indexedConfig{}
+	w.committedConfig = indexedConfig{}
 	w.cuts = nil
-	w.places, w.forgottenTerm = places{}, 0
-	w.committed, w.acked, w.mismatches, w.overrides = nil, nil, nil, [causes]override{}
+	w.places, w.forgottenTerm = indexTable{}, 0
+	w.committed, w.acked, w.mismatches, w.overrides = nil, nil, nil, [causes]overrideHistory{}
 }
 
 // adoptForged is called when raft leads or appends. It has reported its snapshot by then, so forged files are as well known as any.

@@ -15,16 +15,16 @@ var (
 	wrongStatesMax = 1 << 17 // hashes
 )
 
-// places has what the nodes had at each index.
-type places struct {
-	table[place]
+// indexTable has what the nodes had at each index.
+type indexTable struct {
+	pagedTable[indexRecord]
 	forgotten uint64 // places up to this index may be missing
 	needed    int    // pages that were left after the last sweep
 }
 
 // findPlace returns the place of an index, or nil if nothing is known about it.
-func (w *Watcher) findPlace(index uint64) *place {
-	p := findRow(&w.places.table, index)
+func (w *Watcher) findPlace(index uint64) *indexRecord {
+	p := findRow(&w.places.pagedTable, index)
 	if p == nil && w.places.forgotten > 0 && index <= w.places.forgotten {
 		w.cannotDecide(AnyRule, "a node is back at entries that all nodes had compacted long before, so they are not compared")
 	}
@@ -32,11 +32,11 @@ func (w *Watcher) findPlace(index uint64) *place {
 }
 
 // placeOf returns the place of an index. It adds new ones.
-func (w *Watcher) placeOf(index uint64) *place {
+func (w *Watcher) placeOf(index uint64) *indexRecord {
 	if p := w.findPlace(index); p != nil {
 		return p
 	}
-	return addRow(&w.places.table, index)
+	return addRow(&w.places.pagedTable, index)
 }
 
 // forgetPlaces makes room if there are too many places. It keeps the newest ones, and all that a
@@ -50,7 +50,7 @@ func (w *Watcher) forgetPlaces() {
 	for _, number := range numbers[:len(numbers)-pagesMax/2] {
 		if p := all.pages[number]; !needed[number] {
 			all.forgotten = max(all.forgotten, lastKey(p))
-			removePage(&all.table, p)
+			removePage(&all.pagedTable, p)
 		}
 	}
 	all.needed = len(all.pages)
@@ -89,11 +89,11 @@ func (w *Watcher) forgetLeaders() {
 // wrongStates has the data that diverged nodes have held most recently. When the newer generation
 // is full, the older one goes.
 type wrongStates struct {
-	newer, older generation
+	newer, older wrongStateGeneration
 	forgotten    wrongState // the highest of the generations that are gone
 }
 
-type generation struct {
+type wrongStateGeneration struct {
 	byHash  map[uint64]wrongState
 	highest wrongState // the data that was held at the highest index, which is its from
 }
@@ -116,7 +116,7 @@ func (s *wrongStates) add(hash uint64, held wrongState) {
 	}
 	if s.newer.byHash == nil || len(s.newer.byHash) >= wrongStatesMax/2 {
 		s.forgotten = s.forgotten.orHigher(s.older.highest)
-		s.newer, s.older = generation{byHash: make(map[uint64]wrongState)}, s.newer
+		s.newer, s.older = wrongStateGeneration{byHash: make(map[uint64]wrongState)}, s.newer
 	}
 	s.newer.byHash[hash], s.newer.highest = first, s.newer.highest.orHigher(held)
 }

@@ -5,11 +5,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// state is a state of any kind of machine, if a rule uses it.
-type state uint8
+// machineState is a state of any kind of machine, if a rule uses it.
+type machineState uint8
 
 const (
-	stateOther state = iota
+	stateOther machineState = iota
 	stateCreated
 	stateStored
 	stateCommitted
@@ -30,7 +30,7 @@ const (
 	stateCandidate
 )
 
-var stateNames = map[string]state{
+var stateNames = map[string]machineState{
 	catalog.Created: stateCreated, catalog.Stored: stateStored, catalog.Committed: stateCommitted, catalog.Applying: stateApplying, catalog.Applied: stateApplied,
 	catalog.Truncated: stateTruncated, catalog.Compacted: stateCompacted, catalog.Replaced: stateReplaced, catalog.Overwritten: stateOverwritten,
 	catalog.Failed: stateFailed, catalog.Done: stateDone, catalog.Rejected: stateRejected, catalog.Leader: stateLeader, catalog.Stopped: stateStopped, catalog.Crashed: stateCrashed, catalog.Alone: stateAlone,
@@ -38,10 +38,12 @@ var stateNames = map[string]state{
 }
 
 // finished reports whether an operation in this state has ended.
-func (s state) finished() bool { return s == stateDone || s == stateFailed || s == stateRejected }
+func (s machineState) finished() bool {
+	return s == stateDone || s == stateFailed || s == stateRejected
+}
 
-// states maps the states of a kind, by their numbers in the events.
-type states [sm.StatesMax]state
+// stateMapping maps the states of a kind, by their numbers in the events.
+type stateMapping [sm.StatesMax]machineState
 
 // AddKinds adds the kinds of machines in the events. The rules ignore machines of other kinds.
 func (w *Watcher) AddKinds(specs []sm.KindSpec) {
@@ -50,7 +52,7 @@ func (w *Watcher) AddKinds(specs []sm.KindSpec) {
 		if kind == nil || w.kinds[spec.Name] != nil {
 			continue
 		}
-		all := new(states)
+		all := new(stateMapping)
 		for i, s := range spec.States {
 			if i < sm.StatesMax {
 				all[i] = stateNames[catalog.OrdinaryState(kind, s.Name)]
@@ -65,7 +67,7 @@ func (w *Watcher) AddKinds(specs []sm.KindSpec) {
 }
 
 // stateOf returns the state with this number in events of the kind.
-func (w *Watcher) stateOf(kind *sm.Kind, at sm.State) state {
+func (w *Watcher) stateOf(kind *sm.Kind, at sm.State) machineState {
 	all := w.states[kind]
 	if all == nil || at >= sm.StatesMax {
 		return stateOther
@@ -88,9 +90,9 @@ func (w *Watcher) born(e *sm.Event) {
 	case catalog.FSMApply:
 		w.bornFSMApply(e)
 	case catalog.Exec:
-		w.machines[e.Machine] = &exec{id: e.Machine}
+		w.machines[e.Machine] = &clientWrite{id: e.Machine}
 	case catalog.Apply:
-		w.machines[e.Machine] = &apply{}
+		w.machines[e.Machine] = &raftRequest{}
 	case catalog.Append, catalog.Truncate, catalog.Compact, catalog.Install, catalog.Restore, catalog.Snapshot:
 		w.bornDiskOp(e, kind)
 	case catalog.Meta:
@@ -105,14 +107,14 @@ func (w *Watcher) born(e *sm.Event) {
 func (w *Watcher) linked(e *sm.Event) {
 	switch e.Key {
 	case catalog.Proposes:
-		a, _ := w.machines[e.Machine].(*apply)
-		x, _ := w.machines[e.Other].(*exec)
+		a, _ := w.machines[e.Machine].(*raftRequest)
+		x, _ := w.machines[e.Other].(*clientWrite)
 		if a != nil && x != nil {
 			a.of, x.entry = x, a.entry
 		}
 	case catalog.Becomes:
-		x, _ := w.subject(e.Machine).(*entry)
-		a, _ := w.machines[e.Other].(*apply)
+		x, _ := w.watchedMachine(e.Machine).(*entry)
+		a, _ := w.machines[e.Other].(*raftRequest)
 		if x != nil && a != nil {
 			a.entry = x
 			if a.of != nil {

@@ -7,8 +7,8 @@ import (
 	"raftscope/sm"
 )
 
-// leadership is the time in which a node leads a term.
-type leadership struct {
+// leaderTerm is the time in which a node leads a term.
+type leaderTerm struct {
 	n            *node
 	term         uint64
 	seq          uint64 // event of the election
@@ -23,7 +23,7 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 		return
 	}
 	n.checkForgedTerms(w)
-	l := &leadership{n: n, term: n.term, seq: seq, machine: machine}
+	l := &leaderTerm{n: n, term: n.term, seq: seq, machine: machine}
 	n.leads = l
 	if other := w.leaders[n.term]; other == nil {
 		if n.term <= w.forgottenTerm {
@@ -32,7 +32,7 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 		w.forgetLeaders()
 		w.leaders[n.term] = l
 	} else if other.n != n {
-		w.found(ElectionSafety, "%s and %s were both elected leader of term %d", other.n.name, n.name, n.term).
+		w.newViolation(ElectionSafety, "%s and %s were both elected leader of term %d", other.n.name, n.name, n.term).
 			inTerm(n.term).event(other.seq, other.n).event(seq, n).machine(other.machine, machine).report()
 	}
 	// If logs match, a log with the highest entry has all entries below it. Where they do not
@@ -42,7 +42,7 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 		for _, index := range w.mismatches {
 			p := w.placeOf(index)
 			if x := p.committed; x != nil && m.covers(x) {
-				w.checkLeader(LeaderCompleteness, l, mark{term: m.term, of: x, seq: p.committedSeq})
+				w.checkLeader(LeaderCompleteness, l, requiredEntry{term: m.term, of: x, seq: p.committedSeq})
 			}
 		}
 	}
@@ -50,14 +50,14 @@ func (w *Watcher) elected(n *node, machine sm.ID, seq uint64) {
 		w.checkLeader(AcknowledgedWrite, l, m)
 		for _, index := range w.mismatches {
 			if p := w.placeOf(index); p.acked != nil && m.covers(p.acked) {
-				w.checkLeader(AcknowledgedWrite, l, mark{m.term, p.acked, p.ackedSeq, p.ackedBy})
+				w.checkLeader(AcknowledgedWrite, l, requiredEntry{m.term, p.acked, p.ackedSeq, p.ackedBy})
 			}
 		}
 	}
 }
 
 // checkLeaders checks the leaders of later terms than the mark's.
-func (w *Watcher) checkLeaders(rule string, m mark) {
+func (w *Watcher) checkLeaders(rule string, m requiredEntry) {
 	for _, n := range w.order {
 		if n.leads != nil && n.leads.term > m.term {
 			w.checkLeader(rule, n.leads, m)
@@ -66,7 +66,7 @@ func (w *Watcher) checkLeaders(rule string, m mark) {
 }
 
 // checkLeader checks that a leader has an entry in its log.
-func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
+func (w *Watcher) checkLeader(rule string, l *leaderTerm, m requiredEntry) {
 	n := l.n
 	if w.unedited(m.of) == nil {
 		w.cannotDecide(rule, "the files that held an entry were written by hand")
@@ -79,12 +79,12 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 		if !addNew(&l.lackReported, rule) {
 			return
 		}
-		f := w.found(rule, "%s leads term %d, but its log lacks entry %s, which was committed in term %d or before", n.name, l.term, m.of, m.term)
+		f := w.newViolation(rule, "%s leads term %d, but its log lacks entry %s, which was committed in term %d or before", n.name, l.term, m.of, m.term)
 		switch {
 		case rule == AcknowledgedWrite:
-			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, which was acknowledged", n.name, l.term, m.of)
+			f = w.newViolation(rule, "%s leads term %d, but its log lacks entry %s, which was acknowledged", n.name, l.term, m.of)
 		case m.of.recovered: // a mark has the first copy that was committed
-			f = w.found(rule, "%s leads term %d, but its log lacks entry %s, which only a recovery has committed", n.name, l.term, m.of)
+			f = w.newViolation(rule, "%s leads term %d, but its log lacks entry %s, which only a recovery has committed", n.name, l.term, m.of)
 		}
 		if l.seq < m.seq {
 			f.event(l.seq, n)
@@ -95,16 +95,16 @@ func (w *Watcher) checkLeader(rule string, l *leadership, m mark) {
 	}
 }
 
-type answer uint8
+type tristate uint8
 
 const (
-	unknown answer = iota
+	unknown tristate = iota
 	no
 	yes
 )
 
 // has returns whether a node has an entry in its log or its snapshot.
-func (n *node) has(w *Watcher, e *entry) answer {
+func (n *node) has(w *Watcher, e *entry) tristate {
 	log := &n.log
 	if n.loading {
 		if log = &n.before; !n.beforeKnown {
@@ -139,8 +139,8 @@ func (n *node) has(w *Watcher, e *entry) answer {
 	return no
 }
 
-// mark is an entry that the leaders of all later terms must have.
-type mark struct {
+// requiredEntry is an entry that the leaders of all later terms must have.
+type requiredEntry struct {
 	term uint64 // the entry was committed in this term or earlier
 	of   *entry
 	seq  uint64
@@ -148,17 +148,17 @@ type mark struct {
 }
 
 // covers reports whether the mark implies that leaders of later terms must have x, too.
-func (m mark) covers(x *entry) bool { return x.index < m.of.index && x.term <= m.term }
+func (m requiredEntry) covers(x *entry) bool { return x.index < m.of.index && x.term <= m.term }
 
-// frontier has the highest mark of each term. If logs match, a log with this entry has all
+// requiredEntries has the highest required entry of each term. If logs match, a log with this entry has all
 // before it.
-type frontier []mark
+type requiredEntries []requiredEntry
 
 // frontierMax is how many terms a frontier remembers. New leaders only need the last ones.
 const frontierMax = 64
 
 // add adds a mark. It reports false if there was a higher one.
-func (f *frontier) add(m mark) bool {
+func (f *requiredEntries) add(m requiredEntry) bool {
 	all := *f
 	i := len(all)
 	for i > 0 && all[i-1].term > m.term {
@@ -180,7 +180,7 @@ func (f *frontier) add(m mark) bool {
 }
 
 // below returns the highest mark of all terms before term.
-func (f frontier) below(term uint64) (m mark, ok bool) {
+func (f requiredEntries) below(term uint64) (m requiredEntry, ok bool) {
 	for _, at := range f {
 		if at.term < term && (!ok || at.of.index > m.of.index) {
 			m, ok = at, true

@@ -7,19 +7,19 @@ import (
 	"raftscope/sm"
 )
 
-// log is a node's log on disk, as far as the events show it.
-type log struct {
-	entries table[*entry] // by index
+// diskLog is a node's log on disk, as far as the events show it.
+type diskLog struct {
+	entries pagedTable[*entry] // by index
 
 	// order has the numbers of the pages, sorted. That of a removed page stays until it is at an
 	// end, because truncations and compactions remove one entry at a time.
 	order      []uint64
-	outOfOrder int       // pages that were added after one with higher indexes
-	removals   []removal // removals that are in progress or failed
+	outOfOrder int            // pages that were added after one with higher indexes
+	removals   []removedRange // removals that are in progress or failed
 }
 
-// removal is a range of indexes that an operation removes.
-type removal struct {
+// removedRange is a range of indexes that an operation removes.
+type removedRange struct {
 	id       sm.ID
 	from, to uint64
 }
@@ -31,7 +31,7 @@ const (
 )
 
 // find returns the entry at an index, or nil.
-func (l *log) find(index uint64) *entry {
+func (l *diskLog) find(index uint64) *entry {
 	if x := findRow(&l.entries, index); x != nil {
 		return *x
 	}
@@ -39,7 +39,7 @@ func (l *log) find(index uint64) *entry {
 }
 
 // put adds an entry. It reports false if too many entries came out of order.
-func (l *log) put(x *entry) bool {
+func (l *diskLog) put(x *entry) bool {
 	if pageOf(&l.entries, x.index) == nil && !l.addPage(pageNumber(x.index)) {
 		return false
 	}
@@ -47,7 +47,7 @@ func (l *log) put(x *entry) bool {
 	return true
 }
 
-func (l *log) addPage(number uint64) bool {
+func (l *diskLog) addPage(number uint64) bool {
 	i, listed := slices.BinarySearch(l.order, number)
 	if listed {
 		return true
@@ -63,7 +63,7 @@ func (l *log) addPage(number uint64) bool {
 }
 
 // remove removes an entry. It reports false if the entry is not in the log.
-func (l *log) remove(x *entry) bool {
+func (l *diskLog) remove(x *entry) bool {
 	if y := l.find(x.index); y == nil || y.born != x.born { // an equal entry is not enough
 		return false
 	}
@@ -80,14 +80,14 @@ func (l *log) remove(x *entry) bool {
 }
 
 // first and last return the ends of the log, or nil if it is empty.
-func (l *log) first() *entry {
+func (l *diskLog) first() *entry {
 	for x := range l.after(0) {
 		return x
 	}
 	return nil
 }
 
-func (l *log) last() *entry {
+func (l *diskLog) last() *entry {
 	if len(l.order) == 0 {
 		return nil
 	}
@@ -96,7 +96,7 @@ func (l *log) last() *entry {
 }
 
 // after returns the entries above an index, in order.
-func (l *log) after(index uint64) iter.Seq[*entry] {
+func (l *diskLog) after(index uint64) iter.Seq[*entry] {
 	return func(yield func(*entry) bool) {
 		from, _ := slices.BinarySearch(l.order, pageNumber(index))
 		for _, number := range l.order[from:] {
@@ -110,7 +110,7 @@ func (l *log) after(index uint64) iter.Seq[*entry] {
 }
 
 // backward yields all entries, the last one first.
-func (l *log) backward(yield func(*entry) bool) {
+func (l *diskLog) backward(yield func(*entry) bool) {
 	for _, number := range slices.Backward(l.order) {
 		for _, key := range slices.Backward(slices.Collect(keysOf(l.entries.pages[number]))) {
 			if !yield(l.find(key)) {
@@ -121,20 +121,20 @@ func (l *log) backward(yield func(*entry) bool) {
 }
 
 // startRemoval records that an operation will remove a range.
-func (l *log) startRemoval(s removal) {
+func (l *diskLog) startRemoval(s removedRange) {
 	if len(l.removals) >= removalsMax { // treat the whole log as uncertain
-		l.removals[0] = removal{0, 0, ^uint64(0)}
+		l.removals[0] = removedRange{0, 0, ^uint64(0)}
 		return
 	}
 	l.removals = append(l.removals, s)
 }
 
 // endRemoval records that the operation has removed its range.
-func (l *log) endRemoval(id sm.ID) {
-	l.removals = slices.DeleteFunc(l.removals, func(s removal) bool { return s.id == id })
+func (l *diskLog) endRemoval(id sm.ID) {
+	l.removals = slices.DeleteFunc(l.removals, func(s removedRange) bool { return s.id == id })
 }
 
 // mayLack reports whether an operation that did not succeed may have removed the index.
-func (l *log) mayLack(index uint64) bool {
-	return slices.ContainsFunc(l.removals, func(s removal) bool { return s.from <= index && index <= s.to })
+func (l *diskLog) mayLack(index uint64) bool {
+	return slices.ContainsFunc(l.removals, func(s removedRange) bool { return s.from <= index && index <= s.to })
 }

@@ -7,10 +7,10 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// place has everything that the nodes ever had at one index.
-type place struct {
-	first variant
-	more  []variant // more terms
+// indexRecord has everything that the nodes ever had at one index.
+type indexRecord struct {
+	first termVariant
+	more  []termVariant // more terms
 
 	committed        *entry // the first entry that was committed here, if any
 	committedSeq     uint64
@@ -27,8 +27,8 @@ type place struct {
 	lossReported bool // the loss was reported
 }
 
-// variant is the entry of one term.
-type variant struct {
+// termVariant is the entry of one term.
+type termVariant struct {
 	term    uint64
 	prev    uint64 // term of the entry before it; 0 if unknown
 	by      *entry // the first node that had it
@@ -37,7 +37,7 @@ type variant struct {
 }
 
 // variant returns the entry of a term, and whether it was known before.
-func (p *place) variant(term uint64) (v *variant, known bool) {
+func (p *indexRecord) variant(term uint64) (v *termVariant, known bool) {
 	if p.first.term == 0 || p.first.term == term {
 		known = p.first.term == term
 		p.first.term = term
@@ -48,7 +48,7 @@ func (p *place) variant(term uint64) (v *variant, known bool) {
 			return &p.more[i], true
 		}
 	}
-	p.more = append(p.more, variant{term: term})
+	p.more = append(p.more, termVariant{term: term})
 	return &p.more[len(p.more)-1], false
 }
 
@@ -90,7 +90,7 @@ func (w *Watcher) checkMatching(x *entry) {
 		case v.by.node == x.node:
 			where = fmt.Sprintf("%s in its incarnations %d and %d", x.node.name, v.by.life, x.life)
 		}
-		w.found(rule, "entry %s is not the same on %s: the %s differ", x, where, what).entry(v.by).entry(x).report()
+		w.newViolation(rule, "entry %s is not the same on %s: the %s differ", x, where, what).entry(v.by).entry(x).report()
 	}
 	switch {
 	case !known || !same, x.sum != 0 && v.by.sum != 0:
@@ -128,7 +128,7 @@ func (w *Watcher) checkPrevious(x, before *entry) {
 		if v.prevBy.node == x.node {
 			format = "on %[2]s, entry %s used to follow entry %s, but now follows entry %s"
 		}
-		w.found(LogMatching, format, v.prevBy.node.name, x.node.name, x, catalog.Position{Term: v.prev, Index: x.index - 1}, before).
+		w.newViolation(LogMatching, format, v.prevBy.node.name, x.node.name, x, catalog.Position{Term: v.prev, Index: x.index - 1}, before).
 			entry(v.prevBy).entry(before).entry(x).report()
 	}
 }

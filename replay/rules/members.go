@@ -7,20 +7,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// configuration is the members of the cluster from an index on. The zero value means that they are unknown.
-type configuration struct {
+// indexedConfig is the members of the cluster from an index on. The zero value means that they are unknown.
+type indexedConfig struct {
 	index uint64
 	catalog.Members
 }
 
 // parseConfiguration parses a node's attribute config or config-committed.
-func parseConfiguration(text string) configuration {
+func parseConfiguration(text string) indexedConfig {
 	c, _ := catalog.ParseConfig(text)
 	members, _ := catalog.ParseMembers(c.Members)
 	if len(members.Voters) == 0 {
-		return configuration{}
+		return indexedConfig{}
 	}
-	return configuration{c.Index, members}
+	return indexedConfig{c.Index, members}
 }
 
 // sameMembers reports whether the labels of two configuration entries name the same servers, in any order.
@@ -42,7 +42,7 @@ func membersIn(label string) (m catalog.Members, known bool) {
 }
 
 // hasQuorum reports whether some nodes include a majority of the voters.
-func (c configuration) hasQuorum(nodes []string) bool {
+func (c indexedConfig) hasQuorum(nodes []string) bool {
 	votes := 0
 	for _, name := range nodes {
 		if slices.Contains(c.Voters, name) {
@@ -52,16 +52,16 @@ func (c configuration) hasQuorum(nodes []string) bool {
 	return votes > 0 && votes >= election.Majority(len(c.Voters))
 }
 
-// tenure says whether the cluster still relies on a node in some role. That ends when a configuration without the role is
+// roleTenure says whether the cluster still relies on a node in some role. That ends when a configuration without the role is
 // committed, even if the node never hears of it. It only begins again when the node has stored a later one with the role.
-type tenure struct {
+type roleTenure struct {
 	began, ended uint64 // the indexes of the newest such configurations
 }
 
-func (t tenure) isOver() bool { return t.ended > t.began }
+func (t roleTenure) isOver() bool { return t.ended > t.began }
 
-// adopts handles a configuration that the node begins to use.
-func (n *node) adopts(w *Watcher, c configuration) {
+// adoptConfig handles a configuration that the node begins to use.
+func (n *node) adoptConfig(w *Watcher, c indexedConfig) {
 	n.members = c
 	if c.index >= w.newestConfig.index {
 		w.newestConfig = c
@@ -76,7 +76,7 @@ func (n *node) adopts(w *Watcher, c configuration) {
 }
 
 // commitMembers handles a configuration that some node knows to be committed.
-func (w *Watcher) commitMembers(c configuration) {
+func (w *Watcher) commitMembers(c indexedConfig) {
 	if c.index <= w.committedConfig.index {
 		return
 	}

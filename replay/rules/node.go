@@ -13,29 +13,29 @@ type node struct {
 	up    bool
 	alone bool // a disk without raft, for which most rules do not hold
 
-	volatile
+	volatileState
 
 	server     bool   // a real one, see servers.go
 	bornLeader bool   // its recording has just begun, and it leads already
 	kept       *entry // a committed entry that it had stored in an earlier stretch
 
-	left        departure // of a server
-	watchedFrom uint64    // the event since which a server has not run without a recording
+	left        recordingEnd // of a server
+	watchedFrom uint64       // the event since which a server has not run without a recording
 
-	asMember, asVoter tenure
+	asMember, asVoter roleTenure
 
 	untracked catalog.Range // old entries that have no machines
 
-	log      log
+	log      diskLog
 	known    bool // log matches the disk
 	complete bool // no event is missing since the first start, or since raft took over forged files
 
-	loading     bool   // the node starts and reads its log
-	before      log    // log at the end of the last life, while loading
-	beforeKnown bool   // before matches the disk
-	maxIndex    uint64 // highest index that it ever stored
+	loading     bool    // the node starts and reads its log
+	before      diskLog // log at the end of the last life, while loading
+	beforeKnown bool    // before matches the disk
+	maxIndex    uint64  // highest index that it ever stored
 
-	cache cache
+	cache writeCache
 
 	writing *entry // the newest entry that was on its way to the disk
 
@@ -61,10 +61,10 @@ type node struct {
 
 	forgedTerm uint64 // of the last entry that a user invented for it, or 0
 
-	recovering bool // RecoverCluster runs in this life
-	baked      log  // the entries that recoveries have moved into its snapshot
+	recovering bool    // RecoverCluster runs in this life
+	baked      diskLog // the entries that recoveries have moved into its snapshot
 
-	votes     []vote
+	votes     []castVote
 	wholeLife bool // no event of this life is missing
 
 	config      string // label of the entry with its configuration
@@ -78,15 +78,15 @@ type node struct {
 	machine                 sm.ID
 }
 
-// volatile is what is no longer known about a node after it restarts, or after lost events.
-type volatile struct {
+// volatileState is what is no longer known about a node after it restarts, or after lost events.
+type volatileState struct {
 	rewritten map[string]uint64 // the keys that its replay has set or deleted, with the index of that entry
 
 	term     uint64 // current term; 0 if unknown
-	leads    *leadership
+	leads    *leaderTerm
 	halfVote voteRecord // what it has written of its next vote
 
-	members   configuration // that it uses
+	members   indexedConfig // that it uses
 	campaigns bool
 	raftRuns  bool // on a server that is still loading
 
@@ -109,49 +109,49 @@ type volatile struct {
 
 // forget drops everything that may have changed in lost events.
 func (n *node) forget() {
-	n.baked, n.writing, n.untried, n.wholeLife = log{}, nil, false, false
-	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = log{}, log{}, false, false, false, false
-	n.volatile = volatile{}
+	n.baked, n.writing, n.untried, n.wholeLife = diskLog{}, nil, false, false
+	n.log, n.before, n.known, n.complete, n.loading, n.beforeKnown = diskLog{}, diskLog{}, false, false, false, false
+	n.volatileState = volatileState{}
 	n.cache.relists = false
 }
 
-// nodeLife is the machine of one life of a node.
-type nodeLife struct {
+// lifeMachine is the machine of one life of a node.
+type lifeMachine struct {
 	n    *node
 	life uint32
 }
 
-func (l *nodeLife) machineKind() *sm.Kind { return catalog.Node }
+func (l *lifeMachine) machineKind() *sm.Kind { return catalog.Node }
 
 // bornNode starts a life.
-func (w *Watcher) bornNode(e *sm.Event, in state) {
+func (w *Watcher) bornNode(e *sm.Event, in machineState) {
 	n := w.nodeOf(e.Node)
-	w.drop(n)      // before the log is copied, because reading a log changes which of its pages are open
-	if n.loading { // the last life never finished reading its log
+	w.dropLogMachines(n) // before the log is copied, because reading a log changes which of its pages are open
+	if n.loading {       // the last life never finished reading its log
 		w.loading--
 	} else {
 		n.before, n.beforeKnown = n.log, n.known || n.life == 0 && n.complete
 	}
-	n.log, n.loading = log{}, true
+	n.log, n.loading = diskLog{}, true
 	w.loading++
 	n.life, n.up, n.machine, n.known = e.Life, true, e.Machine, false
 	n.alone, n.allForged, n.recovering, n.wholeLife = in == stateAlone, false, false, true
-	n.volatile, n.untracked, n.gapReported, n.stateDiffers = volatile{}, catalog.Range{}, false, false
+	n.volatileState, n.untracked, n.gapReported, n.stateDiffers = volatileState{}, catalog.Range{}, false, false
 	n.diverge(w, nil)
 	if w.joined {
 		n.bornOnServer(w, in)
 	}
-	w.machines[e.Machine] = &nodeLife{n, e.Life}
+	w.machines[e.Machine] = &lifeMachine{n, e.Life}
 }
 
-// drop removes the machines of the node's log. The next life creates new ones.
-func (w *Watcher) drop(n *node) {
+// dropLogMachines removes the machines of the node's log. The next life creates new ones.
+func (w *Watcher) dropLogMachines(n *node) {
 	for x := range n.log.after(0) {
-		w.release(x)
+		w.dropEntryMachine(x)
 	}
 }
 
-func (l *nodeLife) entered(w *Watcher, e *sm.Event, to state) {
+func (l *lifeMachine) entered(w *Watcher, e *sm.Event, to machineState) {
 	n := l.n
 	if n.life != l.life {
 		return
@@ -164,32 +164,32 @@ func (l *nodeLife) entered(w *Watcher, e *sm.Event, to state) {
 		w.elected(n, e.Machine, e.Seq)
 	case stateStopped, stateCrashed, stateUnseen:
 		if n.server {
-			n.departs(w, to)
+			n.noteRecordingEnd(w, to)
 		}
 		l.end(w)
 	}
 }
 
 // end ends the life. The log stays on disk.
-func (l *nodeLife) end(w *Watcher) {
+func (l *lifeMachine) end(w *Watcher) {
 	n := l.n
 	n.up, n.leads, n.cachedDiffers = false, nil, false
 	if n.loading {
 		w.loading--
 		n.loading = false
-		w.drop(n)
-		n.log, n.known, n.before = n.before, n.beforeKnown, log{} // the node had not read it completely
+		w.dropLogMachines(n)
+		n.log, n.known, n.before = n.before, n.beforeKnown, diskLog{} // the node had not read it completely
 	}
 	delete(w.machines, n.machine)
 }
 
-func (l *nodeLife) ended(w *Watcher, _ *sm.Event) {
+func (l *lifeMachine) ended(w *Watcher, _ *sm.Event) {
 	if l.n.life == l.life && l.n.up {
 		l.end(w)
 	}
 }
 
-func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
+func (l *lifeMachine) attribute(w *Watcher, e *sm.Event) {
 	n := l.n
 	switch e.Key {
 	case catalog.AttrTerm:
@@ -198,7 +198,7 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 			n.leads = nil
 		}
 	case catalog.AttrResumed:
-		n.resumes(w)
+		n.noteResumedRecording(w)
 	case catalog.AttrUntracked:
 		n.untracked, _ = catalog.ParseRange(e.Text)
 	case catalog.AttrData:
@@ -209,9 +209,9 @@ func (l *nodeLife) attribute(w *Watcher, e *sm.Event) {
 	case catalog.AttrRelease:
 		n.runsRelease(w, e.Text, e.Seq)
 	case catalog.AttrSkipped:
-		n.skips(w, e.Seq)
+		n.noteSkippedRestore(w, e.Seq)
 	case catalog.AttrRecovery:
-		n.recovers(w, e.Seq)
+		n.noteRecovery(w, e.Seq)
 	case catalog.AttrCorrupted:
 		n.corrupted(w, e.Text)
 	case catalog.AttrReason:
@@ -240,6 +240,6 @@ func (n *node) crashed(w *Watcher, e *sm.Event) {
 	if crash.Index == 0 || !crash.LacksEntry() || crash.Index > n.maxIndex || !n.complete {
 		return
 	}
-	w.found(DurableLog, "%s needs entry %d, which is missing from its log", n.name, crash.Index).
+	w.newViolation(DurableLog, "%s needs entry %d, which is missing from its log", n.name, crash.Index).
 		because(catalog.LogHasGap).event(e.Seq, n).machine(e.Machine).report()
 }

@@ -15,38 +15,38 @@ import (
 // then is really broken, so the rules report it. But they name the cause, and report each rule only
 // once for it.
 
-// cause is a way to override raft.
-type cause uint8
+// overrideCause is a way to override raft.
+type overrideCause uint8
 
 const (
-	causeRecovery cause = iota
+	causeRecovery overrideCause = iota
 	causeAddress
 	causeOldData
 	causeBootstrap
 	causes // how many there are
 )
 
-// override has the times that a cause occurred. The zero value means never.
-type override struct {
-	all      []occurrence // only the newest of those that are worded alike
-	seq      uint64       // of the newest
-	reported []string     // the rules that it broke
+// overrideHistory has the times that a cause occurred. The zero value means never.
+type overrideHistory struct {
+	all      []overrideEvent // only the newest of those that are worded alike
+	seq      uint64          // of the newest
+	reported []string        // the rules that it broke
 }
 
-// occurrence is one time that a cause occurred.
-type occurrence struct {
+// overrideEvent is one time that a cause occurred.
+type overrideEvent struct {
 	what string // a clause, or only the name of a recovered node
 	seq  uint64
 	node *node
 }
 
-func (o *override) add(x occurrence) {
-	o.all = append(slices.DeleteFunc(o.all, func(old occurrence) bool { return old.what == x.what }), x)
+func (o *overrideHistory) add(x overrideEvent) {
+	o.all = append(slices.DeleteFunc(o.all, func(old overrideEvent) bool { return old.what == x.what }), x)
 	o.seq = x.seq
 }
 
 // renew is add for an act of an operator, after which each rule is reported again.
-func (o *override) renew(x occurrence) {
+func (o *overrideHistory) renew(x overrideEvent) {
 	o.add(x)
 	o.reported = nil
 }
@@ -55,7 +55,7 @@ func (o *override) renew(x occurrence) {
 var quorumRules = []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, AcknowledgedWrite, OneConfiguration}
 
 // explains reports whether a cause can lead to a violation.
-func (c cause) explains(f *finding) bool {
+func (c overrideCause) explains(f *violationBuilder) bool {
 	v := &f.v
 	switch {
 	case c == causeOldData:
@@ -68,21 +68,21 @@ func (c cause) explains(f *finding) bool {
 	return slices.Contains(quorumRules, v.Rule)
 }
 
-// recovers handles a life in which RecoverCluster runs.
-func (n *node) recovers(w *Watcher, seq uint64) {
+// noteRecovery handles a life in which RecoverCluster runs.
+func (n *node) noteRecovery(w *Watcher, seq uint64) {
 	n.recovering, n.stateKnown = true, true
-	w.overrides[causeRecovery].renew(occurrence{n.name, seq, n})
+	w.overrides[causeRecovery].renew(overrideEvent{n.name, seq, n})
 }
 
-// misaddresses handles a request of the node that reaches another node than it means.
-func (n *node) misaddresses(w *Watcher, reaches string, seq uint64) {
-	w.overrides[causeAddress].add(occurrence{"a wrong address led a request of " + n.name + " to " + reaches, seq, n})
+// noteWrongAddress handles a request of the node that reaches another node than it means.
+func (n *node) noteWrongAddress(w *Watcher, reaches string, seq uint64) {
+	w.overrides[causeAddress].add(overrideEvent{"a wrong address led a request of " + n.name + " to " + reaches, seq, n})
 }
 
-// skips handles a node that starts without restoring its snapshot, although its data on disk is older.
-func (n *node) skips(w *Watcher, seq uint64) {
+// noteSkippedRestore handles a node that starts without restoring its snapshot, although its data on disk is older.
+func (n *node) noteSkippedRestore(w *Watcher, seq uint64) {
 	n.stateKnown = true
-	w.overrides[causeOldData].renew(occurrence{n.name + " started with old data and NoSnapshotRestoreOnStart", seq, n})
+	w.overrides[causeOldData].renew(overrideEvent{n.name + " started with old data and NoSnapshotRestoreOnStart", seq, n})
 }
 
 // isBootstrap reports whether a real server has an entry that only BootstrapCluster creates.
@@ -115,19 +115,19 @@ func (w *Watcher) bootstrapsApart(x *entry) {
 
 	o := &w.overrides[causeBootstrap]
 	o.all = nil // the new clause covers the earlier servers
-	o.add(occurrence{what, x.born, x.node})
+	o.add(overrideEvent{what, x.born, x.node})
 }
 
-// bake remembers an entry that a recovery has moved into the node's snapshot. Unlike other
+// noteRecoveredEntry remembers an entry that a recovery has moved into the node's snapshot. Unlike other
 // snapshots, this one may differ from what the cluster had committed.
-func (n *node) bake(x *entry) {
+func (n *node) noteRecoveredEntry(x *entry) {
 	if n.recovering && x.state != stateReplaced {
 		n.baked.put(x)
 	}
 }
 
 // newestOverride returns the newest one that can explain a violation, or nil.
-func (f *finding) newestOverride() (newest *override) {
+func (f *violationBuilder) newestOverride() (newest *overrideHistory) {
 	for c := range causes {
 		if o := &f.w.overrides[c]; o.seq > 0 && c.explains(f) && (newest == nil || o.seq > newest.seq) {
 			newest = o
@@ -138,7 +138,7 @@ func (f *finding) newestOverride() (newest *override) {
 
 // blame adds to a violation the overrides that can explain it. It reports false if the
 // violation only repeats an earlier one.
-func (f *finding) blame() bool {
+func (f *violationBuilder) blame() bool {
 	newest := f.newestOverride()
 	if newest == nil {
 		return true
@@ -149,7 +149,7 @@ func (f *finding) blame() bool {
 	f.v.Overridden, f.v.App = true, false
 
 	var clauses []string
-	var named []occurrence
+	var named []overrideEvent
 	for c := range causes {
 		suspects := f.suspects(c)
 		var whats []string
@@ -164,7 +164,7 @@ func (f *finding) blame() bool {
 		named = append(named, suspects...)
 	}
 
-	f.say(". Raft cannot prevent that after %s", strings.Join(clauses, ", and after "))
+	f.addText(". Raft cannot prevent that after %s", strings.Join(clauses, ", and after "))
 	for _, x := range named {
 		f.event(x.seq, x.node)
 	}
@@ -173,13 +173,13 @@ func (f *finding) blame() bool {
 }
 
 // suspects returns the occurrences of a cause that are linked to a violation, or all if none is.
-func (f *finding) suspects(c cause) []occurrence {
+func (f *violationBuilder) suspects(c overrideCause) []overrideEvent {
 	if !c.explains(f) {
 		return nil
 	}
 
 	all := f.w.overrides[c].all
-	linked := slices.DeleteFunc(slices.Clone(all), func(x occurrence) bool { return !f.isLinked(c, x.node) })
+	linked := slices.DeleteFunc(slices.Clone(all), func(x overrideEvent) bool { return !f.isLinked(c, x.node) })
 	if len(linked) == 0 {
 		return all
 	}
@@ -188,7 +188,7 @@ func (f *finding) suspects(c cause) []occurrence {
 
 // isLinked reports whether a violation leads to a node on which a cause occurred. Recovered nodes elect a leader together, so only
 // an entry that a recovery has committed sets one apart.
-func (f *finding) isLinked(c cause, n *node) bool {
+func (f *violationBuilder) isLinked(c overrideCause, n *node) bool {
 	if c != causeRecovery {
 		return slices.Contains(f.v.Nodes, n.name)
 	}

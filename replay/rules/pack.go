@@ -8,16 +8,16 @@ import (
 	"raftscope/sm"
 )
 
-// packed is the rows of a page as bytes.
-type packed struct {
+// packedRows is the rows of a page as bytes.
+type packedRows struct {
 	data     []byte
 	pointers []any // data refers to them by position, from 1
 }
 
-// packer writes or reads packed rows. Neighbors are alike, so it stores only how each one differs
+// rowPacker writes or reads packed rows. Neighbors are alike, so it stores only how each one differs
 // from the one before. The fields hold the values of that one.
-type packer struct {
-	packed
+type rowPacker struct {
+	packedRows
 	entry   [9]uint64
 	label   string
 	place   [9]uint64
@@ -26,7 +26,7 @@ type packer struct {
 }
 
 // put writes a bit for each number that has changed, and then the differences.
-func (p *packer) put(last []uint64, numbers ...uint64) {
+func (p *rowPacker) put(last []uint64, numbers ...uint64) {
 	var changed uint64
 	for i, n := range numbers {
 		if n != last[i] {
@@ -42,7 +42,7 @@ func (p *packer) put(last []uint64, numbers ...uint64) {
 }
 
 // get reads what put wrote into last, and returns last.
-func (p *packer) get(last []uint64) []uint64 {
+func (p *rowPacker) get(last []uint64) []uint64 {
 	for changed := p.uvarint(); changed != 0; changed &= changed - 1 {
 		difference, n := binary.Varint(p.data)
 		p.data = p.data[n:]
@@ -51,14 +51,14 @@ func (p *packer) get(last []uint64) []uint64 {
 	return last
 }
 
-func (p *packer) uvarint() uint64 {
+func (p *rowPacker) uvarint() uint64 {
 	v, n := binary.Uvarint(p.data)
 	p.data = p.data[n:]
 	return v
 }
 
 // putLabel writes how many bytes a label shares with the one before, and then the rest.
-func (p *packer) putLabel(label string) {
+func (p *rowPacker) putLabel(label string) {
 	shared := 0
 	for shared < min(len(label), len(p.label)) && label[shared] == p.label[shared] {
 		shared++
@@ -69,14 +69,14 @@ func (p *packer) putLabel(label string) {
 	p.label = label
 }
 
-func (p *packer) getLabel() string {
+func (p *rowPacker) getLabel() string {
 	shared, rest := p.uvarint(), p.uvarint()
 	p.label, p.data = p.label[:shared]+string(p.data[:rest]), p.data[rest:]
 	return p.label
 }
 
 // refer returns the number that stands for a pointer. That of nil is 0.
-func refer[T any](p *packer, pointer *T) uint64 {
+func refer[T any](p *rowPacker, pointer *T) uint64 {
 	if pointer == nil {
 		return 0
 	}
@@ -88,7 +88,7 @@ func refer[T any](p *packer, pointer *T) uint64 {
 }
 
 // resolve undoes refer.
-func resolve[T any](p *packer, number uint64) *T {
+func resolve[T any](p *rowPacker, number uint64) *T {
 	if number == 0 {
 		return nil
 	}
@@ -114,31 +114,31 @@ func setFlags(n uint64, flags ...*bool) {
 
 // The numbers that change most often come first, so that their bits fit into one byte.
 
-func (x *entry) pack(p *packer) {
+func (x *entry) pack(p *rowPacker) {
 	flags := uint64(x.state)<<8 | bitsOf(x.loaded, x.added, x.config, x.cut, x.applying, x.early, x.recovered)
 	p.put(p.entry[:], x.born, uint64(x.id), uint64(x.size), flags, refer(p, x.node), x.term, uint64(x.life), refer(p, x.wrong), x.sum)
 	p.putLabel(x.label)
 }
 
-func (*entry) unpack(p *packer, index uint64) *entry {
+func (*entry) unpack(p *rowPacker, index uint64) *entry {
 	n := p.get(p.entry[:])
 	x := &entry{
-		index: index, born: n[0], id: sm.ID(n[1]), size: int64(n[2]), state: state(n[3] >> 8), node: resolve[node](p, n[4]),
+		index: index, born: n[0], id: sm.ID(n[1]), size: int64(n[2]), state: machineState(n[3] >> 8), node: resolve[node](p, n[4]),
 		term: n[5], life: uint32(n[6]), wrong: resolve[wrongApply](p, n[7]), sum: n[8], label: p.getLabel(),
 	}
 	setFlags(n[3], &x.loaded, &x.added, &x.config, &x.cut, &x.applying, &x.early, &x.recovered)
 	return x
 }
 
-func (a address) pack(p *packer) { p.put(p.address[:], a.index, refer(p, a.node)) }
+func (a entryLocation) pack(p *rowPacker) { p.put(p.address[:], a.index, refer(p, a.node)) }
 
-func (address) unpack(p *packer, _ uint64) address {
+func (entryLocation) unpack(p *rowPacker, _ uint64) entryLocation {
 	n := p.get(p.address[:])
-	return address{resolve[node](p, n[1]), n[0]}
+	return entryLocation{resolve[node](p, n[1]), n[0]}
 }
 
 // packEntries writes those entries that are not nil.
-func (p *packer) packEntries(entries ...*entry) {
+func (p *rowPacker) packEntries(entries ...*entry) {
 	for _, x := range entries {
 		if x != nil {
 			x.pack(p)
@@ -147,26 +147,26 @@ func (p *packer) packEntries(entries ...*entry) {
 }
 
 // entryIf reads an entry if one was written.
-func (p *packer) entryIf(written bool, index uint64) (x *entry) {
+func (p *rowPacker) entryIf(written bool, index uint64) (x *entry) {
 	if written {
 		x = x.unpack(p, index)
 	}
 	return x
 }
 
-func (v *variant) pack(p *packer) {
+func (v *termVariant) pack(p *rowPacker) {
 	p.put(p.variant[:], v.term, v.prev, bitsOf(v.differs, v.by != nil, v.prevBy != nil))
 	p.packEntries(v.by, v.prevBy)
 }
 
-func (v *variant) unpack(p *packer, index uint64) {
+func (v *termVariant) unpack(p *rowPacker, index uint64) {
 	var by, prevBy bool
 	n := p.get(p.variant[:])
 	setFlags(n[2], &v.differs, &by, &prevBy)
 	v.term, v.prev, v.by, v.prevBy = n[0], n[1], p.entryIf(by, index), p.entryIf(prevBy, index)
 }
 
-func (at place) pack(p *packer) {
+func (at indexRecord) pack(p *rowPacker) {
 	flags := bitsOf(at.conflictReported, at.lossReported, at.committed != nil, at.acked != nil)
 	p.put(p.place[:], at.committedSeq, at.hash, at.hashSeq, at.ackedSeq, uint64(at.ackedBy), refer(p, at.hashNode), flags, at.hashTerm, uint64(len(at.more)))
 	at.first.pack(p)
@@ -176,12 +176,12 @@ func (at place) pack(p *packer) {
 	p.packEntries(at.committed, at.acked)
 }
 
-func (place) unpack(p *packer, index uint64) place {
+func (indexRecord) unpack(p *rowPacker, index uint64) indexRecord {
 	var committed, acked bool
 	n := p.get(p.place[:])
-	at := place{
+	at := indexRecord{
 		committedSeq: n[0], hash: n[1], hashSeq: n[2], ackedSeq: n[3], ackedBy: sm.ID(n[4]), hashNode: resolve[node](p, n[5]),
-		hashTerm: n[7], more: make([]variant, n[8]),
+		hashTerm: n[7], more: make([]termVariant, n[8]),
 	}
 	setFlags(n[6], &at.conflictReported, &at.lossReported, &committed, &acked)
 	at.first.unpack(p, index)

@@ -12,9 +12,9 @@ import (
 // Persist saves or loads the state of the rules.
 func (w *Watcher) Persist(c *persist.Codec) {
 	persist.Map(c, &w.kinds, persist.String, persistKind)
-	persist.Map(c, &w.states, persistKind, persist.To((*states).persist))
+	persist.Map(c, &w.states, persistKind, persist.To((*stateMapping).persist))
 	persist.Map(c, &w.machines, persist.Int, persistSubject)
-	persistTable(c, &w.logged, (*address).persist)
+	persistTable(c, &w.logged, (*entryLocation).persist)
 	persist.Map(c, &w.nodes, persist.String, persistNode)
 	persist.Slice(c, &w.order, persistNode)
 	persistNode(&w.last, c)
@@ -27,21 +27,21 @@ func (w *Watcher) Persist(c *persist.Codec) {
 	persist.Slice(c, &w.cachedToCheck, persistNode)
 	persist.Slice(c, &w.configsToCheck, persistNode)
 
-	persistTable(c, &w.places.table, (*place).persist)
+	persistTable(c, &w.places.pagedTable, (*indexRecord).persist)
 	persist.Slice(c, &w.mismatches, persist.Int)
-	persist.Map(c, &w.leaders, persist.Int, persist.To((*leadership).persist))
-	persist.Slice(c, &w.committed, (*mark).persist)
-	persist.Slice(c, &w.acked, (*mark).persist)
+	persist.Map(c, &w.leaders, persist.Int, persist.To((*leaderTerm).persist))
+	persist.Slice(c, &w.committed, (*requiredEntry).persist)
+	persist.Slice(c, &w.acked, (*requiredEntry).persist)
 	w.forgeCommand.persist(c)
 	persistTampering(&w.tampering, c)
-	persist.Array(c, w.overrides[:], (*override).persist)
+	persist.Array(c, w.overrides[:], (*overrideHistory).persist)
 	persist.Slice(c, &w.cuts, persist.To((*powerCut).persist))
 	w.newestConfig.persist(c)
 	w.committedConfig.persist(c)
 	persist.Bools(c, &w.app.runs, &w.app.blamed, &w.app.twoReleases)
-	persist.Pointer(c, &w.trace, (*trace).persist)
+	persist.Pointer(c, &w.trace, (*traceChecker).persist)
 
-	persist.Slice(c, &w.divergences, (*Divergence).persist)
+	persist.Slice(c, &w.divergences, (*DataDivergence).persist)
 	w.wrongStates.newer.persist(c)
 	w.wrongStates.older.persist(c)
 	w.wrongStates.forgotten.persist(c)
@@ -63,7 +63,7 @@ func persistKind(kind **sm.Kind, c *persist.Codec) {
 	}
 }
 
-func (s *states) persist(c *persist.Codec) { persist.Array(c, s[:], persist.Int) }
+func (s *stateMapping) persist(c *persist.Codec) { persist.Array(c, s[:], persist.Int) }
 
 func persistNode(n **node, c *persist.Codec)   { persist.Pointer(c, n, (*node).persist) }
 func persistEntry(x **entry, c *persist.Codec) { persist.Pointer(c, x, (*entry).persist) }
@@ -73,8 +73,8 @@ func persistPosition(p *catalog.Position, c *persist.Codec) { persist.Ints(c, &p
 // Tables.
 
 // persistTable leaves open pages open, because pointers lead to their entries. Packed ones cost next to nothing.
-func persistTable[T row[T]](c *persist.Codec, t *table[T], persistRow func(*T, *persist.Codec)) {
-	persistPage := persist.To(func(p *page[T], c *persist.Codec) {
+func persistTable[T tableRow[T]](c *persist.Codec, t *pagedTable[T], persistRow func(*T, *persist.Codec)) {
+	persistPage := persist.To(func(p *tablePage[T], c *persist.Codec) {
 		persist.Ints(c, &p.number, &p.used)
 		persist.Array(c, p.present[:], persist.Int)
 		persist.Slice(c, &p.rows, persistRow)
@@ -93,14 +93,14 @@ func persistReferred(p *any, c *persist.Codec) {
 	persist.Interface(c, p, persist.Holding[any]((*node).persist), persist.Holding[any]((*wrongApply).persist))
 }
 
-func (a *address) persist(c *persist.Codec) {
+func (a *entryLocation) persist(c *persist.Codec) {
 	persistNode(&a.node, c)
 	persist.Ints(c, &a.index)
 }
 
-func (at *place) persist(c *persist.Codec) {
+func (at *indexRecord) persist(c *persist.Codec) {
 	at.first.persist(c)
-	persist.Slice(c, &at.more, (*variant).persist)
+	persist.Slice(c, &at.more, (*termVariant).persist)
 	persistEntry(&at.committed, c)
 	persistEntry(&at.acked, c)
 	persistNode(&at.hashNode, c)
@@ -109,7 +109,7 @@ func (at *place) persist(c *persist.Codec) {
 	persist.Bools(c, &at.conflictReported, &at.lossReported)
 }
 
-func (v *variant) persist(c *persist.Codec) {
+func (v *termVariant) persist(c *persist.Codec) {
 	persist.Ints(c, &v.term, &v.prev)
 	persistEntry(&v.by, c)
 	persistEntry(&v.prevBy, c)
@@ -118,16 +118,16 @@ func (v *variant) persist(c *persist.Codec) {
 
 // Machines.
 
-func persistSubject(s *subject, c *persist.Codec) {
+func persistSubject(s *watchedMachine, c *persist.Codec) {
 	persist.Interface(c, s,
-		persist.Holding[subject]((*entry).persist),
-		persist.Holding[subject]((*exec).persist),
-		persist.Holding[subject]((*apply).persist),
-		persist.Holding[subject]((*diskOp).persist),
-		persist.Holding[subject]((*nodeLife).persist),
-		persist.Holding[subject]((*voteRequest).persist),
-		persist.Holding[subject]((*voteWrite).persist),
-		persist.Holding[subject]((*fsmApply).persist),
+		persist.Holding[watchedMachine]((*entry).persist),
+		persist.Holding[watchedMachine]((*clientWrite).persist),
+		persist.Holding[watchedMachine]((*raftRequest).persist),
+		persist.Holding[watchedMachine]((*diskOp).persist),
+		persist.Holding[watchedMachine]((*lifeMachine).persist),
+		persist.Holding[watchedMachine]((*voteRequest).persist),
+		persist.Holding[watchedMachine]((*voteWrite).persist),
+		persist.Holding[watchedMachine]((*fsmApply).persist),
 	)
 }
 
@@ -145,14 +145,14 @@ func (x *entry) persist(c *persist.Codec) {
 
 func (a *fsmApply) persist(c *persist.Codec) { persistEntry(&a.got, c) }
 
-func (x *exec) persist(c *persist.Codec) {
+func (x *clientWrite) persist(c *persist.Codec) {
 	persist.Ints(c, &x.id)
 	persistEntry(&x.entry, c)
 	persist.Bools(c, &x.waits)
 }
 
-func (a *apply) persist(c *persist.Codec) {
-	persist.Pointer(c, &a.of, (*exec).persist)
+func (a *raftRequest) persist(c *persist.Codec) {
+	persist.Pointer(c, &a.of, (*clientWrite).persist)
 	persistEntry(&a.entry, c)
 }
 
@@ -166,7 +166,7 @@ func (s *diskOp) persist(c *persist.Codec) {
 	persist.Bools(c, &s.install)
 }
 
-func (l *nodeLife) persist(c *persist.Codec) {
+func (l *lifeMachine) persist(c *persist.Codec) {
 	persistNode(&l.n, c)
 	persist.Ints(c, &l.life)
 }
@@ -190,7 +190,7 @@ func (n *node) persist(c *persist.Codec) {
 	persist.Ints(c, &n.life)
 	persist.Ints(c, &n.machine)
 	persist.Bools(c, &n.up, &n.alone, &n.complete, &n.wholeLife)
-	n.volatile.persist(c)
+	n.volatileState.persist(c)
 
 	persist.Bools(c, &n.server, &n.bornLeader, &n.left.leftLog)
 	persist.Ints(c, &n.left.seq, &n.watchedFrom, &n.untracked.First, &n.untracked.Last)
@@ -214,37 +214,37 @@ func (n *node) persist(c *persist.Codec) {
 	persist.Pointer(c, &n.diverged, (*wrongData).persist)
 	n.uncompared.persist(c)
 
-	persist.Slice(c, &n.votes, (*vote).persist)
+	persist.Slice(c, &n.votes, (*castVote).persist)
 	persist.Strings(c, &n.config)
 	persist.Ints(c, &n.configIndex, &n.configSeq, &n.configsSince)
 	persist.Ints(c, &n.asMember.began, &n.asMember.ended, &n.asVoter.began, &n.asVoter.ended)
 }
 
-func (v *volatile) persist(c *persist.Codec) {
+func (v *volatileState) persist(c *persist.Codec) {
 	persist.Ints(c, &v.term, &v.halfVote.term, &v.replacedBy, &v.lastApplied)
 	persist.Ints(c, &v.logOps, &v.applying)
 	persist.Strings(c, &v.halfVote.who)
 	persist.Bools(c, &v.campaigns, &v.raftRuns, &v.stateKnown, &v.cachedDiffers, &v.cachedReported)
-	persist.Pointer(c, &v.leads, (*leadership).persist)
+	persist.Pointer(c, &v.leads, (*leaderTerm).persist)
 	v.members.persist(c)
 	persistEntry(&v.replaced, c)
 	persist.Slice(c, &v.committedConfigs, (*entry).persist)
 	persist.Map(c, &v.rewritten, persist.String, persist.Int)
 }
 
-func (l *log) persist(c *persist.Codec) {
+func (l *diskLog) persist(c *persist.Codec) {
 	persistTable(c, &l.entries, persistEntry)
 	persist.Slice(c, &l.order, persist.Int)
 	persist.Ints(c, &l.outOfOrder)
-	persist.Slice(c, &l.removals, (*removal).persist)
+	persist.Slice(c, &l.removals, (*removedRange).persist)
 }
 
-func (r *removal) persist(c *persist.Codec) {
+func (r *removedRange) persist(c *persist.Codec) {
 	persist.Ints(c, &r.id)
 	persist.Ints(c, &r.from, &r.to)
 }
 
-func (v *vote) persist(c *persist.Codec) {
+func (v *castVote) persist(c *persist.Codec) {
 	persist.Ints(c, &v.term, &v.seq)
 	persist.Strings(c, &v.who)
 	persist.Ints(c, &v.machine)
@@ -252,20 +252,20 @@ func (v *vote) persist(c *persist.Codec) {
 
 // The cluster.
 
-func (l *leadership) persist(c *persist.Codec) {
+func (l *leaderTerm) persist(c *persist.Codec) {
 	persistNode(&l.n, c)
 	persist.Ints(c, &l.term, &l.seq)
 	persist.Ints(c, &l.machine)
 	persist.Slice(c, &l.lackReported, persist.String)
 }
 
-func (m *mark) persist(c *persist.Codec) {
+func (m *requiredEntry) persist(c *persist.Codec) {
 	persist.Ints(c, &m.term, &m.seq)
 	persistEntry(&m.of, c)
 	persist.Ints(c, &m.exec)
 }
 
-func (c *configuration) persist(codec *persist.Codec) {
+func (c *indexedConfig) persist(codec *persist.Codec) {
 	persist.Ints(codec, &c.index)
 	persist.Slice(codec, &c.Voters, persist.String)
 	persist.Slice(codec, &c.Others, persist.String)
@@ -289,18 +289,18 @@ func persistTampering(t *Tampering, c *persist.Codec) {
 	persist.Slice(c, &t.Outages, persistOutage)
 }
 
-func persistAssignment(a *Assignment, c *persist.Codec) {
+func persistAssignment(a *VariableAssignment, c *persist.Codec) {
 	persist.Strings(c, &a.Node, &a.Variable)
 	persist.Ints(c, &a.Value)
 }
 
-func (o *override) persist(c *persist.Codec) {
-	persist.Slice(c, &o.all, (*occurrence).persist)
+func (o *overrideHistory) persist(c *persist.Codec) {
+	persist.Slice(c, &o.all, (*overrideEvent).persist)
 	persist.Ints(c, &o.seq)
 	persist.Slice(c, &o.reported, persist.String)
 }
 
-func (x *occurrence) persist(c *persist.Codec) {
+func (x *overrideEvent) persist(c *persist.Codec) {
 	persist.Strings(c, &x.what)
 	persist.Ints(c, &x.seq)
 	persistNode(&x.node, c)
@@ -308,7 +308,7 @@ func (x *occurrence) persist(c *persist.Codec) {
 
 // Power cuts.
 
-func (d *cache) persist(c *persist.Codec) {
+func (d *writeCache) persist(c *persist.Codec) {
 	persist.Ints(c, &d.from, &d.durable.Term, &d.durable.VoteTerm)
 	persistPosition(&d.durable.End, c)
 	persist.Strings(c, &d.durable.Candidate)
@@ -353,7 +353,7 @@ func (s *wrongState) persist(c *persist.Codec) {
 	persist.Ints(c, &s.from)
 }
 
-func (g *generation) persist(c *persist.Codec) {
+func (g *wrongStateGeneration) persist(c *persist.Codec) {
 	persist.Map(c, &g.byHash, persist.Int, (*wrongState).persist)
 	g.highest.persist(c)
 }
@@ -371,11 +371,11 @@ func persistDifferences(d *catalog.Differences, c *persist.Codec) {
 
 // Traces.
 
-func (t *trace) persist(c *persist.Codec) {
+func (t *traceChecker) persist(c *persist.Codec) {
 	persist.Map(c, &t.nodes, persist.String, persist.To((*tracedNode).persist))
 	persist.Map(c, &t.entries, persist.Int, persistPosition)
-	persist.Map(c, &t.leaders, (*inCluster).persist, (*claim).persist)
-	persist.Map(c, &t.commits, (*inCluster).persist, (*claim).persist)
+	persist.Map(c, &t.leaders, (*clusterNumber).persist, (*firstClaim).persist)
+	persist.Map(c, &t.commits, (*clusterNumber).persist, (*firstClaim).persist)
 }
 
 func (n *tracedNode) persist(c *persist.Codec) {
@@ -385,12 +385,12 @@ func (n *tracedNode) persist(c *persist.Codec) {
 	persist.Bools(c, &n.candidate, &n.began)
 }
 
-func (in *inCluster) persist(c *persist.Codec) {
+func (in *clusterNumber) persist(c *persist.Codec) {
 	persist.Ints(c, &in.cluster)
 	persist.Ints(c, &in.number)
 }
 
-func (x *claim) persist(c *persist.Codec) {
+func (x *firstClaim) persist(c *persist.Codec) {
 	persistNode(&x.node, c)
 	persist.Ints(c, &x.term, &x.seq)
 	persist.Ints(c, &x.machine)
@@ -411,7 +411,7 @@ func (v *Violation) persist(c *persist.Codec) {
 	persistTampering(&v.Reason.Tampering, c)
 }
 
-func (d *Divergence) persist(c *persist.Codec) {
+func (d *DataDivergence) persist(c *persist.Codec) {
 	persist.Strings(c, &d.Node, &d.Reason)
 	persist.Ints(c, &d.Entry)
 }

@@ -15,7 +15,7 @@ import (
 )
 
 var subjects = []any{
-	(*entry)(nil), (*exec)(nil), (*apply)(nil), (*diskOp)(nil), (*nodeLife)(nil), (*voteRequest)(nil), (*voteWrite)(nil), (*fsmApply)(nil),
+	(*entry)(nil), (*clientWrite)(nil), (*raftRequest)(nil), (*diskOp)(nil), (*lifeMachine)(nil), (*voteRequest)(nil), (*voteWrite)(nil), (*fsmApply)(nil),
 }
 
 func TestEveryFieldPersists(t *testing.T) {
@@ -23,8 +23,8 @@ func TestEveryFieldPersists(t *testing.T) {
 	persisttest.Complete(t, (*Watcher).Persist, persisttest.Options{
 		Constants: []any{catalog.Append},
 		Holds: map[reflect.Type][]any{
-			reflect.TypeFor[subject](): subjects,
-			reflect.TypeFor[any]():     {(*node)(nil), (*wrongApply)(nil)},
+			reflect.TypeFor[watchedMachine](): subjects,
+			reflect.TypeFor[any]():            {(*node)(nil), (*wrongApply)(nil)},
 		},
 	})
 }

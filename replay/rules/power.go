@@ -19,8 +19,8 @@ import (
 //
 // See catalog.NoteCache for the events.
 
-// cache is what the rules know about a node's disk that does not sync.
-type cache struct {
+// writeCache is what the rules know about a node's disk that does not sync.
+type writeCache struct {
 	from    uint64 // the entries from this index on are not synced; 0 if the cache is empty
 	durable catalog.StoredState
 	relists bool // a power cut is in progress, and the entries that are left are born again
@@ -39,13 +39,13 @@ func (w *Watcher) noteCache(e *sm.Event) {
 
 	switch note.Change {
 	case catalog.CacheFills:
-		n.cache = cache{from: note.From, durable: note.Stored}
+		n.cache = writeCache{from: note.From, durable: note.Stored}
 	case catalog.CacheForgets:
 		n.losesPower(w, e, note)
 	case catalog.CacheGone:
 		n.endPowerCut(w)
 	default:
-		n.cache = cache{}
+		n.cache = writeCache{}
 	}
 }
 
@@ -55,20 +55,20 @@ func (n *node) losesPower(w *Watcher, e *sm.Event, note catalog.CacheNote) {
 		return
 	}
 	snapshot, _ := catalog.ParsePosition(e.Key)
-	unsynced := Cache{From: note.From, Durable: n.cache.durable}
+	unsynced := DiskCache{From: note.From, Durable: n.cache.durable}
 	w.addCut(n, e, PowerCut{Node: n.name, Cache: unsynced, Had: note.Stored, Snapshot: snapshot})
 
-	w.drop(n)
+	w.dropLogMachines(n)
 	n.before = n.log
-	n.log = log{}
+	n.log = diskLog{}
 	n.known = false
 	n.snapshotIndex = snapshot.Index
 	n.untracked = note.Untracked
 	n.cache.relists = true
 }
 
-// relist adds an entry that a power cut has left. It was compared with other nodes when it was stored.
-func (n *node) relist(x *entry) {
+// addSurvivingEntry adds an entry that a power cut has left. It was compared with other nodes when it was stored.
+func (n *node) addSurvivingEntry(x *entry) {
 	if x.index <= n.snapshotIndex { // the snapshot counts, even if an older entry is back
 		x.state = stateReplaced
 	}
@@ -78,19 +78,19 @@ func (n *node) relist(x *entry) {
 
 func (n *node) endPowerCut(w *Watcher) {
 	isListed := n.cache.relists
-	n.cache = cache{}
+	n.cache = writeCache{}
 	if !isListed {
 		return
 	}
 
 	had := n.before
-	n.before = log{}
+	n.before = diskLog{}
 	n.known = true
 	n.checkForgotten(w, &had)
 }
 
 // checkForgotten reports the acknowledged writes whose majority a power cut has taken. They can be thousands, so they share a violation.
-func (n *node) checkForgotten(w *Watcher, had *log) {
+func (n *node) checkForgotten(w *Watcher, had *diskLog) {
 	var first, last *entry
 	for x := range had.after(n.snapshotIndex) {
 		p := w.findPlace(x.index)
@@ -112,9 +112,9 @@ func (n *node) checkForgotten(w *Watcher, had *log) {
 	}
 
 	// The next command may cut another node's power in the same instant. So the sentence only counts on copies that are synced.
-	f := w.found(AcknowledgedWrite, "entry %s was acknowledged, but it has lost its majority, and %s synced it", first, w.whoHasSynced(first))
+	f := w.newViolation(AcknowledgedWrite, "entry %s was acknowledged, but it has lost its majority, and %s synced it", first, w.whoHasSynced(first))
 	if last != first {
-		f = w.found(AcknowledgedWrite, "entries %s to %s were acknowledged, but they have lost their majority, and %s synced them all",
+		f = w.newViolation(AcknowledgedWrite, "entries %s to %s were acknowledged, but they have lost their majority, and %s synced them all",
 			first, last, w.whoHasSynced(last))
 	}
 	p := w.placeOf(first.index)
@@ -122,8 +122,8 @@ func (n *node) checkForgotten(w *Watcher, had *log) {
 }
 
 // checkCounted checks the copies behind an ok. A leader never lowers a follower's match index (commitment.go, match).
-func (x *exec) checkCounted(w *Watcher) {
-	if !slices.ContainsFunc(w.cuts, func(c *powerCut) bool { return !c.IsWipe && c.took(x.entry.position()) }) {
+func (x *clientWrite) checkCounted(w *Watcher) {
+	if !slices.ContainsFunc(w.cuts, func(c *powerCut) bool { return !c.IsWipe && c.hasLost(x.entry.position()) }) {
 		return
 	}
 	holders, _ := w.holders(x.entry, nil)
@@ -133,7 +133,7 @@ func (x *exec) checkCounted(w *Watcher) {
 
 	w.placeOf(x.entry.index).lossReported = true
 	leader := x.entry.node
-	w.found(AcknowledgedWrite, "entry %s is acknowledged, but %s it: %s still counts a copy that is gone", x.entry, whoHas(holders), leader.name).
+	w.newViolation(AcknowledgedWrite, "entry %s is acknowledged, but %s it: %s still counts a copy that is gone", x.entry, whoHas(holders), leader.name).
 		because(catalog.CountedLostCopy).event(w.seq, leader).machine(x.id, x.entry.id).report()
 }
 

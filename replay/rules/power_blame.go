@@ -18,7 +18,7 @@ import (
 //
 // Without the cut at 4 s, neither would name a cut, and raft would be to blame.
 //
-// A violation names all cuts that have the first of these links to it. Not every link fits every rule: see finding.links.
+// A violation names all cuts that have the first of these links to it. Not every link fits every rule: see violationBuilder.links.
 //
 //  1. The node has lost the entry that the violation is about, and has not got it again.
 //  2. The node has voted or stored entries in the violation's term, and its forgotten term or vote could have prevented that.
@@ -86,8 +86,8 @@ func (w *Watcher) keepCut(c *powerCut) {
 	w.cuts = append(w.cuts, c)
 }
 
-// took reports whether the node has lost an entry in this cut, and has not got it again.
-func (c *powerCut) took(p catalog.Position) bool {
+// hasLost reports whether the node has lost an entry in this cut, and has not got it again.
+func (c *powerCut) hasLost(p catalog.Position) bool {
 	i := slices.IndexFunc(c.termEnds, func(end catalog.Position) bool { return p.Index <= end.Index })
 	wasInLog := i >= 0 && c.termEnds[i].Term == p.Term
 	return p.Index >= c.missingFrom && (wasInLog || p.Index <= c.lostSnapshot)
@@ -99,7 +99,7 @@ func (w *Watcher) storedAfterCuts(x *entry) {
 		if c.node != x.node {
 			continue
 		}
-		if c.took(x.position()) {
+		if c.hasLost(x.position()) {
 			c.missingFrom = x.index + 1
 		}
 		if cmp.Or(cmp.Compare(x.term, c.end.Term), cmp.Compare(x.index, c.end.Index)) >= 0 {
@@ -134,7 +134,7 @@ func (w *Watcher) votedAfterCuts(n *node, term uint64) {
 }
 
 // cutsBehind returns the power cuts with the closest link to a violation.
-func (f *finding) cutsBehind() []*powerCut {
+func (f *violationBuilder) cutsBehind() []*powerCut {
 	if len(f.w.cuts) == 0 || slices.Contains(ownRules, f.v.Rule) {
 		return nil
 	}
@@ -152,47 +152,49 @@ func (f *finding) cutsBehind() []*powerCut {
 	return nil
 }
 
-// link is a way in which a power cut can lead to a violation.
-type link func(*powerCut) bool
+// blameTest is a way in which a power cut can lead to a violation.
+type blameTest func(*powerCut) bool
 
 // links returns those that fit the broken rule, the closest first.
-func (f *finding) links() []link {
+func (f *violationBuilder) links() []blameTest {
 	switch rule := f.v.Rule; {
 	case rule == OneVote:
-		return []link{f.tookVote}
+		return []blameTest{f.tookVote}
 	case rule == ElectionSafety:
-		return []link{f.reopenedTerm, splitHistory, f.leftBehind}
+		return []blameTest{f.reopenedTerm, splitHistory, f.leftBehind}
 	case rule == LogMatching, rule == OneConfiguration:
-		return []link{f.reopenedTerm, f.revivedEntry, splitHistory}
+		return []blameTest{f.reopenedTerm, f.revivedEntry, splitHistory}
 	case slices.Contains(quorumRules, rule), f.reason.Cause == catalog.ForbiddenMove:
-		return []link{f.tookEntry, f.reopenedTerm, f.revivedEntry, splitHistory}
+		return []blameTest{f.tookEntry, f.reopenedTerm, f.revivedEntry, splitHistory}
 	case rule == WriteCommits && len(f.v.Machines) > 1: // the second one is a disk operation that hangs
 		return nil
 	case IsLiveness(rule):
-		return []link{splitHistory, f.leftBehind}
+		return []blameTest{splitHistory, f.leftBehind}
 	}
-	return []link{splitHistory}
+	return []blameTest{splitHistory}
 }
 
-func (f *finding) tookEntry(c *powerCut) bool { return slices.ContainsFunc(f.entries, c.took) }
+func (f *violationBuilder) tookEntry(c *powerCut) bool {
+	return slices.ContainsFunc(f.entries, c.hasLost)
+}
 
 // tookVote is for one-vote, whose first event is the earlier vote.
-func (f *finding) tookVote(c *powerCut) bool {
+func (f *violationBuilder) tookVote(c *powerCut) bool {
 	return f.involves(c) && c.VoteTerm >= f.term && f.reopenedTerm(c) && len(f.v.Events) > 0 && c.Seq > f.v.Events[0]
 }
 
-func (f *finding) reopenedTerm(c *powerCut) bool {
+func (f *violationBuilder) reopenedTerm(c *powerCut) bool {
 	isReopened := func(p catalog.Position) bool { return slices.Contains(c.relapses, p.Term) }
 	return slices.Contains(c.relapses, f.term) || slices.ContainsFunc(f.entries, isReopened)
 }
 
-func (f *finding) revivedEntry(c *powerCut) bool {
+func (f *violationBuilder) revivedEntry(c *powerCut) bool {
 	return slices.ContainsFunc(f.entries, func(p catalog.Position) bool { return c.revived.Has(p.Index) && p.Term <= c.revivedTerm })
 }
 
-func (f *finding) leftBehind(c *powerCut) bool { return c.isBehind && f.involves(c) }
+func (f *violationBuilder) leftBehind(c *powerCut) bool { return c.isBehind && f.involves(c) }
 
-func (f *finding) involves(c *powerCut) bool { return slices.Contains(f.v.Nodes, c.Node) }
+func (f *violationBuilder) involves(c *powerCut) bool { return slices.Contains(f.v.Nodes, c.Node) }
 
 func splitHistory(c *powerCut) bool { return c.hasSplit }
 
@@ -201,7 +203,7 @@ var splittingRules = []string{ElectionSafety, LogMatching, LeaderCompleteness, S
 
 // blameCuts adds to a violation the power cuts that explain it. It reports false if they have all broken its rule in this way before.
 // A wipe is no violation by itself, so all that it leads to is news.
-func (f *finding) blameCuts() (isNews bool) {
+func (f *violationBuilder) blameCuts() (isNews bool) {
 	cuts := f.cutsBehind()
 	if len(cuts) == 0 {
 		return true

@@ -11,10 +11,10 @@ import (
 // Tampering is how a user has put raft into a state that it cannot reach by itself. Nothing that goes wrong after that shows a bug.
 // The zero value means that no user has.
 type Tampering struct {
-	Election    StaleElection `json:"election,omitzero"` // the first one
-	Logs        Mismatch      `json:"logs,omitzero"`
-	Assignments []Assignment  `json:"assignments,omitempty"` // the newest ones, in order
-	Older       int           `json:"older,omitempty"`       // how many more there were
+	Election    StaleElection        `json:"election,omitzero"` // the first one
+	Logs        Mismatch             `json:"logs,omitzero"`
+	Assignments []VariableAssignment `json:"assignments,omitempty"` // the newest ones, in order
+	Older       int                  `json:"older,omitempty"`       // how many more there were
 
 	// Outages are only those power cuts and wipes that have led to the harm at hand. Unlike the others, they excuse nothing else.
 	Outages Outages `json:"outages,omitempty"`
@@ -27,8 +27,8 @@ type StaleElection struct {
 	ForgedTerm uint64 `json:"forged_term"` // the highest one of any forged entry
 }
 
-// Assignment is a value that a user has given to one of raft's variables.
-type Assignment struct {
+// VariableAssignment is a value that a user has given to one of raft's variables.
+type VariableAssignment struct {
 	Node     string `json:"node"`
 	Variable string `json:"variable"`
 	Value    uint64 `json:"value"`
@@ -44,7 +44,7 @@ func (t Tampering) IsZero() bool {
 
 // With returns the tampering after one more change of a variable.
 func (t Tampering) With(node string, c raftvar.Change) Tampering {
-	t.Assignments = append(slices.Clip(t.Assignments), Assignment{node, c.Field.String(), c.New})
+	t.Assignments = append(slices.Clip(t.Assignments), VariableAssignment{node, c.Field.String(), c.New})
 	if len(t.Assignments) > assignmentsMax {
 		t.Assignments = t.Assignments[1:]
 		t.Older++

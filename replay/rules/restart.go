@@ -41,7 +41,7 @@ func (n *node) doneLoading(w *Watcher) {
 	n.loading, n.known = false, true
 	w.loading--
 	before := n.before
-	n.before = log{}
+	n.before = diskLog{}
 	if n.server {
 		if n.wasRecovered() {
 			n.startsRecovered(w)
@@ -59,13 +59,13 @@ func (n *node) doneLoading(w *Watcher) {
 	if first == nil {
 		return
 	}
-	f := w.found(DurableLog, "%s had stored ", n.name).because(catalog.LostAtRestart)
+	f := w.newViolation(DurableLog, "%s had stored ", n.name).because(catalog.LostAtRestart)
 	if last == first {
-		f.say("entry %s", first)
+		f.addText("entry %s", first)
 	} else {
-		f.say("entries %s to %s", first, last)
+		f.addText("entries %s to %s", first, last)
 	}
-	f.say(", and does not find that on its disk after a restart")
+	f.addText(", and does not find that on its disk after a restart")
 	f.entry(first).entry(last).event(w.seq, n)
 	if y := n.log.find(first.index); y != nil {
 		f.machine(y.id)
@@ -77,7 +77,7 @@ func (n *node) doneLoading(w *Watcher) {
 }
 
 // lacks returns the entries that an earlier log of the node had for certain, and its log does not have.
-func (n *node) lacks(before *log) iter.Seq[*entry] {
+func (n *node) lacks(before *diskLog) iter.Seq[*entry] {
 	return func(yield func(*entry) bool) {
 		for x := range before.after(0) {
 			y := n.log.find(x.index)

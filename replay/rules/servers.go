@@ -24,14 +24,14 @@ func (w *Watcher) bornServer(e *sm.Event) {
 }
 
 // bornOnServer starts a stretch of a server's recording. All that the server knew follows in the same instant.
-func (n *node) bornOnServer(w *Watcher, in state) {
+func (n *node) bornOnServer(w *Watcher, in machineState) {
 	n.server, n.complete, n.bornLeader, n.snapshotIndex = true, true, in == stateLeader, 0
 	n.campaigns = in == stateCandidate
 	n.watchedFrom = min(n.watchedFrom, w.seq)
 }
 
-// resumes handles a stretch that begins while the server is running.
-func (n *node) resumes(w *Watcher) {
+// noteResumedRecording handles a stretch that begins while the server is running.
+func (n *node) noteResumedRecording(w *Watcher) {
 	n.complete, n.wholeLife, w.snapshots = false, false, true
 	n.raftRuns = true
 	n.watchedFrom = w.seq
@@ -52,7 +52,7 @@ func (w *Watcher) startServers() {
 }
 
 // checkKept checks that a server still has the highest entry that it must have kept since its recording was interrupted.
-func (n *node) checkKept(w *Watcher, before *log) {
+func (n *node) checkKept(w *Watcher, before *diskLog) {
 	x := cmp.Or(n.mustKeep(w, before), n.kept)
 	if n.kept = nil; x == nil {
 		return
@@ -76,9 +76,9 @@ func (n *node) checkKept(w *Watcher, before *log) {
 		return
 	}
 
-	f := w.found(DurableLog, "%s had stored entry %s, and now its log ends at index %d", n.name, x, end)
+	f := w.newViolation(DurableLog, "%s had stored entry %s, and now its log ends at index %d", n.name, x, end)
 	if y != nil {
-		f = w.found(DurableLog, "%s had stored entry %s, and now it has %s there", n.name, x, y)
+		f = w.newViolation(DurableLog, "%s had stored entry %s, and now it has %s there", n.name, x, y)
 	}
 	f.because(catalog.LogShrank).entry(x).event(w.seq, n).machine(n.machine).report()
 	w.lostCopy(x, w.seq, "no longer has it")
@@ -86,7 +86,7 @@ func (n *node) checkKept(w *Watcher, before *log) {
 
 // mustKeep returns the highest entry of an earlier log that raft cannot have truncated since, or nil. That is a committed entry,
 // or any entry if the server has not run in between.
-func (n *node) mustKeep(w *Watcher, before *log) *entry {
+func (n *node) mustKeep(w *Watcher, before *diskLog) *entry {
 	for x := range before.backward {
 		switch {
 		case before.mayLack(x.index), x.state == stateReplaced:

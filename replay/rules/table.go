@@ -19,45 +19,45 @@ var (
 
 const pageBitsMax = 8
 
-// row is a value in a table.
-type row[T any] interface {
-	pack(p *packer)
+// tableRow is a value in a table.
+type tableRow[T any] interface {
+	pack(p *rowPacker)
 	// unpack returns the next row of p. It ignores its receiver.
-	unpack(p *packer, key uint64) T
+	unpack(p *rowPacker, key uint64) T
 }
 
-// table is a map from numbers that lie close together, such as log indexes. The zero value is empty.
+// pagedTable is a map from numbers that lie close together, such as log indexes. The zero value is empty.
 //
 // A pointer into a table is stale once openMax other pages have been used. It still has the old
 // value then, but changes to it are lost.
 //
 // Tables and pages have functions instead of methods. Every package that mentions a Watcher or a
 // replay.View would compile generic methods again, for each T.
-type table[T row[T]] struct {
-	pages  map[uint64]*page[T] // by number; none is empty
-	open   []*page[T]
-	recent *page[T] // the open page that was used last, or nil
-	clock  uint64   // counts the changes of recent
+type pagedTable[T tableRow[T]] struct {
+	pages  map[uint64]*tablePage[T] // by number; none is empty
+	open   []*tablePage[T]
+	recent *tablePage[T] // the open page that was used last, or nil
+	clock  uint64        // counts the changes of recent
 }
 
-// page has the rows of consecutive keys.
-type page[T any] struct {
+// tablePage has the rows of consecutive keys.
+type tablePage[T any] struct {
 	number  uint64
 	present [1 << pageBitsMax / 64]uint64 // a bit for each key
 	used    uint64                        // the table's clock when it was used last
 	rows    []T                           // nil while it is packed
-	packed  packed
+	packed  packedRows
 }
 
 func pageNumber(key uint64) uint64 { return key >> pageBits }
 func slotOf(key uint64) int        { return int(key & (1<<pageBits - 1)) }
 
-func hasRow[T any](p *page[T], slot int) bool  { return p.present[slot/64]&(1<<(slot%64)) != 0 }
-func keyAt[T any](p *page[T], slot int) uint64 { return p.number<<pageBits | uint64(slot) }
-func isEmpty[T any](p *page[T]) bool           { return p.present == [len(p.present)]uint64{} }
+func hasRow[T any](p *tablePage[T], slot int) bool  { return p.present[slot/64]&(1<<(slot%64)) != 0 }
+func keyAt[T any](p *tablePage[T], slot int) uint64 { return p.number<<pageBits | uint64(slot) }
+func isEmpty[T any](p *tablePage[T]) bool           { return p.present == [len(p.present)]uint64{} }
 
 // keysOf returns the keys that have a row, in order. A nil page has none.
-func keysOf[T any](p *page[T]) iter.Seq[uint64] {
+func keysOf[T any](p *tablePage[T]) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
 		if p == nil {
 			return
@@ -73,7 +73,7 @@ func keysOf[T any](p *page[T]) iter.Seq[uint64] {
 }
 
 // lastKey returns the highest key that has a row.
-func lastKey[T any](p *page[T]) uint64 {
+func lastKey[T any](p *tablePage[T]) uint64 {
 	i := len(p.present) - 1
 	for p.present[i] == 0 {
 		i--
@@ -82,7 +82,7 @@ func lastKey[T any](p *page[T]) uint64 {
 }
 
 // pageOf returns the page of a key, or nil.
-func pageOf[T row[T]](t *table[T], key uint64) *page[T] {
+func pageOf[T tableRow[T]](t *pagedTable[T], key uint64) *tablePage[T] {
 	if p := t.recent; p != nil && p.number == pageNumber(key) {
 		return p
 	}
@@ -90,7 +90,7 @@ func pageOf[T row[T]](t *table[T], key uint64) *page[T] {
 }
 
 // findRow returns the row of a key, or nil.
-func findRow[T row[T]](t *table[T], key uint64) *T {
+func findRow[T tableRow[T]](t *pagedTable[T], key uint64) *T {
 	p := pageOf(t, key)
 	if p == nil || !hasRow(p, slotOf(key)) {
 		return nil
@@ -100,13 +100,13 @@ func findRow[T row[T]](t *table[T], key uint64) *T {
 }
 
 // addRow returns the row of a key. A new one has the zero value.
-func addRow[T row[T]](t *table[T], key uint64) *T {
+func addRow[T tableRow[T]](t *pagedTable[T], key uint64) *T {
 	p, slot := pageOf(t, key), slotOf(key)
 	if p == nil {
 		if t.pages == nil {
-			t.pages = make(map[uint64]*page[T])
+			t.pages = make(map[uint64]*tablePage[T])
 		}
-		p = &page[T]{number: pageNumber(key)}
+		p = &tablePage[T]{number: pageNumber(key)}
 		t.pages[p.number] = p
 	}
 	usePage(t, p)
@@ -115,7 +115,7 @@ func addRow[T row[T]](t *table[T], key uint64) *T {
 }
 
 // removeRow removes the row of a key, if there is one.
-func removeRow[T row[T]](t *table[T], key uint64) {
+func removeRow[T tableRow[T]](t *pagedTable[T], key uint64) {
 	r := findRow(t, key)
 	if r == nil {
 		return
@@ -128,27 +128,27 @@ func removeRow[T row[T]](t *table[T], key uint64) {
 	}
 }
 
-func removePage[T row[T]](t *table[T], p *page[T]) {
+func removePage[T tableRow[T]](t *pagedTable[T], p *tablePage[T]) {
 	delete(t.pages, p.number)
 	leaveOpen(t, p)
 }
 
 // leaveOpen takes a page off the list of open ones.
-func leaveOpen[T row[T]](t *table[T], p *page[T]) {
-	t.open = slices.DeleteFunc(t.open, func(q *page[T]) bool { return q == p })
+func leaveOpen[T tableRow[T]](t *pagedTable[T], p *tablePage[T]) {
+	t.open = slices.DeleteFunc(t.open, func(q *tablePage[T]) bool { return q == p })
 	if t.recent == p {
 		t.recent = nil
 	}
 }
 
 // usePage opens a page. If too many are open, it packs the one that has been idle the longest.
-func usePage[T row[T]](t *table[T], p *page[T]) {
+func usePage[T tableRow[T]](t *pagedTable[T], p *tablePage[T]) {
 	if p == t.recent {
 		return
 	}
 	if p.rows == nil {
 		if len(t.open) >= openMax {
-			idle := slices.MinFunc(t.open, func(a, b *page[T]) int { return cmp.Compare(a.used, b.used) })
+			idle := slices.MinFunc(t.open, func(a, b *tablePage[T]) int { return cmp.Compare(a.used, b.used) })
 			leaveOpen(t, idle)
 			pack(idle)
 		}
@@ -159,17 +159,17 @@ func usePage[T row[T]](t *table[T], p *page[T]) {
 	t.recent, p.used = p, t.clock
 }
 
-func pack[T row[T]](p *page[T]) {
-	to := packer{data: make([]byte, 0, 16*len(p.rows))}
+func pack[T tableRow[T]](p *tablePage[T]) {
+	to := rowPacker{data: make([]byte, 0, 16*len(p.rows))}
 	for key := range keysOf(p) {
 		p.rows[slotOf(key)].pack(&to)
 	}
-	p.rows, p.packed = nil, packed{slices.Clone(to.data), to.pointers}
+	p.rows, p.packed = nil, packedRows{slices.Clone(to.data), to.pointers}
 }
 
-func unpack[T row[T]](p *page[T]) {
-	from := packer{packed: p.packed}
-	p.rows, p.packed = make([]T, 1<<pageBits), packed{}
+func unpack[T tableRow[T]](p *tablePage[T]) {
+	from := rowPacker{packedRows: p.packed}
+	p.rows, p.packed = make([]T, 1<<pageBits), packedRows{}
 	for key := range keysOf(p) {
 		r := &p.rows[slotOf(key)]
 		*r = (*r).unpack(&from, key)

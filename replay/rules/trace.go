@@ -5,13 +5,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// trace checks a trace of dqlite. Any of its lines can be lost, so a violation must rest on lines that are there. That rules out all
+// traceChecker checks a trace of dqlite. Any of its lines can be lost, so a violation must rest on lines that are there. That rules out all
 // checks for something that a node lacks.
-type trace struct {
+type traceChecker struct {
 	nodes   map[string]*tracedNode
-	entries map[sm.ID]catalog.Position // those with a term that are not committed yet
-	leaders map[inCluster]claim        // by term
-	commits map[inCluster]claim        // by index
+	entries map[sm.ID]catalog.Position   // those with a term that are not committed yet
+	leaders map[clusterNumber]firstClaim // by term
+	commits map[clusterNumber]firstClaim // by index
 }
 
 // tracedNode is the newest life of a node.
@@ -23,14 +23,14 @@ type tracedNode struct {
 	began     bool // it has begun its term as a candidate. dqlite's only voter leads without that, in its predecessor's term.
 }
 
-// inCluster is a term or an index. Each test in a trace has its own.
-type inCluster struct {
+// clusterNumber is a term or an index. Each test in a trace has its own.
+type clusterNumber struct {
 	cluster int64
 	number  uint64
 }
 
-// claim is the first election in a term, or the first commit at an index.
-type claim struct {
+// firstClaim is the first election in a term, or the first commit at an index.
+type firstClaim struct {
 	node      *node
 	term, seq uint64
 	machine   sm.ID
@@ -56,8 +56,8 @@ func beyondTraces(rule string) string {
 // Traced reports whether the events come from a trace of dqlite. Then Rules only has those that a trace can decide.
 func (w *Watcher) Traced() bool { return w.trace != nil }
 
-func newTrace() *trace {
-	return &trace{map[string]*tracedNode{}, map[sm.ID]catalog.Position{}, map[inCluster]claim{}, map[inCluster]claim{}}
+func newTrace() *traceChecker {
+	return &traceChecker{map[string]*tracedNode{}, map[sm.ID]catalog.Position{}, map[clusterNumber]firstClaim{}, map[clusterNumber]firstClaim{}}
 }
 
 // skips reports whether a rule is not checked at all.
@@ -71,7 +71,7 @@ func (w *Watcher) skips(r Rule) bool {
 // warningsMax limits the different warnings of a trace. A file can claim any number.
 const warningsMax = 64
 
-func (t *trace) take(w *Watcher, e *sm.Event) {
+func (t *traceChecker) take(w *Watcher, e *sm.Event) {
 	switch n := t.nodes[e.Node]; {
 	case e.Type == sm.Note && e.Key == catalog.AttrWarning:
 		if t.forgetTerms(); len(w.undecided) < warningsMax {
@@ -97,13 +97,13 @@ func (t *trace) take(w *Watcher, e *sm.Event) {
 }
 
 // forgetTerms handles missing events, in which any term may have ended.
-func (t *trace) forgetTerms() {
+func (t *traceChecker) forgetTerms() {
 	for _, n := range t.nodes {
 		n.term, n.began = 0, false
 	}
 }
 
-func (t *trace) nodeChanged(w *Watcher, n *tracedNode, e *sm.Event) {
+func (t *traceChecker) nodeChanged(w *Watcher, n *tracedNode, e *sm.Event) {
 	switch term := uint64(e.Num); {
 	case e.Type == sm.Attributed && e.Key == catalog.AttrCluster:
 		n.cluster = e.Num
@@ -117,31 +117,31 @@ func (t *trace) nodeChanged(w *Watcher, n *tracedNode, e *sm.Event) {
 	}
 }
 
-func (t *trace) elected(w *Watcher, n *tracedNode, e *sm.Event) {
-	key, now := inCluster{n.cluster, n.term}, claim{w.nodeOf(e.Node), n.term, e.Seq, e.Machine}
+func (t *traceChecker) elected(w *Watcher, n *tracedNode, e *sm.Event) {
+	key, now := clusterNumber{n.cluster, n.term}, firstClaim{w.nodeOf(e.Node), n.term, e.Seq, e.Machine}
 	switch first, taken := t.leaders[key]; {
 	case !n.began:
 		w.cannotDecide(ElectionSafety, "a leader has no election in the trace. A sole voter needs none")
 	case !taken:
 		remember(w, t.leaders, key, now)
 	case first.node != now.node:
-		w.found(ElectionSafety, "%s and %s were both elected leader of term %d", first.node.name, e.Node, n.term).between(first, now)
+		w.newViolation(ElectionSafety, "%s and %s were both elected leader of term %d", first.node.name, e.Node, n.term).between(first, now)
 	}
 }
 
-func (t *trace) committed(w *Watcher, n *tracedNode, p catalog.Position, e *sm.Event) {
+func (t *traceChecker) committed(w *Watcher, n *tracedNode, p catalog.Position, e *sm.Event) {
 	w.cannotDecide(StateMachineSafety, "only the terms of committed entries are compared, not the databases")
-	key, now := inCluster{n.cluster, p.Index}, claim{w.nodeOf(e.Node), p.Term, e.Seq, e.Machine}
+	key, now := clusterNumber{n.cluster, p.Index}, firstClaim{w.nodeOf(e.Node), p.Term, e.Seq, e.Machine}
 	if first, taken := t.commits[key]; !taken {
 		remember(w, t.commits, key, now)
 	} else if first.term != p.Term {
-		w.found(StateMachineSafety, "entry %s is committed on %s, and at the same index entry %s on %s",
+		w.newViolation(StateMachineSafety, "entry %s is committed on %s, and at the same index entry %s on %s",
 			catalog.Position{Term: first.term, Index: p.Index}, first.node.name, p, e.Node).between(first, now)
 	}
 }
 
 // between reports a violation in which two claims conflict.
-func (f *finding) between(a, b claim) {
+func (f *violationBuilder) between(a, b firstClaim) {
 	f.event(a.seq, a.node).event(b.seq, b.node).machine(a.machine, b.machine).report()
 }
 

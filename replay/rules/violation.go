@@ -58,8 +58,8 @@ type Undecided struct {
 	Times  int    `json:"times"`
 }
 
-// finding builds a violation.
-type finding struct {
+// violationBuilder builds a violation.
+type violationBuilder struct {
 	w      *Watcher
 	v      Violation
 	reason Reason
@@ -70,14 +70,14 @@ type finding struct {
 	term      uint64   // of an election, or 0
 }
 
-// found starts a violation. Call report to add it.
-func (w *Watcher) found(rule, format string, args ...any) *finding {
-	f := &finding{w: w, v: Violation{Rule: rule}}
-	return f.say(format, args...)
+// newViolation starts a violation. Call report to add it.
+func (w *Watcher) newViolation(rule, format string, args ...any) *violationBuilder {
+	f := &violationBuilder{w: w, v: Violation{Rule: rule}}
+	return f.addText(format, args...)
 }
 
-// say continues the sentence in both of its forms. Pass an entry as an *entry or a catalog.Position.
-func (f *finding) say(format string, args ...any) *finding {
+// addText continues the sentence in both of its forms. Pass an entry as an *entry or a catalog.Position.
+func (f *violationBuilder) addText(format string, args ...any) *violationBuilder {
 	spelled := slices.Clone(args)
 	for i, arg := range args {
 		if x, ok := arg.(*entry); ok {
@@ -99,27 +99,27 @@ func (f *finding) say(format string, args ...any) *finding {
 }
 
 // because says in which way the rule is broken.
-func (f *finding) because(cause catalog.ViolationCause) *finding {
+func (f *violationBuilder) because(cause catalog.ViolationCause) *violationBuilder {
 	f.reason.Cause = cause
 	return f
 }
 
 // inTerm says which election the violation is about.
-func (f *finding) inTerm(term uint64) *finding {
+func (f *violationBuilder) inTerm(term uint64) *violationBuilder {
 	f.term = term
 	return f
 }
 
-// misbehaved reports an event of the type sm.Violation.
-func (w *Watcher) misbehaved(e *sm.Event) {
-	f := w.found(Catalogue, "%s", e.Text)
+// reportRecordedViolation reports an event of the type sm.Violation.
+func (w *Watcher) reportRecordedViolation(e *sm.Event) {
+	f := w.newViolation(Catalogue, "%s", e.Text)
 	if move, objection, ok := catalog.ParseMove(e.Text); ok {
 		f.reason = Reason{
 			Cause:      catalog.ForbiddenMove,
 			Move:       move,
 			SpelledOut: move.SpelledOut(objection),
 		}
-		if x, isEntry := w.subject(e.Machine).(*entry); isEntry {
+		if x, isEntry := w.watchedMachine(e.Machine).(*entry); isEntry {
 			f.reason.Entry = x.position()
 			f.entries = append(f.entries, x.position())
 			f.v.Sentence = fmt.Sprintf("%s's entry %s %s", e.Node, x.position(), e.Text)
@@ -129,7 +129,7 @@ func (w *Watcher) misbehaved(e *sm.Event) {
 }
 
 // event adds an event and its node. It ignores 0 and nil.
-func (f *finding) event(seq uint64, n *node) *finding {
+func (f *violationBuilder) event(seq uint64, n *node) *violationBuilder {
 	addNew(&f.v.Events, seq)
 	if n != nil {
 		addNew(&f.v.Nodes, n.name)
@@ -138,7 +138,7 @@ func (f *finding) event(seq uint64, n *node) *finding {
 }
 
 // machine adds machines. It ignores 0.
-func (f *finding) machine(ids ...sm.ID) *finding {
+func (f *violationBuilder) machine(ids ...sm.ID) *violationBuilder {
 	for _, id := range ids {
 		addNew(&f.v.Machines, id)
 	}
@@ -146,7 +146,9 @@ func (f *finding) machine(ids ...sm.ID) *finding {
 }
 
 // entry adds the birth of an entry, its node and its machine.
-func (f *finding) entry(x *entry) *finding { return f.event(x.born, x.node).machine(x.id) }
+func (f *violationBuilder) entry(x *entry) *violationBuilder {
+	return f.event(x.born, x.node).machine(x.id)
+}
 
 // addNew appends a value, unless it is zero or in the list already. It reports whether it has.
 func addNew[T comparable](list *[]T, v T) bool {
@@ -159,17 +161,17 @@ func addNew[T comparable](list *[]T, v T) bool {
 }
 
 // report adds the violation at the current event.
-func (f *finding) report() {
+func (f *violationBuilder) report() {
 	f.w.damaged = true
 	isNews := f.blameCuts()
 	if !isNews || !f.blame() || f.w.app.repeats(&f.v) {
 		return
 	}
-	f.keep()
+	f.reportUnexplained()
 }
 
-// keep is report without asking what explains the violation.
-func (f *finding) keep() {
+// reportUnexplained is report without asking what explains the violation.
+func (f *violationBuilder) reportUnexplained() {
 	if f.reason.SpelledOut == f.v.Sentence {
 		f.reason.SpelledOut = ""
 	}
@@ -181,7 +183,7 @@ func (f *finding) keep() {
 
 // Report adds a violation that was found elsewhere. It returns false if there are too many to keep it.
 func (w *Watcher) Report(v Violation) (kept bool) {
-	f := finding{w: w, v: v, reason: v.Reason}
+	f := violationBuilder{w: w, v: v, reason: v.Reason}
 	f.v.Events = slices.Clone(v.Events)
 	f.blameCuts() // the caller decides what is a repetition
 	f.v.Reason = f.reason

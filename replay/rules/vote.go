@@ -10,8 +10,8 @@ import (
 // votesMax is how many votes of a node the rules remember.
 const votesMax = 64
 
-// vote is a node's vote in a term.
-type vote struct {
+// castVote is a node's vote in a term.
+type castVote struct {
 	term    uint64
 	who     string
 	seq     uint64
@@ -36,7 +36,7 @@ func (w *Watcher) bornVote(e *sm.Event) {
 	}
 }
 
-func (b *voteRequest) entered(w *Watcher, e *sm.Event, to state) {
+func (b *voteRequest) entered(w *Watcher, e *sm.Event, to machineState) {
 	if to == stateDone {
 		b.n.recordVote(w, b.who, b.term, e)
 	}
@@ -71,7 +71,7 @@ func (w *Watcher) bornMeta(e *sm.Event) {
 	}
 }
 
-func (s *voteWrite) entered(w *Watcher, e *sm.Event, to state) {
+func (s *voteWrite) entered(w *Watcher, e *sm.Event, to machineState) {
 	if !to.finished() {
 		return
 	}
@@ -100,7 +100,7 @@ func (n *node) recordVote(w *Watcher, who string, term uint64, e *sm.Event) {
 			continue
 		}
 		if v.who != who {
-			w.found(OneVote, "%s voted for %s in term %d, and then for %s in the same term", n.name, v.who, term, who).
+			w.newViolation(OneVote, "%s voted for %s in term %d, and then for %s in the same term", n.name, v.who, term, who).
 				inTerm(term).event(v.seq, n).event(e.Seq, n).machine(v.machine, e.Machine).report()
 		}
 		return
@@ -108,5 +108,5 @@ func (n *node) recordVote(w *Watcher, who string, term uint64, e *sm.Event) {
 	if len(n.votes) >= votesMax {
 		n.votes = n.votes[1:]
 	}
-	n.votes = append(n.votes, vote{term, who, e.Seq, e.Machine})
+	n.votes = append(n.votes, castVote{term, who, e.Seq, e.Machine})
 }

@@ -11,9 +11,9 @@ import (
 // use it. It ignores events that contradict each other, as in damaged recordings.
 type Watcher struct {
 	kinds    map[string]*sm.Kind // by name in the events
-	states   map[*sm.Kind]*states
-	machines map[sm.ID]subject // machines that a rule still needs, except those in logged
-	logged   table[address]    // the machines of the entries in the logs, by ID
+	states   map[*sm.Kind]*stateMapping
+	machines map[sm.ID]watchedMachine  // machines that a rule still needs, except those in logged
+	logged   pagedTable[entryLocation] // the machines of the entries in the logs, by ID
 	nodes    map[string]*node
 	order    []*node // in the order of their first start
 	last     *node   // node of the last event
@@ -25,14 +25,14 @@ type Watcher struct {
 	configsToCheck []*node  // waiting for checkConfig
 	loading        int      // number of nodes that read their log
 
-	places        places
+	places        indexTable
 	mismatches    []uint64               // indexes at which logs do not match
-	leaders       map[uint64]*leadership // by term
+	leaders       map[uint64]*leaderTerm // by term
 	forgottenTerm uint64                 // leaders may lack the terms up to this one
-	committed     frontier
-	acked         frontier
+	committed     requiredEntries
+	acked         requiredEntries
 	forgeCommand  forgeCommand
-	overrides     [causes]override
+	overrides     [causes]overrideHistory
 	tampering     Tampering
 	cuts          []*powerCut // in order
 	joined        bool        // the run is joined from the recordings of real servers
@@ -41,13 +41,13 @@ type Watcher struct {
 	snapshots     bool        // a node may have a snapshot
 	installs      bool        // the events show installed and restored snapshots
 
-	newestConfig    configuration // that any node has used
-	committedConfig configuration // the newest that any node knows to be committed
+	newestConfig    indexedConfig // that any node has used
+	committedConfig indexedConfig // the newest that any node knows to be committed
 
 	app   appRun
-	trace *trace // nil unless the events come from a trace
+	trace *traceChecker // nil unless the events come from a trace
 
-	divergences []Divergence
+	divergences []DataDivergence
 	wrongStates wrongStates
 
 	kept      []Violation
@@ -55,31 +55,31 @@ type Watcher struct {
 	undecided []Undecided
 }
 
-// subject is a machine that a rule uses.
-type subject interface {
+// watchedMachine is a machine that a rule uses.
+type watchedMachine interface {
 	machineKind() *sm.Kind
 	// entered handles a move to a state.
-	entered(w *Watcher, e *sm.Event, to state)
+	entered(w *Watcher, e *sm.Event, to machineState)
 	// attribute handles a new attribute.
 	attribute(w *Watcher, e *sm.Event)
 	// ended handles the end of the machine.
 	ended(w *Watcher, e *sm.Event)
 }
 
-// onlyMoves is part of a subject whose attributes and end mean nothing to the rules.
+// onlyMoves is part of a watched machine whose attributes and end mean nothing to the rules.
 type onlyMoves struct{}
 
 func (onlyMoves) attribute(*Watcher, *sm.Event) {}
 func (onlyMoves) ended(w *Watcher, e *sm.Event) { delete(w.machines, e.Machine) }
 
-// address says where an entry is.
-type address struct {
+// entryLocation says where an entry is.
+type entryLocation struct {
 	node  *node
 	index uint64
 }
 
-// subject returns a machine, or nil if no rule needs it.
-func (w *Watcher) subject(id sm.ID) subject {
+// watchedMachine returns a machine, or nil if no rule needs it.
+func (w *Watcher) watchedMachine(id sm.ID) watchedMachine {
 	if at := findRow(&w.logged, uint64(id)); at != nil {
 		if x := at.node.log.find(at.index); x != nil && x.id == id {
 			return x
@@ -88,8 +88,8 @@ func (w *Watcher) subject(id sm.ID) subject {
 	return w.machines[id]
 }
 
-// release drops the machine of an entry.
-func (w *Watcher) release(x *entry) {
+// dropEntryMachine drops the machine of an entry.
+func (w *Watcher) dropEntryMachine(x *entry) {
 	delete(w.machines, x.id)
 	removeRow(&w.logged, uint64(x.id))
 }
@@ -97,8 +97,8 @@ func (w *Watcher) release(x *entry) {
 // NewWatcher returns a Watcher for a new run.
 func NewWatcher() *Watcher {
 	return &Watcher{
-		kinds: make(map[string]*sm.Kind), states: make(map[*sm.Kind]*states), machines: make(map[sm.ID]subject), nodes: make(map[string]*node),
-		leaders: make(map[uint64]*leadership),
+		kinds: make(map[string]*sm.Kind), states: make(map[*sm.Kind]*stateMapping), machines: make(map[sm.ID]watchedMachine), nodes: make(map[string]*node),
+		leaders: make(map[uint64]*leaderTerm),
 	}
 }
 
@@ -153,24 +153,24 @@ func (w *Watcher) Take(e *sm.Event) int {
 	case sm.Born:
 		w.born(e)
 	case sm.Moved, sm.Failed:
-		if s := w.subject(e.Machine); s != nil {
+		if s := w.watchedMachine(e.Machine); s != nil {
 			s.entered(w, e, w.stateOf(s.machineKind(), e.State))
 		}
 	case sm.Linked:
 		w.linked(e)
 	case sm.Attributed:
 		w.appAttribute(e)
-		if s := w.subject(e.Machine); s != nil {
+		if s := w.watchedMachine(e.Machine); s != nil {
 			s.attribute(w, e)
 		} else if e.Key == catalog.AttrReaches {
-			w.nodeOf(e.Node).misaddresses(w, e.Text, e.Seq)
+			w.nodeOf(e.Node).noteWrongAddress(w, e.Text, e.Seq)
 		}
 	case sm.Closed, sm.Abandoned:
-		if s := w.subject(e.Machine); s != nil {
+		if s := w.watchedMachine(e.Machine); s != nil {
 			s.ended(w, e)
 		}
 	case sm.Violation:
-		w.misbehaved(e)
+		w.reportRecordedViolation(e)
 	case sm.Command:
 		w.command(e.Text)
 		w.app.command(e.Text)
@@ -232,7 +232,7 @@ func (w *Watcher) eventsLost(next uint64) {
 		w.trace.forgetTerms()
 	}
 	clear(w.machines)
-	w.logged = table[address]{}
+	w.logged = pagedTable[entryLocation]{}
 	w.newEntries, w.cachedToCheck, w.configsToCheck, w.loading = nil, nil, nil, 0
 	w.gaps, w.snapshots = true, true
 	for _, n := range w.order {

@@ -13,11 +13,11 @@ import (
 //	entry 3  add a 1   applied               a restart applies it again: a stays wrong
 //	entry 4  set x=1   failed: x is wrong    the restart applies it again: x is repaired
 
-// mishap is how an apply goes wrong.
-type mishap uint8
+// applyFault is how an apply goes wrong.
+type applyFault uint8
 
 const (
-	failedApply mishap = iota
+	failedApply applyFault = iota
 	wrongResult
 	appliedTwice
 )
@@ -26,7 +26,7 @@ const (
 type wrongApply struct {
 	entry   *entry
 	key     string // empty if it is not known
-	mishap  mishap
+	mishap  applyFault
 	fault   string // "a restart"
 	hasMore bool   // it also stands for the later ones that are like it, so nothing repairs it
 }

@@ -62,7 +62,7 @@ func (w *Writer) attachEvents(ctx context.Context, v Investigation, b Branch) er
 		}
 	}
 
-	own := span{out.fork.Shared, b.End.Seq}
+	own := eventRange{out.fork.Shared, b.End.Seq}
 	take, end := progress.Count(ctx, fmt.Sprint("saving branch ", b.Number), int(own.last-own.after), func(events []sm.Event) error { return w.write(to, events) })
 	defer end()
 

@@ -25,7 +25,7 @@ func (f *File) Has(ctx context.Context, wanted []Branch, payload string) ([]uint
 	if err != nil {
 		return nil, err
 	}
-	return common(ctx, side{wanted, payload}, side{ours, f.Header.Payload}, true)
+	return common(ctx, branchSet{wanted, payload}, branchSet{ours, f.Header.Payload}, true)
 }
 
 // CutsMoreThan reports whether the file keeps less of the users' keys and values than another one.
@@ -77,7 +77,7 @@ func (f *File) lackedBranches(ctx context.Context, old *File) (lacked []int, err
 		wanted = wanted[1:]
 	}
 
-	has, err := common(ctx, side{wanted, old.Header.Payload}, side{holders, f.Header.Payload}, false)
+	has, err := common(ctx, branchSet{wanted, old.Header.Payload}, branchSet{holders, f.Header.Payload}, false)
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (f *File) DemotesRunOf(ctx context.Context, old *File) (bool, error) {
 		return false, err
 	}
 
-	has, err := common(ctx, side{wanted[:1], old.Header.Payload}, side{holders[:1], f.Header.Payload}, false)
+	has, err := common(ctx, branchSet{wanted[:1], old.Header.Payload}, branchSet{holders[:1], f.Header.Payload}, false)
 	return err == nil && has[0] < wanted[0].End.Seq, err
 }
 
@@ -133,12 +133,12 @@ func (f *File) branches(ctx context.Context) ([]Branch, error) {
 	}
 
 	v := f.Investigation
-	main := Branch{Number: max(1, v.Recorded), End: notes.Moment{Seq: f.last}, stored: &stored{file: f}}
+	main := Branch{Number: max(1, v.Recorded), End: notes.Moment{Seq: f.last}, stored: &storedBranch{file: f}}
 	others := slices.DeleteFunc(slices.Clone(v.Branches), func(b Branch) bool { return b.Number == v.Recorded })
 
 	// A run that continues has neither the two events of endNote, nor a kill.
 	const ending = 2
-	err := f.events(ctx, span{max(f.last, ending) - ending, f.last}, func(last []sm.Event) error {
+	err := f.events(ctx, eventRange{max(f.last, ending) - ending, f.last}, func(last []sm.Event) error {
 		if e := last[0]; e.Type == sm.Command && e.Text == endNote && e.Seq+1 == f.last {
 			main.written = f.last
 			main.End.Seq -= ending
@@ -152,15 +152,15 @@ func (f *File) branches(ctx context.Context) ([]Branch, error) {
 	return append([]Branch{main}, others...), err
 }
 
-// side is the branches of a file or a cockpit.
-type side struct {
+// branchSet is the branches of a file or a cockpit.
+type branchSet struct {
 	branches []Branch
 	payload  string // as in a header
 }
 
 // common returns how far some holder has each of the wanted branches. trustsJournals says that the commands of a holder give their
 // events again, because the wanted branches have come from them.
-func common(ctx context.Context, wanted, holders side, trustsJournals bool) ([]uint64, error) {
+func common(ctx context.Context, wanted, holders branchSet, trustsJournals bool) ([]uint64, error) {
 	// Whichever of two branches is shorter, they are compared where that one ends.
 	var ends []uint64
 	for _, w := range wanted.branches {
@@ -203,9 +203,9 @@ func (b Branch) last() uint64 { return max(b.End.Seq, b.written) }
 
 // digests returns those of each branch up to some events, as far as it has these. ends are their numbers, in order. The digests
 // only cover what a file with a payload keeps. They are for a comparison with some others.
-func (s side) digests(ctx context.Context, ends []uint64, payload string, others side) (all []map[uint64]sm.Digest, err error) {
+func (s branchSet) digests(ctx context.Context, ends []uint64, payload string, others branchSet) (all []map[uint64]sm.Digest, err error) {
 	for _, b := range s.branches {
-		d := digester{ends: ends, found: map[uint64]sm.Digest{}, stripped: payload != ""}
+		d := branchDigester{ends: ends, found: map[uint64]sm.Digest{}, stripped: payload != ""}
 		if s.payload != payload {
 			d.stripper = strip.New(limitOf(payload))
 		}
@@ -223,8 +223,8 @@ func limitOf(payload string) (limit clip.Limit) {
 	return limit
 }
 
-// digester notes the digest of a branch at some of its events.
-type digester struct {
+// branchDigester notes the digest of a branch at some of its events.
+type branchDigester struct {
 	ends     []uint64 // that are still ahead
 	found    map[uint64]sm.Digest
 	stripped bool            // the events are compared without a part of their payload
@@ -233,7 +233,7 @@ type digester struct {
 	sum sm.Digest
 }
 
-func (d *digester) read(ctx context.Context, b Branch, others side) error {
+func (d *branchDigester) read(ctx context.Context, b Branch, others branchSet) error {
 	switch {
 	case len(d.ends) == 0:
 		return nil
@@ -251,7 +251,7 @@ func (d *digester) read(ctx context.Context, b Branch, others side) error {
 		}
 	}
 
-	err := b.events(ctx, span{last: min(b.last(), d.ends[len(d.ends)-1])}, func(events []sm.Event) error {
+	err := b.events(ctx, eventRange{last: min(b.last(), d.ends[len(d.ends)-1])}, func(events []sm.Event) error {
 		if d.stripper != nil {
 			events = d.stripper.Strip(events)
 		}
@@ -265,7 +265,7 @@ func (d *digester) read(ctx context.Context, b Branch, others side) error {
 }
 
 // readJournal takes the digest from the first line of a journal, which is that of all events with their whole payload.
-func (d *digester) readJournal(journal []byte) {
+func (d *branchDigester) readJournal(journal []byte) {
 	var events uint64
 	var digest int64
 	if _, err := fmt.Fscanf(bytes.NewReader(journal), "%d %d", &events, &digest); err == nil && !d.stripped {
@@ -273,7 +273,7 @@ func (d *digester) readJournal(journal []byte) {
 	}
 }
 
-func (d *digester) add(events []sm.Event) {
+func (d *branchDigester) add(events []sm.Event) {
 	for _, e := range events {
 		if d.stripped {
 			e = strip.WithoutKeyed(e)

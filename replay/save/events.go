@@ -43,12 +43,12 @@ func (b Branch) Kinds() []sm.KindSpec {
 // Events calls do with all events of a branch that has some. It skips those that are damaged, and fails with the error of do, of
 // ctx or of the disk.
 func (b Branch) Events(ctx context.Context, do func([]sm.Event) error) error {
-	return b.events(ctx, span{last: b.End.Seq}, do)
+	return b.events(ctx, eventRange{last: b.End.Seq}, do)
 }
 
 // EventsAfter is Events without those up to a number.
 func (b Branch) EventsAfter(ctx context.Context, after uint64, do func([]sm.Event) error) error {
-	return b.events(ctx, span{after, b.End.Seq}, do)
+	return b.events(ctx, eventRange{after, b.End.Seq}, do)
 }
 
 // IsStoredWhole reports whether the frames of its file have all of its events, by their headers.
@@ -58,7 +58,7 @@ func (b Branch) IsStoredWhole() bool { return b.stored != nil && b.stored.has(b.
 func (b Branch) inCockpit() bool { return b.HasRun() || b.Serial != 0 && b.HasEvents() }
 
 // events is Events for a part of them.
-func (b Branch) events(ctx context.Context, in span, do func([]sm.Event) error) error {
+func (b Branch) events(ctx context.Context, in eventRange, do func([]sm.Event) error) error {
 	run := b.Run.Timeline()
 	switch {
 	case b.DiskRun != nil:
@@ -71,11 +71,11 @@ func (b Branch) events(ctx context.Context, in span, do func([]sm.Event) error) 
 	return window.IgnoreEnough(window.Events(ctx, b.Run, skip, func(events []sm.Event) error { return in.pass(events, do) }))
 }
 
-// span is the events after one number, up to and including another one.
-type span struct{ after, last uint64 }
+// eventRange is the events after one number, up to and including another one.
+type eventRange struct{ after, last uint64 }
 
 // pass calls do with those of some events that are in the span. It returns window.ErrEnough if no later ones can be.
-func (in span) pass(events []sm.Event, do func([]sm.Event) error) error {
+func (in eventRange) pass(events []sm.Event, do func([]sm.Event) error) error {
 	from := sort.Search(len(events), func(i int) bool { return events[i].Seq > in.after })
 	to := sort.Search(len(events), func(i int) bool { return events[i].Seq > in.last })
 	if from < to {

@@ -64,8 +64,8 @@ type Branch struct {
 	Journal []byte          `json:"-"` // its commands; nil for the recorded branch, and if they are unknown
 	Serial  int64           `json:"-"` // identifies its run in a cockpit, whether that is read or not; 0 elsewhere
 
-	stored  *stored // its events in a file, or nil
-	written uint64  // the number of its last event in that file, if that is after End
+	stored  *storedBranch // its events in a file, or nil
+	written uint64        // the number of its last event in that file, if that is after End
 }
 
 // Cluster is what the process of a branch has reported last. With it, the branch needs no process until the user acts.

@@ -14,19 +14,19 @@ import (
 	"raftscope/sm"
 )
 
-// stored is where a file has the events of a branch.
-type stored struct {
+// storedBranch is where a file has the events of a branch.
+type storedBranch struct {
 	file   *File
 	kinds  []sm.KindSpec
 	fork   wire.Fork
-	base   *stored        // nil for the recorded branch, whose events are the file's own
+	base   *storedBranch  // nil for the recorded branch, whose events are the file's own
 	frames []wire.Located // the intact ones with events
 	end    notes.Moment   // of the last of these events
 	hasGap bool           // a frame is lost before that one
 }
 
 // has reports whether the frames have all events up to a number.
-func (s *stored) has(last uint64) bool {
+func (s *storedBranch) has(last uint64) bool {
 	if s.base == nil {
 		return last <= s.file.last
 	}
@@ -49,7 +49,7 @@ func (f *File) ReadBranches() error {
 
 	v := &f.Investigation
 	v.Branches = slices.Clone(v.Branches)
-	v.link(&stored{file: f, kinds: kinds}, found)
+	v.link(&storedBranch{file: f, kinds: kinds}, found)
 	return f.readJournals(r)
 }
 
@@ -62,8 +62,8 @@ func (f *File) kinds() ([]sm.KindSpec, error) {
 }
 
 // findBranches returns the branches that have an intact frame, by number. They have no bases yet.
-func (f *File) findBranches(r *attachedReader, kinds []sm.KindSpec) map[int]*stored {
-	found := map[int]*stored{}
+func (f *File) findBranches(r *attachedReader, kinds []sm.KindSpec) map[int]*storedBranch {
+	found := map[int]*storedBranch{}
 	for _, at := range f.framesOf(wire.FrameBranch) {
 		fork, inner, err := r.branchFrame(at)
 		number := int(at.Count)
@@ -73,7 +73,7 @@ func (f *File) findBranches(r *attachedReader, kinds []sm.KindSpec) map[int]*sto
 		}
 
 		if found[number] == nil {
-			found[number] = &stored{file: f, kinds: kinds, fork: fork, end: notes.Moment{Seq: fork.Shared}}
+			found[number] = &storedBranch{file: f, kinds: kinds, fork: fork, end: notes.Moment{Seq: fork.Shared}}
 		}
 		found[number].add(at, inner)
 	}
@@ -81,7 +81,7 @@ func (f *File) findBranches(r *attachedReader, kinds []sm.KindSpec) map[int]*sto
 }
 
 // add takes the next frame of the branch. inner is what that wraps.
-func (s *stored) add(at wire.Located, inner []byte) {
+func (s *storedBranch) add(at wire.Located, inner []byte) {
 	h, _ := wire.ParseFrameHeader(inner) // only nil fails
 	switch {
 	case h.Kind == wire.FrameKinds:
@@ -96,7 +96,7 @@ func (s *stored) add(at wire.Located, inner []byte) {
 }
 
 // listOf returns an investigation that has nothing but some branches and the recorded one.
-func (f *File) listOf(found map[int]*stored) (v Investigation) {
+func (f *File) listOf(found map[int]*storedBranch) (v Investigation) {
 	v.Recorded = 1
 	for found[v.Recorded] != nil {
 		v.Recorded++
@@ -123,7 +123,7 @@ func (f *File) listOf(found map[int]*stored) (v Investigation) {
 }
 
 // link gives the branches their stored events. If a base is lost, the recorded branch supplies what it has in common with them.
-func (v *Investigation) link(recorded *stored, found map[int]*stored) {
+func (v *Investigation) link(recorded *storedBranch, found map[int]*storedBranch) {
 	if i := v.index(v.Recorded); i >= 0 {
 		v.Branches[i].stored = recorded
 	}
@@ -172,13 +172,13 @@ func (f *File) readJournals(r *attachedReader) error {
 }
 
 // events is Branch.events.
-func (s *stored) events(ctx context.Context, in span, do func([]sm.Event) error) error {
+func (s *storedBranch) events(ctx context.Context, in eventRange, do func([]sm.Event) error) error {
 	if s.base == nil {
 		return s.file.events(ctx, in, do)
 	}
 
 	if in.after < s.fork.Shared {
-		if err := s.base.events(ctx, span{in.after, min(in.last, s.fork.Shared)}, do); err != nil {
+		if err := s.base.events(ctx, eventRange{in.after, min(in.last, s.fork.Shared)}, do); err != nil {
 			return err
 		}
 	}
@@ -188,9 +188,9 @@ func (s *stored) events(ctx context.Context, in span, do func([]sm.Event) error)
 	return window.IgnoreEnough(s.ownEvents(ctx, in, do))
 }
 
-func (s *stored) ownEvents(ctx context.Context, in span, do func([]sm.Event) error) error {
+func (s *storedBranch) ownEvents(ctx context.Context, in eventRange, do func([]sm.Event) error) error {
 	r := s.file.reader()
-	var room frames.Room
+	var room frames.MemoryBudget
 	decoder := newFrameDecoder()
 	for _, at := range s.frames {
 		_, inner, err := r.branchFrame(at)
@@ -213,7 +213,7 @@ func (s *stored) ownEvents(ctx context.Context, in span, do func([]sm.Event) err
 }
 
 // events is Branch.events for the recorded branch.
-func (f *File) events(ctx context.Context, in span, do func([]sm.Event) error) error {
+func (f *File) events(ctx context.Context, in eventRange, do func([]sm.Event) error) error {
 	return f.held.Events(ctx, in.after, func(events []sm.Event) error { return in.pass(events, do) })
 }
 

@@ -14,8 +14,8 @@ import (
 // suggests. The large batches of a busy cluster can compress that well, so a Writer leaves some frames uncompressed.
 type Writer struct {
 	file *recorder.File
-	room frames.Room
-	own  frames.Room // without the events of attached branches
+	room frames.MemoryBudget
+	own  frames.MemoryBudget // without the events of attached branches
 }
 
 // pendingBytes is about the size of a plain frame that is not written yet.
@@ -30,13 +30,13 @@ func (w *Writer) Take(events []sm.Event) error {
 	return w.write(w.file, events)
 }
 
-// framer turns events into frames of the file.
-type framer interface {
+// frameSink turns events into frames of the file.
+type frameSink interface {
 	sm.Sink
 	Flush() error
 }
 
-func (w *Writer) write(to framer, events []sm.Event) error {
+func (w *Writer) write(to frameSink, events []sm.Event) error {
 	for part := range slices.Chunk(events, recorder.FrameEvents) {
 		w.room.Add(part)
 		w.file.SetPlain(w.room.Tight(w.file.Size()))
@@ -57,7 +57,7 @@ func (w *Writer) Memory() int64 { return w.room.Used() }
 // Mark is a place up to which another file can copy the events of a Writer.
 type Mark struct {
 	wire.Mark
-	room frames.Room
+	room frames.MemoryBudget
 }
 
 // Mark is that of recorder.File.

@@ -31,7 +31,7 @@ func TestWriterKeepsReadable(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer file.Close()
-		var room frames.Room
+		var room frames.MemoryBudget
 		return file.EachFrame(0, func(f frames.Frame) error { return room.Take(&f, file.Size(), 0) })
 	}
 	if err := read(func(f *recorder.File) sm.Sink { return f }); !errors.Is(err, frames.ErrTooLarge) {

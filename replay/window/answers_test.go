@@ -70,7 +70,7 @@ func ofMoment(v replay.View) map[string]any {
 		"views":         text(v.ViewsText),
 		"held":          text(v.HeldText),
 		"violations":    asJSON(v.BrokenRules()),
-		"patience":      []any{v.Patience(), v.Overdue()},
+		"patience":      []any{v.LivenessDeadline(), v.Overdue()},
 		"faults":        []any{v.Faults(), v.CutCommands(), v.RunningClients()},
 		"commands":      window.Commands(v, 0),
 		"stuck":         asJSON(stuck.At(v)),
@@ -125,12 +125,14 @@ func ofMachine(v replay.View, ref cond.Ref) map[string]any {
 	if !m.Known() {
 		return nil
 	}
-	style := replay.Style{Moves: true}
+	style := replay.TreeStyle{Moves: true}
 	o := v.Outcome(m.Machine)
 	all := map[string]any{
-		"tree":    text(func(w io.Writer) error { return v.Tree(m.Machine, replay.Options{Story: true}).Text(w, style) }),
-		"json":    text(func(w io.Writer) error { return v.Tree(m.Machine, replay.Options{}).JSON(w, style) }),
-		"causes":  text(func(w io.Writer) error { return v.UpTree(m.Machine, replay.Options{Depth: 3}).Text(w, replay.Style{}) }),
+		"tree": text(func(w io.Writer) error { return v.Tree(m.Machine, replay.Options{Story: true}).Text(w, style) }),
+		"json": text(func(w io.Writer) error { return v.Tree(m.Machine, replay.Options{}).JSON(w, style) }),
+		"causes": text(func(w io.Writer) error {
+			return v.UpTree(m.Machine, replay.Options{Depth: 3}).Text(w, replay.TreeStyle{})
+		}),
 		"outcome": []any{o.Told, o.Result, o.Fate, v.Fate(m.Machine)},
 	}
 	return all

@@ -56,11 +56,11 @@ type Appender struct {
 
 	closed   keyframe.Point // the last keyframe
 	waiting  []closedWindow // not on disk yet
-	scratch  *scratch
+	scratch  *windowSpool
 	recorded bool // the events are in a file already
 	err      error
 
-	bequest bequest
+	history historyBuilder
 }
 
 type closedWindow struct {
@@ -73,7 +73,7 @@ func NewAppender(opt AppenderOptions) *Appender {
 	r := &Appender{opt: opt, run: &Run{size: sizeOf(opt.Size), garbage: opt.Garbage, forgets: opt.Forget}}
 	r.due = int(r.run.size)
 	r.show(replay.NewTimeline(), 0)
-	r.bequest.rules.file = new(Spool)
+	r.history.rules.file = new(Spool)
 	r.planSavepoint()
 	return r
 }
@@ -81,7 +81,7 @@ func NewAppender(opt AppenderOptions) *Appender {
 func (r *Appender) show(t *replay.Timeline, own int) {
 	t.SetPlace(keyframe.Place{Run: r.run, Own: own})
 	r.now = t
-	r.run.change(func(s *state) { s.newest = t })
+	r.run.updateState(func(s *runState) { s.newest = t })
 }
 
 // Run returns the whole run.
@@ -95,7 +95,7 @@ func (r *Appender) AddKinds(kinds []sm.KindSpec) error {
 	if err := r.now.AddKinds(kinds); err != nil {
 		return err
 	}
-	r.run.change(func(s *state) { s.kinds = slices.Concat(s.kinds, kinds) })
+	r.run.updateState(func(s *runState) { s.kinds = slices.Concat(s.kinds, kinds) })
 	if r.next != nil {
 		return r.next.AddKinds(kinds)
 	}
@@ -106,7 +106,7 @@ func (r *Appender) AddKinds(kinds []sm.KindSpec) error {
 func (r *Appender) EndInstant() {
 	r.now.EndInstant()
 	if r.next != nil {
-		r.next.Know(r.now.Findings())
+		r.next.SetKnownFindings(r.now.Findings())
 		r.next.EndInstant()
 	}
 }
@@ -119,11 +119,11 @@ func (r *Appender) AppendPart(events []sm.Event) error {
 			return err
 		}
 		if r.next != nil {
-			r.next.Know(r.now.Findings())
+			r.next.SetKnownFindings(r.now.Findings())
 			r.next.AppendPart(events[:n]) // it has room if the other one has
 		}
-		if r.bequeaths() {
-			r.bequest.hashed.add(r.run, events[:n])
+		if r.keepsHistory() {
+			r.history.hashed.add(r.run, events[:n])
 		}
 		if events = events[n:]; len(events) > 0 {
 			if err := r.turn(); err != nil {
@@ -139,7 +139,7 @@ func (r *Appender) AppendPart(events []sm.Event) error {
 func (r *Appender) beforeTurn(events []sm.Event) int {
 	for i := range events {
 		if at := events[i].At; at > r.at {
-			if r.taken >= min(r.due, r.bequest.due) || r.next != nil && r.nextIsReady() {
+			if r.taken >= min(r.due, r.history.due) || r.next != nil && r.nextIsReady() {
 				return i
 			}
 			r.at = at
@@ -163,7 +163,7 @@ func (r *Appender) turn() error {
 		}
 		r.run.noteGarbage()
 	}
-	if r.taken >= r.bequest.due {
+	if r.taken >= r.history.due {
 		r.addSavepoint()
 	}
 	if r.taken < r.due {
@@ -193,7 +193,7 @@ func (r *Appender) turn() error {
 	}
 	r.began = keyframe.Point{Events: r.taken, At: k.At}
 	// If this keyframe is unusable, the timeline stays until the next one.
-	r.next, _ = begin(r.run.now().kinds, k, r.now.Findings())
+	r.next, _ = timelineFrom(r.run.currentState().kinds, k, r.now.Findings())
 	return nil
 }
 
@@ -205,7 +205,7 @@ func (r *Appender) retire() error {
 	if r.opt.Retired == nil {
 		return nil
 	}
-	return r.opt.Retired(Part{View: old.At(old.Events()), From: Own(old)})
+	return r.opt.Retired(Part{View: old.At(old.Events()), From: ExactFrom(old)})
 }
 
 // Store returns nil unless the run is long, and the disk has failed to take its past. Then it tries again first. Nothing is
@@ -220,18 +220,18 @@ func (r *Appender) Store() error {
 // store moves the waiting windows to the disk.
 func (r *Appender) store() error {
 	if r.scratch == nil && len(r.waiting) > 0 {
-		r.scratch = &scratch{file: new(Spool)}
+		r.scratch = &windowSpool{file: new(Spool)}
 	}
 	for len(r.waiting) > 0 {
 		w, number := r.waiting[0], len(r.run.Windows())
-		var events batches
+		var events eventBatches
 		if !r.recorded {
 			events = batchesOf(r.now.At(w.summary.To.Events), w.summary.From.Events)
 		}
 		if err := r.scratch.add(number, w.keyframe, events); err != nil {
 			return err
 		}
-		r.run.change(func(s *state) {
+		r.run.updateState(func(s *runState) {
 			s.windows = append(s.windows, w.summary)
 			s.index = cmp.Or[indexFile](s.index, r.scratch)
 			s.events = cmp.Or[eventFile](s.events, r.scratch)
@@ -241,8 +241,8 @@ func (r *Appender) store() error {
 	return nil
 }
 
-// begin returns a timeline that continues from a keyframe, and checks no rules.
-func begin(kinds []sm.KindSpec, k keyframe.Keyframe, found []keyframe.Finding) (*replay.Timeline, error) {
+// timelineFrom returns a timeline that continues from a keyframe, and checks no rules.
+func timelineFrom(kinds []sm.KindSpec, k keyframe.Keyframe, found []keyframe.Finding) (*replay.Timeline, error) {
 	t := replay.NewTimeline()
 	if err := cmp.Or(t.AddKinds(kinds), t.Begin(k, found)); err != nil {
 		return nil, err

@@ -11,7 +11,7 @@ import (
 // This file has what a reader needs who moves through a run in both directions.
 
 // Tail returns a timeline with the end of the run, as cheaply as possible. It has the facts about the whole run, such as its
-// commands and counts, but Own may be after its last event. It fails like Load, and so do the next ones.
+// commands and counts, but [ExactFrom] may be after its last event. It fails like Load, and so do the next ones.
 func (r *Run) Tail(ctx context.Context) (*replay.Timeline, error) {
 	return r.Load(ctx, math.MaxInt32, r.Last().Events)
 }
@@ -19,14 +19,14 @@ func (r *Run) Tail(ctx context.Context) (*replay.Timeline, error) {
 // Margin returns how many events a timeline should have on both sides of a moment, so that a reader can move on.
 func (r *Run) Margin() int { return r.slack() / 2 }
 
-// reach is how many events a timeline has after a moment if the reader is moving forward.
-func (r *Run) reach() int { return 5 * r.slack() }
+// eventsAhead is how many events a timeline has after a moment if the reader is moving forward.
+func (r *Run) eventsAhead() int { return 5 * r.slack() }
 
 // Around returns a timeline with at least twice the Margin around a position. With ahead, it has much more after it.
 func (r *Run) Around(ctx context.Context, position int, ahead bool) (*replay.Timeline, error) {
 	to := position + 2*r.slack()
 	if ahead {
-		to = position + r.reach()
+		to = position + r.eventsAhead()
 	}
 	return r.Load(ctx, max(0, position-r.slack()), to)
 }

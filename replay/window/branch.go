@@ -31,7 +31,7 @@ func Branch(ctx context.Context, v replay.View, opt BranchOptions) (*Appender, e
 	events := func(ctx context.Context, from, to int, do func([]sm.Event) error) error {
 		return Events(ctx, v.Timeline().At(to), from, do)
 	}
-	r, err := branchFrom(ctx, parentRun{run.now(), events}, v.Events(), opt)
+	r, err := branchFrom(ctx, parentRun{run.currentState(), events}, v.Events(), opt)
 	if err != nil {
 		return nil, err
 	}
@@ -42,13 +42,13 @@ func Branch(ctx context.Context, v replay.View, opt BranchOptions) (*Appender, e
 
 // parentRun is what a branch needs of the run that it begins in.
 type parentRun struct {
-	state
+	runState
 	between func(ctx context.Context, from, to int, do func([]sm.Event) error) error // two positions
 }
 
 // branchFrom is Branch after a number of events.
 func branchFrom(ctx context.Context, parent parentRun, fork int, opt BranchOptions) (*Appender, error) {
-	b := &brancher{Appender: NewAppender(opt.AppenderOptions), parent: parent, fork: fork, reached: opt.Reached}
+	b := &branchBuilder{Appender: NewAppender(opt.AppenderOptions), parent: parent, fork: fork, reached: opt.Reached}
 	if err := b.AddKinds(opt.Kinds); err != nil {
 		return nil, err
 	}
@@ -68,8 +68,8 @@ func branchFrom(ctx context.Context, parent parentRun, fork int, opt BranchOptio
 	return b.Appender, nil
 }
 
-// brancher brings a new appender to a moment of another run.
-type brancher struct {
+// branchBuilder brings a new appender to a moment of another run.
+type branchBuilder struct {
 	*Appender
 	parent  parentRun
 	fork    int // events
@@ -77,7 +77,7 @@ type brancher struct {
 }
 
 // read calls do with the parent's events between two positions.
-func (b *brancher) read(ctx context.Context, from, to int, do func([]sm.Event) error) error {
+func (b *branchBuilder) read(ctx context.Context, from, to int, do func([]sm.Event) error) error {
 	return b.parent.between(ctx, from, to, func(events []sm.Event) error {
 		if err := do(events); err != nil || b.reached == nil {
 			return err
@@ -87,7 +87,7 @@ func (b *brancher) read(ctx context.Context, from, to int, do func([]sm.Event) e
 }
 
 // inherit brings the appender to the last savepoint before the fork, if there is one.
-func (b *brancher) inherit(ctx context.Context) error {
+func (b *branchBuilder) inherit(ctx context.Context) error {
 	if len(b.savepoints()) == 0 {
 		if err := b.skim(ctx); err != nil {
 			return err
@@ -100,12 +100,12 @@ func (b *brancher) inherit(ctx context.Context) error {
 		return nil
 	}
 
-	h := b.parent.heritage
+	h := b.parent.history
 	from := all[n-1]
 	b.taken = from.events
 	b.at = from.at
-	b.bequest = bequest{hashed: from.hashed, savepoints: all[:n:n], due: never}
-	b.run.change(func(s *state) { s.digests = b.parent.digestsUpTo(from.events) })
+	b.history = historyBuilder{hashed: from.prefixDigest, savepoints: all[:n:n], due: never}
+	b.run.updateState(func(s *runState) { s.digests = b.parent.digestsUpTo(from.events) })
 
 	windows := from.closes
 	if windows < len(h.closes) && h.closes[windows].Events < b.fork { // the savepoint's own one
@@ -119,21 +119,21 @@ func (b *brancher) inherit(ctx context.Context) error {
 }
 
 // savepoints returns those of the parent that the branch can begin at.
-func (b *brancher) savepoints() []savepoint {
+func (b *branchBuilder) savepoints() []savepoint {
 	// One at the fork itself will not do. The branch may add to its instant, and its rules may have seen time pass after it.
-	all := b.parent.heritage.savepointsFor(b.run.size, b.run.now().kinds)
+	all := b.parent.history.savepointsFor(b.run.size, b.run.currentState().kinds)
 	return all[:sort.Search(len(all), func(i int) bool { return all[i].events >= b.fork })]
 }
 
-// shareWindows takes the first n windows of a heritage.
-func (b *brancher) shareWindows(h *heritage, n int) {
+// shareWindows takes the first n windows of a shared history.
+func (b *branchBuilder) shareWindows(h *sharedHistory, n int) {
 	if n == 0 {
 		return
 	}
 
 	stored := min(n, len(h.stored))
 	b.waiting = slices.Clone(h.waiting[:n-stored])
-	b.bequest.closes = h.closes[:n:n]
+	b.history.closes = h.closes[:n:n]
 	b.closed = h.closes[n-1].Point
 	b.due = h.closes[n-1].due
 	if stored == 0 {
@@ -141,7 +141,7 @@ func (b *brancher) shareWindows(h *heritage, n int) {
 	}
 
 	b.scratch = h.scratch.prefix(stored)
-	b.run.change(func(s *state) {
+	b.run.updateState(func(s *runState) {
 		s.windows = h.stored[:stored:stored]
 		s.events = b.scratch
 		s.index = b.scratch
@@ -149,8 +149,8 @@ func (b *brancher) shareWindows(h *heritage, n int) {
 }
 
 // resumeTimeline builds the timeline up to a savepoint without checking it, and then gives it the saved rules.
-func (b *brancher) resumeTimeline(ctx context.Context, h *heritage, from savepoint) error {
-	s := b.run.now()
+func (b *branchBuilder) resumeTimeline(ctx context.Context, h *sharedHistory, from savepoint) error {
+	s := b.run.currentState()
 	n := len(s.windows)
 	for n > 0 && !h.size.hasRunUp(s.windows[n-1].To, from.events, from.at) {
 		n--
@@ -160,7 +160,7 @@ func (b *brancher) resumeTimeline(ctx context.Context, h *heritage, from savepoi
 		return err
 	}
 
-	t, err := begin(s.kinds, k, h.findings[:from.findings])
+	t, err := timelineFrom(s.kinds, k, h.findings[:from.findings])
 	if err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func (b *brancher) resumeTimeline(ctx context.Context, h *heritage, from savepoi
 	}
 	t.EndInstant()
 
-	rules, err := b.bequest.rules.resume(h.rules, from.rules)
+	rules, err := b.history.rules.resume(h.rules, from.rules)
 	if err != nil {
 		return err
 	}
@@ -183,14 +183,14 @@ func (b *brancher) resumeTimeline(ctx context.Context, h *heritage, from savepoi
 
 // learnFrom takes what a branch knows of their common past, and r does not. The branch must have no events of its own yet.
 func (r *Run) learnFrom(branch *Run) {
-	known := branch.now()
-	h := known.heritage
-	r.change(func(s *state) {
+	known := branch.currentState()
+	h := known.history
+	r.updateState(func(s *runState) {
 		if len(known.digests) > len(s.digests) {
 			s.digests = slices.Clip(known.digests)
 		}
-		if h != nil && len(h.savepoints) > len(s.heritage.savepointsFor(h.size, h.kinds)) {
-			s.heritage = h
+		if h != nil && len(h.savepoints) > len(s.history.savepointsFor(h.size, h.kinds)) {
+			s.history = h
 		}
 	})
 }

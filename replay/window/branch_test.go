@@ -64,7 +64,7 @@ func (f family) finish(r *window.Appender, whole *replay.Timeline) *window.Run {
 		f.check(r.AppendPart(events))
 	}
 	r.EndInstant()
-	r.Timeline().Reach(whole.Now())
+	r.Timeline().AdvanceTo(whole.Now())
 	r.Timeline().SetEnd(whole.Now())
 	return r.Run()
 }
@@ -218,7 +218,7 @@ func TestParentAndBranchLeaveEachOtherAlone(t *testing.T) {
 	}
 
 	branch := f.finish(r, b)
-	if n := window.Common(parent, branch); n > common || n < common/2 {
+	if n := window.CommonEvents(parent, branch); n > common || n < common/2 {
 		t.Errorf("they have %d events in common, want nearly %d", n, common)
 	}
 	if f.saved(parent)["events"] != f.hashAll(a.View()) {

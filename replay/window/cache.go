@@ -22,8 +22,8 @@ const (
 
 const indexFolder = "index"
 
-// Cached returns the path in the cache for the file that some facts identify, or "" if there is no cache.
-func Cached(facts ...any) string {
+// CachePath returns the path in the cache for the file that some facts identify, or "" if there is no cache.
+func CachePath(facts ...any) string {
 	return fsutil.CachePath(filepath.Join(indexFolder, fmt.Sprintf("%.16x.rsc", sha256.Sum256(fmt.Appendln(nil, facts...)))))
 }
 
@@ -31,11 +31,11 @@ func Cached(facts ...any) string {
 func cachedIndex(held *File, file *frames.File) string {
 	events, _ := held.Fingerprint(false)
 	digest, complete := file.Digest()
-	return Cached(headerText(file.Header()), events, digest, complete, file.End(), file.Damaged())
+	return CachePath(headerText(file.Header()), events, digest, complete, file.End(), file.Damaged())
 }
 
-// Cache makes a recording at a path from Cached. fill gets it with its header, and must not close it. It stays while its sources do.
-func Cache(path string, sources []Source, h recorder.Header, fill func(*recorder.File) error) error {
+// Cache makes a recording at a path from [CachePath]. fill gets it with its header, and must not close it. It stays while its sources do.
+func Cache(path string, sources []CacheSource, h recorder.Header, fill func(*recorder.File) error) error {
 	if path == "" {
 		return os.ErrNotExist
 	}
@@ -55,8 +55,8 @@ func Cache(path string, sources []Source, h recorder.Header, fill func(*recorder
 	})
 }
 
-// Used keeps a file in the cache for longer, and removes those that are overdue. The file need not exist. Its sources may have moved.
-func Used(path string, sources []Source) {
+// MarkUsed keeps a file in the cache for longer, and removes those that are overdue. The file need not exist. Its sources may have moved.
+func MarkUsed(path string, sources []CacheSource) {
 	if touch(path) == nil {
 		listSources(path, sources) // without them, the file only goes sooner
 	}

@@ -26,26 +26,26 @@ const (
 	headBytes     = 4 << 10
 )
 
-// Source is a recording that a file in the cache was made from.
-type Source struct {
+// CacheSource is a recording that a file in the cache was made from.
+type CacheSource struct {
 	path string
 	head uint32
 }
 
 // SourceAt returns the recording that a path leads to now.
-func SourceAt(path string) Source {
+func SourceAt(path string) CacheSource {
 	head, _ := fsutil.ReadHead(path, headBytes) // a missing file counts as an empty one
 	return sourceOf(path, head)
 }
 
 // source is SourceAt for an open file, whatever its path leads to by now.
-func (f *File) source() Source {
+func (f *File) source() CacheSource {
 	head, _ := io.ReadAll(io.NewSectionReader(f, 0, headBytes))
 	return sourceOf(f.Path(), head)
 }
 
-func sourceOf(path string, head []byte) Source {
-	return Source{fsutil.Absolute(path), crc32.ChecksumIEEE(head)}
+func sourceOf(path string, head []byte) CacheSource {
+	return CacheSource{fsutil.Absolute(path), crc32.ChecksumIEEE(head)}
 }
 
 // sourcesPath returns where the sources of a file in the cache are listed.
@@ -54,7 +54,7 @@ func sourcesPath(cached string) string {
 }
 
 // listSources replaces the sources of a file in the cache.
-func listSources(cached string, sources []Source) error {
+func listSources(cached string, sources []CacheSource) error {
 	var list []byte
 	for _, s := range sources {
 		list = fmt.Appendf(list, sourceLine, s.head, s.path)
@@ -71,7 +71,7 @@ func listSources(cached string, sources []Source) error {
 func hasSources(cached string) bool {
 	list, err := os.ReadFile(sourcesPath(cached))
 	for line := range strings.Lines(string(list)) {
-		var s Source
+		var s CacheSource
 		if _, err := fmt.Sscanf(line, sourceLine, &s.head, &s.path); err != nil || SourceAt(s.path) != s {
 			return false
 		}

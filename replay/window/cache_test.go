@@ -62,7 +62,7 @@ func TestReadingFromTheCacheRemovesOldFiles(t *testing.T) {
 	path := plainRecording(t)
 	open(t, path)
 	for days, stays := range map[int]bool{29: true, 31: false} {
-		other := window.Cached(days)
+		other := window.CachePath(days)
 		if err := errors.Join(os.WriteFile(other, nil, 0o600), os.Chtimes(other, time.Time{}, time.Now().AddDate(0, 0, -days))); err != nil {
 			t.Fatal(err)
 		}

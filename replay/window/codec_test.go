@@ -21,7 +21,7 @@ import (
 )
 
 // indexed returns a recording in windows of 20 events.
-func indexed(t testing.TB, path string) state {
+func indexed(t testing.TB, path string) runState {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	r, err := Open(path, Options{Size: 20})
 	if err != nil {
@@ -31,7 +31,7 @@ func indexed(t testing.TB, path string) state {
 	if err := r.Read(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	return r.run.now()
+	return r.run.currentState()
 }
 
 // If the golden file changes, indexes in users' files are stale. Then raise indexVersion, before you update the file.
@@ -89,7 +89,7 @@ func FuzzKeyframe(f *testing.F) {
 		if err != nil {
 			return
 		}
-		tl, err := begin(s.kinds, k, nil)
+		tl, err := timelineFrom(s.kinds, k, nil)
 		if err != nil {
 			return
 		}
@@ -102,7 +102,7 @@ func FuzzKeyframe(f *testing.F) {
 				write(&out)
 			}
 			v.LogsText(&out, 80)
-			v.Tree(v.Newest(catalog.Exec, "").Machine, replay.Options{}).Text(&out, replay.Style{})
+			v.Tree(v.Newest(catalog.Exec, "").Machine, replay.Options{}).Text(&out, replay.TreeStyle{})
 		}
 	})
 }

@@ -9,9 +9,9 @@ import (
 	"raftscope/sm"
 )
 
-// Cursor gives the events of a whole run by position, up to the end of one of its timelines. It reads old ones from the disk, which
+// EventCursor gives the events of a whole run by position, up to the end of one of its timelines. It reads old ones from the disk, which
 // is only fast in ascending order.
-type Cursor struct {
+type EventCursor struct {
 	ctx   context.Context
 	t     *replay.Timeline
 	batch []sm.Event
@@ -22,9 +22,11 @@ type Cursor struct {
 }
 
 // NewCursor returns a cursor, which the caller must close.
-func NewCursor(ctx context.Context, t *replay.Timeline) *Cursor { return &Cursor{ctx: ctx, t: t} }
+func NewCursor(ctx context.Context, t *replay.Timeline) *EventCursor {
+	return &EventCursor{ctx: ctx, t: t}
+}
 
-// EventAt is Cursor.Event for a single event. It fails like Events.
+// EventAt is EventCursor.Event for a single event. It fails like Events.
 func EventAt(ctx context.Context, t *replay.Timeline, position int) (sm.Event, error) {
 	c := NewCursor(ctx, t)
 	defer c.Close()
@@ -34,7 +36,7 @@ func EventAt(ctx context.Context, t *replay.Timeline, position int) (sm.Event, e
 }
 
 // Event is Timeline.Event. After a failure, old events are zero: see Err.
-func (c *Cursor) Event(i int) sm.Event {
+func (c *EventCursor) Event(i int) sm.Event {
 	if i >= c.t.FirstEvent() {
 		return c.t.Event(i)
 	}
@@ -54,7 +56,7 @@ func (c *Cursor) Event(i int) sm.Event {
 	return c.batch[i-c.from]
 }
 
-func (c *Cursor) seek(i int) {
+func (c *EventCursor) seek(i int) {
 	c.Close()
 	c.from = i
 	c.next, c.stop = iter.Pull(func(yield func([]sm.Event) bool) {
@@ -71,10 +73,10 @@ func (c *Cursor) seek(i int) {
 }
 
 // Err returns why an event could not be read, as Events does.
-func (c *Cursor) Err() error { return c.err }
+func (c *EventCursor) Err() error { return c.err }
 
 // Close closes what the cursor has opened. It accepts nil.
-func (c *Cursor) Close() {
+func (c *EventCursor) Close() {
 	if c != nil && c.stop != nil {
 		c.stop()
 		c.batch, c.next, c.stop = nil, nil, nil

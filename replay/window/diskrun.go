@@ -21,7 +21,7 @@ import (
 type DiskRun struct {
 	end    keyframe.Point
 	isLong bool
-	past   state         // without timelines
+	past   runState      // without timelines
 	parts  []diskRunPart // in order, without gaps
 }
 
@@ -31,15 +31,15 @@ type diskRunPart struct {
 	last   uint64
 }
 
-// Shared is the beginning of a disk run, which another run has too. It may be zero.
-type Shared struct {
+// SharedPrefix is the beginning of a disk run, which another run has too. It may be zero.
+type SharedPrefix struct {
 	DiskRun *DiskRun
 	Events  int
 }
 
 // MoveToDisk returns the disk run of a run that lacks no event. end must be its newest moment. It fails with ErrDisk.
-func MoveToDisk(end replay.View, shared Shared) (*DiskRun, error) {
-	past := RunOf(end.Timeline()).now()
+func MoveToDisk(end replay.View, shared SharedPrefix) (*DiskRun, error) {
+	past := RunOf(end.Timeline()).currentState()
 	s := &DiskRun{end: keyframe.Point{Events: end.Events(), Seq: end.Seq(), At: end.Now()}, isLong: past.long()}
 	s.add(past.events, past.stored().Seq)
 	if shared.DiskRun != nil {
@@ -128,7 +128,7 @@ func (s *DiskRun) Load(ctx context.Context, opt BranchOptions) (*Appender, error
 		return nil, err
 	}
 
-	r.now.Reach(s.end.At)
-	r.run.change(func(own *state) { own.cluster = s.past.cluster })
+	r.now.AdvanceTo(s.end.At)
+	r.run.updateState(func(own *runState) { own.cluster = s.past.cluster })
 	return r, nil
 }

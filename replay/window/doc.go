@@ -4,7 +4,7 @@
 // the events so far, see package keyframe. A timeline that begins at a keyframe is an ordinary replay.Timeline, and has the
 // positions, IDs and counts of the whole run:
 //
-//	0                         t.FirstEvent()    Own(t)                           t.Events()
+//	0                         t.FirstEvent()    ExactFrom(t)                     t.Events()
 //	| . . what the keyframe carries . . |-- run-up --|-- every answer is the whole run's --|
 //
 // So a position or an ID is valid in every timeline of a run, and a *replay.Machine or a replay.View in only one. Before FirstEvent,

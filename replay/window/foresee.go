@@ -8,8 +8,8 @@ import (
 	"raftscope/sm"
 )
 
-// Border is a place in a run at which time advances.
-type Border struct {
+// InstantBorder is a place in a run at which time advances.
+type InstantBorder struct {
 	Events int
 	At     sm.Time // of the event before it
 	Unsure bool    // a keyframe there may be impossible, or so large that it makes the next window longer
@@ -28,7 +28,7 @@ type Forecast struct {
 }
 
 // Foresee follows the rules of turn without building anything. The borders must be all those from the appender's last event on.
-func (r *Appender) Foresee(borders iter.Seq[Border]) Forecast {
+func (r *Appender) Foresee(borders iter.Seq[InstantBorder]) Forecast {
 	size := r.run.size
 	first := r.now.FirstEvent()
 	due := r.due

@@ -10,23 +10,23 @@ import (
 	"raftscope/sm"
 )
 
-// heritage is what the branches of a run can share. Nothing in it changes, and it keeps no timeline in memory.
-type heritage struct {
-	size     size
+// sharedHistory is what the branches of a run can share. Nothing in it changes, and it keeps no timeline in memory.
+type sharedHistory struct {
+	size     windowSize
 	kinds    []sm.KindSpec
 	findings []keyframe.Finding
 
 	stored  []Summary
-	scratch *scratch       // has these windows, and perhaps later ones
+	scratch *windowSpool   // has these windows, and perhaps later ones
 	waiting []closedWindow // the next ones
-	closes  []closing      // of both
+	closes  []windowEnd    // of both
 
 	savepoints []savepoint
 	rules      *Spool
 }
 
-// closing is the end of a window.
-type closing struct {
+// windowEnd is the end of a window.
+type windowEnd struct {
 	keyframe.Point
 	due int // the next one, see Appender.due
 }
@@ -34,17 +34,17 @@ type closing struct {
 // savepoint is a moment at which the state of the rules is saved. There is one in the middle of each window. The liveness rules
 // look back, so a timeline can only take them over there, when its keyframe has a run-up. A skimmed window has its own at its end.
 type savepoint struct {
-	hashed
+	prefixDigest
 	at       sm.Time
 	closes   int // how many windows had ended
 	findings int // how many there were
-	rules    extent
+	rules    byteExtent
 }
 
-// bequest is an appender's work on its heritage. See AppenderOptions.Branches.
-type bequest struct {
-	hashed     hashed
-	closes     []closing
+// historyBuilder collects the history that an appender shares with its branches. See AppenderOptions.Branches.
+type historyBuilder struct {
+	hashed     prefixDigest
+	closes     []windowEnd
 	savepoints []savepoint
 	rules      ruleStore
 	due        int // the next savepoint follows this many events
@@ -53,30 +53,30 @@ type bequest struct {
 // never is a number of events that no run reaches.
 const never = math.MaxInt
 
-// bequeaths reports whether the appender keeps a heritage. It ends at a damaged event, where no branch can follow.
-func (r *Appender) bequeaths() bool { return r.opt.Branches && r.now.Damage().Events == 0 }
+// keepsHistory reports whether the appender keeps a shared history. That ends at a damaged event, where no branch can follow.
+func (r *Appender) keepsHistory() bool { return r.opt.Branches && r.now.Damage().Events == 0 }
 
 // planSavepoint is called at the beginning of each window.
 func (r *Appender) planSavepoint() {
-	r.bequest.due = never
-	if r.bequeaths() {
-		r.bequest.due = r.closed.Events + int(r.run.size+1)/2
+	r.history.due = never
+	if r.keepsHistory() {
+		r.history.due = r.closed.Events + int(r.run.size+1)/2
 	}
 }
 
 // noteClosing is called at the end of each window.
 func (r *Appender) noteClosing() {
-	if r.bequeaths() {
-		r.bequest.closes = append(r.bequest.closes, closing{r.closed, r.due})
+	if r.keepsHistory() {
+		r.history.closes = append(r.history.closes, windowEnd{r.closed, r.due})
 	}
 	r.planSavepoint()
 }
 
 // addSavepoint saves the rules after the newest instant. If the disk fails, branches begin at an earlier savepoint.
 func (r *Appender) addSavepoint() {
-	b := &r.bequest
+	b := &r.history
 	b.due = never
-	if !r.bequeaths() {
+	if !r.keepsHistory() {
 		return
 	}
 
@@ -85,27 +85,27 @@ func (r *Appender) addSavepoint() {
 		return
 	}
 	b.savepoints = append(b.savepoints, savepoint{
-		hashed: b.hashed, at: r.at, closes: len(b.closes), findings: len(r.now.Findings()), rules: rules,
+		prefixDigest: b.hashed, at: r.at, closes: len(b.closes), findings: len(r.now.Findings()), rules: rules,
 	})
 }
 
-// publish updates the heritage of the run.
+// publish updates the shared history of the run.
 func (r *Appender) publish() {
-	if !r.bequeaths() {
+	if !r.keepsHistory() {
 		return
 	}
 
-	r.run.change(func(s *state) {
-		s.heritage = &heritage{
+	r.run.updateState(func(s *runState) {
+		s.history = &sharedHistory{
 			size: r.run.size, kinds: s.kinds, findings: r.now.Findings(),
-			stored: s.windows, scratch: r.scratch, waiting: slices.Clone(r.waiting), closes: r.bequest.closes,
-			savepoints: r.bequest.savepoints, rules: r.bequest.rules.file,
+			stored: s.windows, scratch: r.scratch, waiting: slices.Clone(r.waiting), closes: r.history.closes,
+			savepoints: r.history.savepoints, rules: r.history.rules.file,
 		}
 	})
 }
 
 // savepointsFor returns the savepoints that a run can begin at. h may be nil.
-func (h *heritage) savepointsFor(size size, kinds []sm.KindSpec) []savepoint {
+func (h *sharedHistory) savepointsFor(size windowSize, kinds []sm.KindSpec) []savepoint {
 	if h == nil || h.size != size || !SameKinds(h.kinds, kinds) {
 		return nil
 	}

@@ -12,8 +12,8 @@ import (
 	"raftscope/sm"
 )
 
-// recording is a file with the events of a run, its index, or both.
-type recording struct {
+// indexedRecording is a file with the events of a run, its index, or both.
+type indexedRecording struct {
 	*File
 	damage  int    // places, when it was opened, or anyDamage
 	suspect string // what to pass to markSuspect if it has more
@@ -22,7 +22,7 @@ type recording struct {
 // anyDamage is for a run that was built from the intact events, so that its positions fit them.
 const anyDamage = math.MaxInt
 
-func (r *recording) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
+func (r *indexedRecording) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
 	listed, err := r.Frames()
 	if err != nil {
 		return err
@@ -41,7 +41,7 @@ func (r *recording) each(ctx context.Context, after uint64, do func([]sm.Event) 
 	return err
 }
 
-func (r *recording) payload(kind wire.FrameKind, window int) ([]byte, error) {
+func (r *indexedRecording) payload(kind wire.FrameKind, window int) ([]byte, error) {
 	listed, err := r.Frames()
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (r *recording) payload(kind wire.FrameKind, window int) ([]byte, error) {
 }
 
 // summaries returns the summaries of an index for the events up to a number. It fails unless the whole index is intact.
-func (r *recording) summaries(last uint64) (windows []Summary, err error) {
+func (r *indexedRecording) summaries(last uint64) (windows []Summary, err error) {
 	listed, err := r.Frames()
 	if err != nil {
 		return nil, err
@@ -108,7 +108,7 @@ func (s *Summary) follows(before Summary) bool {
 // Attach adds the index of a long run to a recording that has exactly the events up to a view, with all of their payload. It does
 // nothing for a short run. Without an index, the recording is complete too, so a caller may ignore the error.
 func Attach(to *recorder.File, v replay.View) error {
-	s := RunOf(v.Timeline()).now()
+	s := RunOf(v.Timeline()).currentState()
 	if !s.long() || s.index == nil {
 		return nil
 	}

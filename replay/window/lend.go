@@ -20,18 +20,18 @@ import (
 // Lender passes a request to Lend, in a process of the same program that has the same run.
 type Lender func(request []byte) (answer []byte, err error)
 
-// topic is the first byte of a request. Two positions follow.
-type topic byte
+// lendTopic is the first byte of a request. Two positions follow.
+type lendTopic byte
 
 const (
-	aboutEvents   topic = iota // those between the positions, as a stream
-	aboutKeyframe              // that at the first position
-	aboutStart                 // sections: that keyframe, a lentPast, and the parts of the rules at the second position
+	aboutEvents   lendTopic = iota // those between the positions, as a stream
+	aboutKeyframe                  // that at the first position
+	aboutStart                     // sections: that keyframe, a lentPast, and the parts of the rules at the second position
 )
 
 const requestBytes = 1 + 8 + 8
 
-func (l Lender) ask(about topic, from, to int) ([]byte, error) {
+func (l Lender) ask(about lendTopic, from, to int) ([]byte, error) {
 	request := binary.BigEndian.AppendUint64([]byte{byte(about)}, uint64(from))
 	return l(binary.BigEndian.AppendUint64(request, uint64(to)))
 }
@@ -59,7 +59,7 @@ func Lend(ctx context.Context, t *replay.Timeline, request []byte) ([]byte, erro
 		return nil, errRequest
 	}
 
-	switch topic(request[0]) {
+	switch lendTopic(request[0]) {
 	case aboutEvents:
 		return lendEvents(ctx, t.At(int(to)), int(from))
 	case aboutKeyframe:
@@ -78,7 +78,7 @@ func lendEvents(ctx context.Context, end replay.View, from int) ([]byte, error) 
 }
 
 func lendKeyframe(ctx context.Context, v replay.View) ([]byte, error) {
-	s := RunOf(v.Timeline()).now()
+	s := RunOf(v.Timeline()).currentState()
 	if n := s.windowAt(v.Events()); n > 0 && s.windows[n-1].To.Events == v.Events() {
 		return s.index.payload(wire.FrameKeyframe, n-1)
 	}

@@ -28,20 +28,20 @@ const (
 	lifetimeTrail = 1 << 17 // after that, for late copies
 )
 
-// lifetime is an excerpt, with what the keyframe must carry for it.
-type lifetime struct {
+// lifetimeExcerpt is an excerpt, with what the keyframe must carry for it.
+type lifetimeExcerpt struct {
 	keyframe.Excerpt
 	start, end keyframe.Point
-	asked      span
+	asked      positionRange
 }
 
-// span is a range of positions.
-type span struct{ from, to int }
+// positionRange is a range of positions.
+type positionRange struct{ from, to int }
 
 // lifetimeSpans returns those of the roots, up to a keyframe that has the pins.
-func (p *pins) lifetimeSpans(k keyframe.Keyframe) (all []span, err error) {
-	s := p.run.now()
-	t, err := begin(s.kinds, p.withoutBacklog(k), s.findings())
+func (p *pinFinder) lifetimeSpans(k keyframe.Keyframe) (all []positionRange, err error) {
+	s := p.run.currentState()
+	t, err := timelineFrom(s.kinds, p.withoutBacklog(k), s.findings())
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrStale, err)
 	}
@@ -59,15 +59,15 @@ func (p *pins) lifetimeSpans(k keyframe.Keyframe) (all []span, err error) {
 		from, to := p.spanOf(v, root)
 		isOnlyItsStart := catalog.IsLongLived(root.Kind().Model()) && to-from >= lifetimeMax // the start of a node's life explains little of it
 		if from < k.Events && !isOnlyItsStart {
-			all = append(all, span{from, to})
+			all = append(all, positionRange{from, to})
 		}
 	}
 	return joined(all), nil
 }
 
 // joined returns some spans in order. It joins those that overlap or nearly do, because each one costs a load of its own.
-func joined(spans []span) (all []span) {
-	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+func joined(spans []positionRange) (all []positionRange) {
+	slices.SortFunc(spans, func(a, b positionRange) int { return cmp.Compare(a.from, b.from) })
 	for _, s := range spans {
 		if last := len(all) - 1; last >= 0 && s.from <= all[last].to+lifetimeTrail {
 			all[last].to = max(all[last].to, s.to)
@@ -85,7 +85,7 @@ func (r *Run) AreNear(a, b int) bool {
 }
 
 // withoutBacklog returns a keyframe without the entries that are not pinned. It only serves to ask about the pins.
-func (p *pins) withoutBacklog(k keyframe.Keyframe) keyframe.Keyframe {
+func (p *pinFinder) withoutBacklog(k keyframe.Keyframe) keyframe.Keyframe {
 	all := k.Carried
 	dropped := map[sm.ID]bool{}
 	hasEntry := map[string]bool{} // a node's tally of entries needs one of them
@@ -114,7 +114,7 @@ func firstAttempt(v replay.View, id sm.ID) sm.ID {
 }
 
 // spanOf returns the positions of a root's lifetime, up to a view with its tree.
-func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
+func (p *pinFinder) spanOf(v replay.View, root replay.MachineView) (from, to int) {
 	if root.BornEvent() >= v.Events() {
 		from = min(p.view.Machine(firstAttempt(p.view, root.ID())).BornEvent(), oldestRemoved(p.view, root))
 		return from, min(from+lifetimeMax, v.Events())
@@ -136,7 +136,7 @@ func (p *pins) spanOf(v replay.View, root replay.MachineView) (from, to int) {
 	then := v.Timeline().At(limit)
 	for id := range p.links {
 		if m := then.Machine(id); m.Known() && !catalog.IsLongLived(m.Kind().Model()) {
-			synced := then.Caching(m.Machine).Event // a cached copy has no event for that
+			synced := then.CachedCopy(m.Machine).Event // a cached copy has no event for that
 			to = max(to, afterLastEvent(m), synced)
 		}
 	}
@@ -185,8 +185,8 @@ func afterLastEvent(m replay.MachineView) int {
 }
 
 // readLifetime returns the lifetime of a span, with its lead. The run remembers the last one, because each step of a cluster needs it again.
-func (p *pins) readLifetime(asked span) (*lifetime, error) {
-	s := p.run.now()
+func (p *pinFinder) readLifetime(asked positionRange) (*lifetimeExcerpt, error) {
+	s := p.run.currentState()
 	if s.lifetime != nil && s.lifetime.asked == asked {
 		return s.lifetime, nil
 	}
@@ -195,20 +195,20 @@ func (p *pins) readLifetime(asked span) (*lifetime, error) {
 	if err != nil {
 		return nil, err
 	}
-	found := &lifetime{start: t.View().Point(), asked: asked}
+	found := &lifetimeExcerpt{start: t.View().Point(), asked: asked}
 	found.Excerpt, err = t.Excerpt(func() error { return p.run.extend(p.ctx, t, asked.to) })
 	if err != nil {
 		return nil, err
 	}
 
 	found.end = t.View().Point()
-	p.run.change(func(s *state) { s.lifetime = found })
+	p.run.updateState(func(s *runState) { s.lifetime = found })
 	return found, nil
 }
 
 // loadUpTo returns a timeline that ends about lifetimeLead events before a position, between two instants.
-func (p *pins) loadUpTo(position int) (*replay.Timeline, error) {
-	s := p.run.now()
+func (p *pinFinder) loadUpTo(position int) (*replay.Timeline, error) {
+	s := p.run.currentState()
 	for end := max(0, position-lifetimeLead); ; {
 		k, err := s.keyframeBefore(s.windowAt(end))
 		if err != nil {
@@ -228,7 +228,7 @@ func (p *pins) loadUpTo(position int) (*replay.Timeline, error) {
 }
 
 // addLifetime makes a keyframe carry a lifetime. A machine that only the lifetime has also needs its later events, or it would never end.
-func (p *pins) addLifetime(k *keyframe.Keyframe, of span) error {
+func (p *pinFinder) addLifetime(k *keyframe.Keyframe, of positionRange) error {
 	s, err := p.readLifetime(of)
 	if err != nil {
 		return err

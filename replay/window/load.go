@@ -21,13 +21,13 @@ func (r *Run) Load(ctx context.Context, from, to int) (*replay.Timeline, error) 
 
 var errForgotten = errors.New("the earlier parts of this run are not kept")
 
-// A loader reads the events of a timeline.
-type loader func() (*replay.Timeline, error)
+// A timelineLoader reads the events of a timeline.
+type timelineLoader func() (*replay.Timeline, error)
 
 // prepareLoad is the first half of Load, which makes room in memory. replaces says that an earlier timeline has just become garbage.
-func (r *Run) prepareLoad(ctx context.Context, from, to int, replaces bool) loader {
-	s := r.now()
-	if s.newest != nil && from >= Own(s.newest) {
+func (r *Run) prepareLoad(ctx context.Context, from, to int, replaces bool) timelineLoader {
+	s := r.currentState()
+	if s.newest != nil && from >= ExactFrom(s.newest) {
 		return func() (*replay.Timeline, error) { return s.newest, nil }
 	}
 	if r.forgets {
@@ -45,7 +45,7 @@ func (r *Run) prepareLoad(ctx context.Context, from, to int, replaces bool) load
 // keyframeFor returns the last keyframe that has its run-up at a position, and from where on it has.
 func (r *Run) keyframeFor(position int) (k keyframe.Keyframe, own int, err error) {
 	n := r.windowsBefore(position)
-	if k, err = r.now().keyframeBefore(n); n == 0 {
+	if k, err = r.currentState().keyframeBefore(n); n == 0 {
 		return k, 0, err
 	}
 	return k, min(position, k.Events+int(max(r.size, usualSize)/2)), err
@@ -53,7 +53,7 @@ func (r *Run) keyframeFor(position int) (k keyframe.Keyframe, own int, err error
 
 // windowsBefore returns how many windows end before the run-up to a position.
 func (r *Run) windowsBefore(position int) int {
-	s := r.now()
+	s := r.currentState()
 	var at sm.Time // at most the time of that position
 	n := s.windowAt(position)
 	if n > 0 {
@@ -66,12 +66,12 @@ func (r *Run) windowsBefore(position int) int {
 }
 
 // windowAt returns the number of the window that has a position.
-func (s state) windowAt(position int) int {
+func (s runState) windowAt(position int) int {
 	return sort.Search(len(s.windows), func(i int) bool { return s.windows[i].Final || s.windows[i].To.Events > position })
 }
 
 // keyframeBefore returns the keyframe at which a window begins. That of the first one is zero.
-func (s state) keyframeBefore(window int) (k keyframe.Keyframe, err error) {
+func (s runState) keyframeBefore(window int) (k keyframe.Keyframe, err error) {
 	if window == 0 {
 		return k, nil
 	}
@@ -90,7 +90,7 @@ func (s state) keyframeBefore(window int) (k keyframe.Keyframe, err error) {
 
 // loadFrom returns the timeline from a keyframe to the end of the instant at a position.
 func (r *Run) loadFrom(ctx context.Context, k keyframe.Keyframe, own, to int) (*replay.Timeline, error) {
-	s := r.now()
+	s := r.currentState()
 	t, err := r.beginAt(k, own)
 	if err != nil {
 		return nil, err
@@ -103,8 +103,8 @@ func (r *Run) loadFrom(ctx context.Context, k keyframe.Keyframe, own, to int) (*
 
 // beginAt returns the timeline of a keyframe, without any later event.
 func (r *Run) beginAt(k keyframe.Keyframe, own int) (*replay.Timeline, error) {
-	s := r.now()
-	t, err := begin(s.kinds, k, s.findings())
+	s := r.currentState()
+	t, err := timelineFrom(s.kinds, k, s.findings())
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrStale, err)
 	}
@@ -138,14 +138,14 @@ func (r *Run) extend(ctx context.Context, t *replay.Timeline, to int) error {
 }
 
 // finish compares a loaded timeline with the summaries, and ends it if the run ends there.
-func (s state) finish(t *replay.Timeline) error {
+func (s runState) finish(t *replay.Timeline) error {
 	for i := range s.windows {
 		if end := s.windows[i].To; t.FirstEvent() < end.Events && end.Events <= t.Events() && t.At(end.Events).Point() != end {
 			return ErrStale
 		}
 	}
 	if last := s.last(); t.Events() == last.Events {
-		t.Reach(last.At)
+		t.AdvanceTo(last.At)
 		t.SetEnd(last.At)
 	}
 	return nil
@@ -187,12 +187,12 @@ func (r *Run) AtTime(ctx context.Context, at sm.Time) (replay.View, error) {
 // seek returns the view at a value that grows with the events. It first counts the events up to there, which costs far less than
 // loading the wrong ones: after a fault, a single instant can fill half of a window.
 func seek[T uint64 | sm.Time](ctx context.Context, r *Run, goal T, of func(keyframe.Point) T, find func(*replay.Timeline, T) replay.View) (replay.View, error) {
-	s := r.now()
+	s := r.currentState()
 	from := s.stored()
 	if i := sort.Search(len(s.windows), func(i int) bool { return of(s.windows[i].To) > goal }); i < len(s.windows) {
 		from = s.windows[i].From
 	}
-	if s.newest != nil && from.Events >= Own(s.newest) {
+	if s.newest != nil && from.Events >= ExactFrom(s.newest) {
 		return find(s.newest, goal), nil
 	}
 	position := from.Events
@@ -209,7 +209,7 @@ func seek[T uint64 | sm.Time](ctx context.Context, r *Run, goal T, of func(keyfr
 		return replay.View{}, err
 	}
 	t, err := r.Load(ctx, max(from.Events, position-r.slack()), position+r.slack())
-	if err == nil && find(t, goal).Events() < Own(t) { // the count includes damaged events, which timelines leave out
+	if err == nil && find(t, goal).Events() < ExactFrom(t) { // the count includes damaged events, which timelines leave out
 		t, err = r.Load(ctx, from.Events, position+r.slack())
 	}
 	if err != nil {

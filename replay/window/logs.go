@@ -50,7 +50,7 @@ func EachEntry(ctx context.Context, v replay.View, node string, do func(replay.M
 
 // addEntries pins the entries that some nodes store at some indexes. A log can have gaps, so it also returns the next index at
 // which there may be one. That is 0 if there is none.
-func (p *pins) addEntries(nodes []string, at catalog.Range) (next uint64, err error) {
+func (p *pinFinder) addEntries(nodes []string, at catalog.Range) (next uint64, err error) {
 	logs := map[string]replay.LogSpan{}
 	for _, node := range nodes {
 		logs[node] = p.view.LogSpan(node)

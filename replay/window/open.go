@@ -67,9 +67,9 @@ func (r *Reader) roll(opt Options) {
 	r.run = r.appender.run
 	if r.file != nil {
 		r.appender.recorded = true
-		r.run.events = &recording{File: r.file, damage: anyDamage}
+		r.run.events = &indexedRecording{File: r.file, damage: anyDamage}
 	}
-	r.Loader.Target = storing{r.appender}
+	r.Loader.Target = strictAppender{r.appender}
 }
 
 // useIndex sets r.run if the recording or the cache has a usable index.
@@ -98,8 +98,8 @@ func (r *Reader) useIndex(opt Options) {
 		return
 	}
 
-	Used(r.cache, []Source{r.file.source()})
-	events := &recording{File: r.file, damage: listed.Damaged(), suspect: r.cache}
+	MarkUsed(r.cache, []CacheSource{r.file.source()})
+	events := &indexedRecording{File: r.file, damage: listed.Damaged(), suspect: r.cache}
 	r.run = &Run{
 		size: sizeOf(opt.Size), garbage: opt.Garbage, growth: opt.Growth, loadsAhead: true, frugal: opt.Frugal,
 		kinds: kinds, windows: windows, events: events, index: index,
@@ -109,8 +109,8 @@ func (r *Reader) useIndex(opt Options) {
 
 // findIndex returns an intact index of the events up to a number, or nil. It holds one in the cache open, because any other
 // process may remove that.
-func (r *Reader) findIndex(last uint64) (*recording, []Summary) {
-	own := &recording{File: r.file}
+func (r *Reader) findIndex(last uint64) (*indexedRecording, []Summary) {
+	own := &indexedRecording{File: r.file}
 	if windows, err := own.summaries(last); err == nil {
 		return own, windows
 	}
@@ -120,7 +120,7 @@ func (r *Reader) findIndex(last uint64) (*recording, []Summary) {
 		return nil, nil
 	}
 
-	cached := &recording{File: file}
+	cached := &indexedRecording{File: file}
 	windows, err := cached.summaries(last)
 	if err != nil || headerText(file.header) != headerText(r.file.header) {
 		file.Close()

@@ -34,7 +34,7 @@ func TestRunOutlivesTheNamesOfItsFiles(t *testing.T) {
 		os.Remove(indexed),
 		os.Rename(plain, plain+".old"),
 		os.WriteFile(plain, []byte("another file"), 0o600),
-		os.RemoveAll(filepath.Dir(window.Cached())),
+		os.RemoveAll(filepath.Dir(window.CachePath())),
 	)
 	if err != nil {
 		t.Fatal(err)

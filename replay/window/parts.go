@@ -16,8 +16,8 @@ func OnlyPart(v replay.View) Part {
 // SameRun reports whether two timelines are of one run.
 func SameRun(a, b *replay.Timeline) bool { return RunOf(a) == RunOf(b) }
 
-// Has reports whether a view answers as the whole run does from a position on.
-func Has(v replay.View, from int) bool { return max(from, 0) >= Own(v.Timeline()) }
+// IsExactFrom reports whether a view answers as the whole run does from a position on.
+func IsExactFrom(v replay.View, from int) bool { return max(from, 0) >= ExactFrom(v.Timeline()) }
 
 // LifetimeMax is how many events may be loaded for the lifetime of one machine.
 const LifetimeMax = 2 << 20
@@ -25,7 +25,7 @@ const LifetimeMax = 2 << 20
 // LoadBetween returns a view that answers for all moments between two positions up to v. That is v if it does. Load and the next
 // functions fail with ctx's error, or if the disk does.
 func LoadBetween(ctx context.Context, v replay.View, from, to int) (replay.View, error) {
-	if Has(v, from) {
+	if IsExactFrom(v, from) {
 		return v, nil
 	}
 	t, err := RunOf(v.Timeline()).Load(ctx, from, min(to, v.Events()))
@@ -42,7 +42,7 @@ func LoadBetween(ctx context.Context, v replay.View, from, to int) (replay.View,
 // room for all events since that position, the view answers for them too.
 func LoadUntil(ctx context.Context, v replay.View, from int, at sm.Time) (replay.View, error) {
 	at = min(at, v.Now())
-	if !Has(v, from) {
+	if !IsExactFrom(v, from) {
 		to, err := eventsUntil(ctx, v, from, at)
 		if err != nil {
 			return v, err
@@ -92,7 +92,7 @@ func ScanBetween(ctx context.Context, v replay.View, from, to int, do func(Part)
 	if to < v.Events() {
 		v = v.Timeline().At(to)
 	}
-	if Has(v, from) {
+	if IsExactFrom(v, from) {
 		return do(Part{View: v, From: min(max(from, OnlyPart(v).From), to), Last: true})
 	}
 	now := v.Now()

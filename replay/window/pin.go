@@ -83,19 +83,19 @@ func with(ctx context.Context, v replay.View, withLifetimes bool, refs []cond.Re
 // HasCutTrees reports whether With has loaded a timeline, and has reached PinnedMax.
 func HasCutTrees(t *replay.Timeline) bool { return t.Place().HasCutTrees }
 
-// direction says which links of a machine lead to more pins.
-type direction uint8
+// linkDirection says which links of a machine lead to more pins.
+type linkDirection uint8
 
 const (
-	causes direction = 1 << iota
+	causes linkDirection = 1 << iota
 	effects
 	delivery // only the effects by which a snapshot arrives, and not the entries that it replaces
 	removal  // only between a truncation and its request
 	conflict // only the causes of a truncation, up to the entries that the leader has sent
 )
 
-// pins finds the events of old machines.
-type pins struct {
+// pinFinder finds the events of old machines.
+type pinFinder struct {
 	ctx     context.Context
 	run     *Run
 	view    replay.View
@@ -104,37 +104,37 @@ type pins struct {
 	withLifetimes bool
 
 	roots  []sm.ID
-	links  map[sm.ID]direction
-	order  []sm.ID        // each time that one was added, or got a direction
-	bare   bool           // only births and moves are needed
-	graphs map[int]*graph // by window
-	read   []progress     // by window
+	links  map[sm.ID]linkDirection
+	order  []sm.ID            // each time that one was added, or got a direction
+	bare   bool               // only births and moves are needed
+	graphs map[int]*linkGraph // by window
+	read   []pinProgress      // by window
 
-	families map[content]*family
+	families map[contentKey]*contentFamily
 	changes  int            // how often a family was added, or got a direction
-	dropped  map[sm.ID]bool // the pins in graph.dropped
-	wipes    []wipe         // those that addDeliveries has passed, the oldest first
+	dropped  map[sm.ID]bool // the pins in linkGraph.dropped
+	wipes    []logWipe      // those that addDeliveries has passed, the oldest first
 
-	copies    map[sm.ID]holder // the pinned entries
-	removals  map[removed]bool // of the entries whose effects are needed
-	truncated map[sm.ID]onNode // when those entries were truncated
-	contested map[uint64]bool  // the indexes at which those entries have a rival
+	copies    map[sm.ID]contentHolder // the pinned entries
+	removals  map[entryRemoval]bool   // of the entries whose effects are needed
+	truncated map[sm.ID]machineOnNode // when those entries were truncated
+	contested map[uint64]bool         // the indexes at which those entries have a rival
 	unlinked  []unlinkedRemoval
 }
 
-func newPins(ctx context.Context, v replay.View) *pins {
+func newPins(ctx context.Context, v replay.View) *pinFinder {
 	r := RunOf(v.Timeline())
-	return &pins{
-		ctx: ctx, run: r, view: v, windows: r.now().upTo(v),
-		links: map[sm.ID]direction{}, graphs: map[int]*graph{},
-		families: map[content]*family{}, dropped: map[sm.ID]bool{},
-		copies: map[sm.ID]holder{}, removals: map[removed]bool{}, truncated: map[sm.ID]onNode{}, contested: map[uint64]bool{},
+	return &pinFinder{
+		ctx: ctx, run: r, view: v, windows: r.currentState().upTo(v),
+		links: map[sm.ID]linkDirection{}, graphs: map[int]*linkGraph{},
+		families: map[contentKey]*contentFamily{}, dropped: map[sm.ID]bool{},
+		copies: map[sm.ID]contentHolder{}, removals: map[entryRemoval]bool{}, truncated: map[sm.ID]machineOnNode{}, contested: map[uint64]bool{},
 		unlinked: unlinkedRemovals(v),
 	}
 }
 
 // limit returns how many pins there can be. Lifetimes take much memory of their own.
-func (p *pins) limit() int {
+func (p *pinFinder) limit() int {
 	if p.run.frugal && p.withLifetimes {
 		return PinnedMax / 5
 	}
@@ -142,7 +142,7 @@ func (p *pins) limit() int {
 }
 
 // each calls do with the events that a timeline of a window has, one for each position.
-func (p *pins) each(window int, do func(*sm.Event)) error {
+func (p *pinFinder) each(window int, do func(*sm.Event)) error {
 	w := &p.windows[window]
 	if w.hasGaps() {
 		return p.eachIntact(window, do)
@@ -160,8 +160,8 @@ func (p *pins) each(window int, do func(*sm.Event)) error {
 
 // eachIntact is each for a window with missing events. The file also has those that contradict others, such as a link to a machine
 // whose birth is lost. Only a timeline can tell which these are.
-func (p *pins) eachIntact(window int, do func(*sm.Event)) error {
-	k, err := p.run.now().keyframeBefore(window)
+func (p *pinFinder) eachIntact(window int, do func(*sm.Event)) error {
+	k, err := p.run.currentState().keyframeBefore(window)
 	if err != nil {
 		return err
 	}
@@ -177,7 +177,7 @@ func (p *pins) eachIntact(window int, do func(*sm.Event)) error {
 }
 
 // carried calls do with the wanted events of a window, as a keyframe would carry them.
-func (p *pins) carried(window int, wanted func(*sm.Event) bool, do func(keyframe.Carried)) error {
+func (p *pinFinder) carried(window int, wanted func(*sm.Event) bool, do func(keyframe.Carried)) error {
 	type group struct{ kind, node string }
 	var before Summary
 	if window > 0 {
@@ -215,7 +215,7 @@ func entryOf(e *sm.Event) (at catalog.Position, ok bool) {
 }
 
 // find returns the machine that a ref names, or 0.
-func (p *pins) find(ref cond.Ref) (id sm.ID, err error) {
+func (p *pinFinder) find(ref cond.Ref) (id sm.ID, err error) {
 	var likely []int // windows, in the order of the search
 	var is func(keyframe.Carried) bool
 	known := p.view.Find(ref)
@@ -259,7 +259,7 @@ func (p *pins) find(ref cond.Ref) (id sm.ID, err error) {
 }
 
 // findCall is find for a call by its ordinal. It needs no pass of its own, because follow reads the same graph.
-func (p *pins) findCall(ref cond.Ref) (sm.ID, error) {
+func (p *pinFinder) findCall(ref cond.Ref) (sm.ID, error) {
 	for _, n := range p.firstWith(func(s *Summary) bool { return s.Calls >= ref.N }) {
 		g, err := p.graphOf(n)
 		if id := g.calls[strconv.FormatUint(ref.N, 10)]; id != 0 || err != nil {
@@ -270,19 +270,19 @@ func (p *pins) findCall(ref cond.Ref) (sm.ID, error) {
 }
 
 // firstWith returns the first window that has something, and the one after it: calls can begin out of order.
-func (p *pins) firstWith(has func(*Summary) bool) []int {
+func (p *pinFinder) firstWith(has func(*Summary) bool) []int {
 	n := sort.Search(len(p.windows), func(i int) bool { return has(&p.windows[i]) })
 	return []int{n, n + 1}[:min(2, len(p.windows)-n)]
 }
 
 // addRoot pins a machine with its trees.
-func (p *pins) addRoot(id sm.ID) {
+func (p *pinFinder) addRoot(id sm.ID) {
 	p.roots = append(p.roots, id)
 	p.add(id, causes|effects)
 }
 
 // setHasTrees tells the timeline that carries the pins which trees are complete.
-func (p *pins) setHasTrees(v replay.View) {
+func (p *pinFinder) setHasTrees(v replay.View) {
 	for _, id := range p.roots {
 		for m := v.Machine(firstAttempt(v, id)); m.Known(); m = v.RetriedAs(m.Machine) {
 			v.Timeline().SetHasTree(m.ID())
@@ -294,7 +294,7 @@ func (p *pins) setHasTrees(v replay.View) {
 }
 
 // add pins a machine, and reports whether that is news.
-func (p *pins) add(id sm.ID, d direction) bool {
+func (p *pinFinder) add(id sm.ID, d linkDirection) bool {
 	had, pinned := p.links[id]
 	if id == 0 || pinned && had&d == d || len(p.order) >= p.limit() {
 		return false
@@ -307,8 +307,8 @@ func (p *pins) add(id sm.ID, d direction) bool {
 }
 
 // follow pins all that the pins lead to.
-func (p *pins) follow() error {
-	p.read = make([]progress, len(p.windows))
+func (p *pinFinder) follow() error {
+	p.read = make([]pinProgress, len(p.windows))
 	if err := p.followLinks(); err != nil {
 		return err
 	}
@@ -324,11 +324,11 @@ func (p *pins) follow() error {
 	return p.followLinks()
 }
 
-// progress says for how many pins and changes of families a window has been read.
-type progress struct{ pins, changes int }
+// pinProgress says for how many pins and changes of families a window has been read.
+type pinProgress struct{ pins, changes int }
 
 // followLinks pins what links and families lead to. It reads a window again if a later one has led back to it.
-func (p *pins) followLinks() error {
+func (p *pinFinder) followLinks() error {
 	for more := true; more; {
 		more = false
 		for n := range p.windows {
@@ -339,13 +339,13 @@ func (p *pins) followLinks() error {
 				}
 				more = true
 			}
-			p.read[n] = progress{len(p.order), p.changes}
+			p.read[n] = pinProgress{len(p.order), p.changes}
 		}
 	}
 	return nil
 }
 
-func (p *pins) followIn(window int) error {
+func (p *pinFinder) followIn(window int) error {
 	g, err := p.graphOf(window)
 	if err != nil {
 		return err
@@ -366,7 +366,7 @@ func (p *pins) followIn(window int) error {
 }
 
 // addLinked pins what the recorded links of a window lead to.
-func (p *pins) addLinked(g *graph) {
+func (p *pinFinder) addLinked(g *linkGraph) {
 	for before := -1; before < len(p.order); {
 		before = len(p.order)
 		for _, l := range g.links {
@@ -387,18 +387,18 @@ func (p *pins) addLinked(g *graph) {
 }
 
 // load returns the view in a timeline whose keyframe also carries the pins.
-func (p *pins) load() (replay.View, error) {
+func (p *pinFinder) load() (replay.View, error) {
 	v, t := p.view, p.view.Timeline()
 	if len(p.order) == 0 || slices.Min(p.order) > t.View().Point().Machine { // none is born yet
 		return v, nil
 	}
 
-	k, own, err := p.run.keyframeFor(max(Own(t), v.Events()-p.run.slack()))
+	k, own, err := p.run.keyframeFor(max(ExactFrom(t), v.Events()-p.run.slack()))
 	newest := max(k.Machine, t.At(t.FirstEvent()).Point().Machine)
 	if err != nil || slices.Min(p.order) > newest {
 		return v, err
 	}
-	var lifetimes []span
+	var lifetimes []positionRange
 	err = p.addTo(&k)
 	if err == nil && p.withLifetimes {
 		lifetimes, err = p.lifetimeSpans(k)
@@ -410,7 +410,7 @@ func (p *pins) load() (replay.View, error) {
 	// With a backlog, each timeline takes hundreds of megabytes. So the old one goes first, unless the caller holds it.
 	events := v.Events()
 	now := v.Now()
-	end := min(t.Events(), events+p.run.reach())
+	end := min(t.Events(), events+p.run.eventsAhead())
 	p.view = replay.View{}
 	p.graphs = nil
 	for _, of := range lifetimes {
@@ -428,7 +428,7 @@ func (p *pins) load() (replay.View, error) {
 }
 
 // addTo makes a keyframe carry the pins.
-func (p *pins) addTo(k *keyframe.Keyframe) error {
+func (p *pinFinder) addTo(k *keyframe.Keyframe) error {
 	has := bornIn(k.Carried)
 	for _, id := range p.order {
 		has[id] = true
@@ -447,7 +447,7 @@ func (p *pins) addTo(k *keyframe.Keyframe) error {
 }
 
 // needs reports whether an event belongs to a pin. A link needs both of its ends.
-func (p *pins) needs(e *sm.Event, has map[sm.ID]bool) bool {
+func (p *pinFinder) needs(e *sm.Event, has map[sm.ID]bool) bool {
 	_, pinned := p.links[e.Machine]
 	if e.Type != sm.Linked {
 		return pinned && (!p.bare || e.Type != sm.Attributed)

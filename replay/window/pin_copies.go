@@ -11,21 +11,21 @@ import (
 
 // Trees also follow links that no event states: see replay/tree_links.go. This file pins both ends of these. It may pin more.
 
-// content names an entry, or a snapshot on one node.
-type content struct {
+// contentKey names an entry, or a snapshot on one node.
+type contentKey struct {
 	catalog.Position        // a snapshot only has the index
 	snapshotOn       string // empty for an entry
 }
 
-// holder is a copy of an entry or its fsm-apply, or an operation that writes, restores or sends a snapshot.
-type holder struct {
+// contentHolder is a copy of an entry or its fsm-apply, or an operation that writes, restores or sends a snapshot.
+type contentHolder struct {
 	id   sm.ID
 	node string
-	content
+	contentKey
 }
 
-// family has the pinned holders of the same content. Derived links only lead from older ones to younger ones.
-type family struct {
+// contentFamily has the pinned holders of the same content. Derived links only lead from older ones to younger ones.
+type contentFamily struct {
 	nodes       map[sm.ID]string // by holder
 	effectsFrom sm.ID            // the oldest one whose effects are needed, or 0
 	causesUntil sm.ID            // the youngest one whose causes are needed, or 0
@@ -33,7 +33,7 @@ type family struct {
 }
 
 // direction returns which links of a holder are needed.
-func (f *family) direction(id sm.ID) (d direction) {
+func (f *contentFamily) direction(id sm.ID) (d linkDirection) {
 	if f.effectsFrom != 0 && id >= f.effectsFrom {
 		d |= effects
 	}
@@ -43,26 +43,26 @@ func (f *family) direction(id sm.ID) (d direction) {
 	return d
 }
 
-// install is a snapshot that a node has received.
-type install struct {
+// snapshotInstall is a snapshot that a node has received.
+type snapshotInstall struct {
 	id, message sm.ID
 	node        string
 	index       uint64
 	done        bool // within its window
 }
 
-// wipe is the start of a node whose log a user has deleted or replaced. For a power cut, life is the last machine before it.
-type wipe struct {
+// logWipe is the start of a node whose log a user has deleted or replaced. For a power cut, life is the last machine before it.
+type logWipe struct {
 	life sm.ID
 	node string
 }
 
 // join adds a pinned holder to its family.
-func (p *pins) join(h holder, d direction) {
-	f := p.families[h.content]
+func (p *pinFinder) join(h contentHolder, d linkDirection) {
+	f := p.families[h.contentKey]
 	if f == nil {
-		f = &family{nodes: map[sm.ID]string{}, installed: map[string]sm.ID{}}
-		p.families[h.content] = f
+		f = &contentFamily{nodes: map[sm.ID]string{}, installed: map[string]sm.ID{}}
+		p.families[h.contentKey] = f
 		p.changes++
 	}
 	f.nodes[h.id] = h.node
@@ -88,7 +88,7 @@ func (p *pins) join(h holder, d direction) {
 }
 
 // addFamilies pins the holders in a window that have the content of a pin. It reports whether there are new links to follow.
-func (p *pins) addFamilies(g *graph) (more bool) {
+func (p *pinFinder) addFamilies(g *linkGraph) (more bool) {
 	for _, h := range g.holders {
 		if d, pinned := p.links[h.id]; pinned {
 			p.join(h, d)
@@ -96,7 +96,7 @@ func (p *pins) addFamilies(g *graph) (more bool) {
 	}
 
 	for _, h := range g.holders {
-		if f := p.families[h.content]; f != nil {
+		if f := p.families[h.contentKey]; f != nil {
 			f.nodes[h.id] = h.node
 			d := f.direction(h.id)
 			isNews := p.add(h.id, d)
@@ -107,7 +107,7 @@ func (p *pins) addFamilies(g *graph) (more bool) {
 }
 
 // mayHaveFamily reports whether a window may have a holder that a pin leads to.
-func (p *pins) mayHaveFamily(window int) bool {
+func (p *pinFinder) mayHaveFamily(window int) bool {
 	w := &p.windows[window]
 	for c, f := range p.families {
 		if c.snapshotOn == "" {
@@ -129,7 +129,7 @@ func (p *pins) mayHaveFamily(window int) bool {
 }
 
 // hasBirth reports whether a machine of a kind is born on a node in a window.
-func (p *pins) hasBirth(window int, kind *sm.Kind, node string) bool {
+func (p *pinFinder) hasBirth(window int, kind *sm.Kind, node string) bool {
 	before := 0
 	if window > 0 {
 		before = p.windows[window-1].Born[kind.Name()][node]
@@ -138,13 +138,13 @@ func (p *pins) hasBirth(window int, kind *sm.Kind, node string) bool {
 }
 
 // hasReached reports whether a snapshot in a window can end at an index. That of a backup comes just before its first entry.
-func (p *pins) hasReached(window int, index uint64) bool {
+func (p *pinFinder) hasReached(window int, index uint64) bool {
 	soFar := p.windows[:min(window+2, len(p.windows))]
 	return slices.ContainsFunc(soFar, func(w Summary) bool { return w.Entries.Last >= index })
 }
 
 // addDeliveries pins the snapshots that have taken a pinned entry to a node without a copy. It needs all copies.
-func (p *pins) addDeliveries() error {
+func (p *pinFinder) addDeliveries() error {
 	forged := false
 	for n := range p.windows {
 		forged = forged || slices.ContainsFunc(p.windows[n].Commands, mayForge)
@@ -175,16 +175,16 @@ func (p *pins) addDeliveries() error {
 }
 
 // mayForge reports whether a command may replace a log. Parsing it would need the cluster's options.
-func mayForge(c Command) bool {
+func mayForge(c CommandEvent) bool {
 	return strings.Contains(c.Text, "forge")
 }
 
-func mayCutPower(c Command) bool {
+func mayCutPower(c CommandEvent) bool {
 	return strings.HasPrefix(c.Text, "crash ") && strings.Contains(c.Text, " power")
 }
 
 // restartsBeforeInstall reports whether a node starts in a window, and receives a snapshot then or later.
-func (p *pins) restartsBeforeInstall(window int) bool {
+func (p *pinFinder) restartsBeforeInstall(window int) bool {
 	installs := catalog.Install.Name()
 	for node, total := range p.windows[len(p.windows)-1].Born[installs] {
 		receives := total > p.windows[window].Born[installs][node] || p.hasBirth(window, catalog.Install, node)
@@ -196,7 +196,7 @@ func (p *pins) restartsBeforeInstall(window int) bool {
 }
 
 // lastWipe returns the newest life of a node that began with a new log before a machine was born, or 0.
-func (p *pins) lastWipe(node string, before sm.ID) sm.ID {
+func (p *pinFinder) lastWipe(node string, before sm.ID) sm.ID {
 	for _, w := range slices.Backward(p.wipes) {
 		if w.node == node && w.life < before {
 			return w.life
@@ -206,7 +206,7 @@ func (p *pins) lastWipe(node string, before sm.ID) sm.ID {
 }
 
 // mayDeliver reports whether a node that lacks a pinned entry receives a snapshot in a window.
-func (p *pins) mayDeliver(window int) bool {
+func (p *pinFinder) mayDeliver(window int) bool {
 	w := &p.windows[window]
 	for node := range w.Born[catalog.Install.Name()] {
 		if node == "" || !p.hasBirth(window, catalog.Install, node) {
@@ -222,7 +222,7 @@ func (p *pins) mayDeliver(window int) bool {
 }
 
 // awaits reports whether a node lacks an entry of a tree at some time between the births of two machines.
-func (p *pins) awaits(c content, node string, from, to sm.ID) bool {
+func (p *pinFinder) awaits(c contentKey, node string, from, to sm.ID) bool {
 	f := p.families[c]
 	wiped := p.lastWipe(node, to)
 	if c.snapshotOn != "" || f.effectsFrom == 0 || f.installed[node] > wiped {

@@ -12,33 +12,33 @@ import (
 
 // unlinkedRemoval is a truncation with the indexes that it has no links to.
 type unlinkedRemoval struct {
-	onNode
+	machineOnNode
 	catalog.Range
 }
 
 func unlinkedRemovals(v replay.View) (all []unlinkedRemoval) {
 	for _, m := range v.ByKind(catalog.Truncate) {
 		if r := v.Timeline().Unlinked(m); r.Last > 0 {
-			all = append(all, unlinkedRemoval{onNode{m.ID(), m.Node()}, r})
+			all = append(all, unlinkedRemoval{machineOnNode{m.ID(), m.Node()}, r})
 		}
 	}
 	return all
 }
 
 // linkInherited adds the links from truncations to the entries of a window.
-func (g *graph) linkInherited(truncations []unlinkedRemoval) {
+func (g *linkGraph) linkInherited(truncations []unlinkedRemoval) {
 	for _, op := range truncations {
 		for _, h := range g.holders {
 			if h.snapshotOn == "" && h.node == op.node && h.id < op.id && op.Has(h.Index) {
-				g.removed = append(g.removed, removed{entry: h.id, by: op.id})
-				g.links = append(g.links, link{cause: op.id, effect: h.id, forth: effects, back: causes})
+				g.removed = append(g.removed, entryRemoval{entry: h.id, by: op.id})
+				g.links = append(g.links, graphLink{cause: op.id, effect: h.id, forth: effects, back: causes})
 			}
 		}
 	}
 }
 
 // addInherited pins the entries of the pinned truncations, with their writes. Their windows are not about the truncations.
-func (p *pins) addInherited() error {
+func (p *pinFinder) addInherited() error {
 	for _, op := range p.unlinked {
 		if p.links[op.id]&effects == 0 {
 			continue

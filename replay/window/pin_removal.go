@@ -10,26 +10,26 @@ import (
 
 // A tree has the removal of each truncated entry: see replay/tree_removal.go. This file pins it, and what explains it.
 
-// removed says that an operation or a request has removed an entry, or has tried to.
-type removed struct{ entry, by sm.ID }
+// entryRemoval says that an operation or a request has removed an entry, or has tried to.
+type entryRemoval struct{ entry, by sm.ID }
 
-// onNode is a machine with its node, or a node at the birth of a machine.
-type onNode struct {
+// machineOnNode is a machine with its node, or a node at the birth of a machine.
+type machineOnNode struct {
 	id   sm.ID
 	node string
 }
 
-// truncated is a move that may be the truncation of an entry. A move does not name the kind of its machine.
-type truncated struct {
+// possibleTruncation is a move that may be the truncation of an entry. A move does not name the kind of its machine.
+type possibleTruncation struct {
 	entry  sm.ID
 	newest sm.ID // the youngest machine at that time
 }
 
 // addRemovals pins what has removed the entries of the trees in a window. It reports whether there are new links to follow.
-func (p *pins) addRemovals(g *graph) (more bool) {
+func (p *pinFinder) addRemovals(g *linkGraph) (more bool) {
 	for _, t := range g.truncated {
 		if h, isEntry := p.copies[t.entry]; isEntry && p.links[t.entry]&effects != 0 {
-			p.truncated[t.entry] = onNode{t.newest, h.node}
+			p.truncated[t.entry] = machineOnNode{t.newest, h.node}
 		}
 	}
 
@@ -45,7 +45,7 @@ func (p *pins) addRemovals(g *graph) (more bool) {
 
 // noteRivals finds the indexes at which a window has another entry than the trees. A power cut or a snapshot can take an entry
 // without a removal, and a node that stays away never removes it.
-func (p *pins) noteRivals(g *graph) {
+func (p *pinFinder) noteRivals(g *linkGraph) {
 	terms := map[uint64]uint64{}
 	for c, f := range p.families {
 		if c.snapshotOn == "" && f.effectsFrom != 0 {
@@ -61,14 +61,14 @@ func (p *pins) noteRivals(g *graph) {
 }
 
 // addCompactions pins the compactions that have truncated an entry in a monotonic store. No link leads to them.
-func (p *pins) addCompactions() error {
+func (p *pinFinder) addCompactions() error {
 	for r := range p.removals {
 		if !p.dropped[r.by] {
 			delete(p.truncated, r.entry)
 		}
 	}
 
-	moments := map[onNode]bool{}
+	moments := map[machineOnNode]bool{}
 	for _, at := range p.truncated {
 		moments[at] = true
 	}
@@ -76,10 +76,10 @@ func (p *pins) addCompactions() error {
 }
 
 // explainRemovals pins why the entries of the trees were removed. It comes after follow.
-func (p *pins) explainRemovals() error {
+func (p *pinFinder) explainRemovals() error {
 	// A tree that has only caused a truncation needs no rivals for what that has removed, which can be thousands of entries.
 	oldest := slices.Min(p.roots)
-	maps.DeleteFunc(p.removals, func(r removed, _ bool) bool { return r.entry < oldest && p.links[r.by]&effects != 0 })
+	maps.DeleteFunc(p.removals, func(r entryRemoval, _ bool) bool { return r.entry < oldest && p.links[r.by]&effects != 0 })
 	if len(p.lostIndexes()) == 0 && len(p.removals) == 0 {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (p *pins) explainRemovals() error {
 }
 
 // addRivals pins the causes of the removals, and the entries that have taken the indexes of the removed ones.
-func (p *pins) addRivals() error {
+func (p *pinFinder) addRivals() error {
 	for r := range p.removals {
 		p.add(r.by, causes|conflict)
 	}
@@ -118,7 +118,7 @@ func (p *pins) addRivals() error {
 }
 
 // lostIndexes returns the indexes of the entries that were removed or have a rival, in ascending order.
-func (p *pins) lostIndexes() []uint64 {
+func (p *pinFinder) lostIndexes() []uint64 {
 	lost := maps.Clone(p.contested)
 	for r := range p.removals {
 		if h, ok := p.copies[r.entry]; ok {
@@ -130,14 +130,14 @@ func (p *pins) lostIndexes() []uint64 {
 
 // addElections pins the elections of the leaders that have created the rival entries or sent the conflicting ones. Only a no-op
 // has a link to its election.
-func (p *pins) addElections() error {
-	leaders := map[onNode]bool{} // the node led when the machine was born
+func (p *pinFinder) addElections() error {
+	leaders := map[machineOnNode]bool{} // the node led when the machine was born
 	lost := p.lostIndexes()
 	for c, f := range p.families {
 		_, isLost := slices.BinarySearch(lost, c.Index)
 		if isRival := isLost && c.snapshotOn == "" && f.effectsFrom == 0; isRival {
 			original := slices.Min(slices.Collect(maps.Keys(f.nodes)))
-			leaders[onNode{original, f.nodes[original]}] = true
+			leaders[machineOnNode{original, f.nodes[original]}] = true
 		}
 	}
 
@@ -149,16 +149,16 @@ func (p *pins) addElections() error {
 	}
 	for r := range p.removals {
 		for node := range senders {
-			leaders[onNode{r.by, node}] = true
+			leaders[machineOnNode{r.by, node}] = true
 		}
 	}
 	return p.addNewest(catalog.Election, leaders)
 }
 
 // addNewest pins the newest election or compaction of a node at each of some moments. It deletes the moments that have one.
-func (p *pins) addNewest(kind *sm.Kind, moments map[onNode]bool) error {
+func (p *pinFinder) addNewest(kind *sm.Kind, moments map[machineOnNode]bool) error {
 	for n := range slices.Backward(p.windows) {
-		mayHave := func(at onNode) bool { return p.windows[n].From.Machine < at.id && p.hasBirth(n, kind, at.node) }
+		mayHave := func(at machineOnNode) bool { return p.windows[n].From.Machine < at.id && p.hasBirth(n, kind, at.node) }
 		if !slices.ContainsFunc(slices.Collect(maps.Keys(moments)), mayHave) {
 			continue
 		}

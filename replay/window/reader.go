@@ -63,10 +63,10 @@ func (r *Reader) Close() (err error) {
 // Indexed reports whether the run is opened by its index.
 func (r *Reader) Indexed() bool { return r.appender == nil }
 
-// storing is an appender that fails if the disk does. Unlike a cluster, a reader can begin again.
-type storing struct{ *Appender }
+// strictAppender is an appender that fails if the disk does. Unlike a cluster, a reader can begin again.
+type strictAppender struct{ *Appender }
 
-func (s storing) AppendPart(events []sm.Event) error {
+func (s strictAppender) AppendPart(events []sm.Event) error {
 	return cmp.Or(s.Appender.AppendPart(events), s.err)
 }
 
@@ -84,7 +84,7 @@ func (r *Reader) Read(ctx context.Context) error {
 	// Damage inside a frame only shows when it is read. Such a recording is read again each time, so that each command reports it.
 	if end := r.Timeline().View(); r.file != nil && end.Missing() == 0 && r.Timeline().Damage().Events == 0 && r.hasOnlyCut() {
 		// Without a cache, the next command takes as long.
-		Cache(r.cache, []Source{r.file.source()}, r.Header(), func(file *recorder.File) error { return Attach(file, end) })
+		Cache(r.cache, []CacheSource{r.file.source()}, r.Header(), func(file *recorder.File) error { return Attach(file, end) })
 	}
 	return nil
 }
@@ -103,5 +103,5 @@ func (r *Reader) Scan(ctx context.Context, do func(Part) error) error {
 	if err := r.Read(ctx); err != nil {
 		return err
 	}
-	return do(Part{View: r.Timeline().View(), From: Own(r.Timeline()), Last: true})
+	return do(Part{View: r.Timeline().View(), From: ExactFrom(r.Timeline()), Last: true})
 }

@@ -125,7 +125,7 @@ func TestOldRecordingIsIndexedOnceAndNeverChanged(t *testing.T) {
 		t.Error("the recording has changed")
 	}
 
-	cached, _ := filepath.Glob(filepath.Join(filepath.Dir(window.Cached()), "*"))
+	cached, _ := filepath.Glob(filepath.Join(filepath.Dir(window.CachePath()), "*"))
 	if len(cached) != 1 {
 		t.Fatalf("the cache has %v", cached)
 	}
@@ -210,7 +210,7 @@ func TestScanAndEventsGiveEachEventOnce(t *testing.T) {
 		next, d := from, differences{t, map[string]int{}}
 		var end replay.View
 		err := run.Scan(t.Context(), from, to, func(p window.Part) error {
-			if p.From != next || p.From < window.Own(p.Timeline()) || p.Last != (p.Events() == to) {
+			if p.From != next || p.From < window.ExactFrom(p.Timeline()) || p.Last != (p.Events() == to) {
 				return fmt.Errorf("a part from %d to %d follows %d", p.From, p.Events(), next)
 			}
 			d.compare(fmt.Sprint("event ", p.From), ofMoment(whole.At(p.From)), ofMoment(p.Timeline().At(p.From)))

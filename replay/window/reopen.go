@@ -19,17 +19,17 @@ import (
 // Reopen makes the run of a recording look like one that still grows. end must come from End, and nobody else may use the run yet.
 // It reports false, and does nothing, if an appender would cut the run into windows of another size.
 func (r *Run) Reopen(end *replay.Timeline) bool {
-	s := r.now()
+	s := r.currentState()
 	if s.newest != nil {
 		return true
 	}
-	if first := size(s.windows[0].To.Events); first < r.size || first >= 2*r.size {
+	if first := windowSize(s.windows[0].To.Events); first < r.size || first >= 2*r.size {
 		return false
 	}
 
 	r.loadsAhead = false
 	r.growth = nil
-	r.change(func(s *state) {
+	r.updateState(func(s *runState) {
 		s.windows = slices.Clip(s.windows[:len(s.windows)-1])
 		s.newest = end
 	})
@@ -42,7 +42,7 @@ func (r *Appender) TakeOver(run *Run) {
 	place.Run = run
 	r.now.SetPlace(place)
 
-	own := r.run.now()
-	run.change(func(s *state) { *s = own })
+	own := r.run.currentState()
+	run.updateState(func(s *runState) { *s = own })
 	r.run = run
 }

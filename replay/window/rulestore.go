@@ -14,44 +14,44 @@ import (
 type ruleStore struct {
 	file  *Spool
 	size  int64
-	blobs map[*byte]extent // those of the newest state, by address
+	blobs map[*byte]byteExtent // those of the newest state, by address
 }
 
-// extent is some bytes in a ruleStore.
-type extent struct {
+// byteExtent is some bytes in a ruleStore.
+type byteExtent struct {
 	offset, length int64
 	checksum       uint32
 }
 
-func (x *extent) persist(c *persist.Codec) {
+func (x *byteExtent) persist(c *persist.Codec) {
 	persist.Ints(c, &x.offset, &x.length)
 	persist.Ints(c, &x.checksum)
 }
 
-// manifest says where the parts of a persist.Image are. It is stored after them.
-type manifest struct {
-	data  extent
-	blobs []extent
+// imageManifest says where the parts of a persist.Image are. It is stored after them.
+type imageManifest struct {
+	data  byteExtent
+	blobs []byteExtent
 }
 
-func (m *manifest) persist(c *persist.Codec) {
+func (m *imageManifest) persist(c *persist.Codec) {
 	m.data.persist(c)
-	persist.Slice(c, &m.blobs, (*extent).persist)
+	persist.Slice(c, &m.blobs, (*byteExtent).persist)
 }
 
 // add appends a state, and returns where its manifest is. If it fails, the store is as it was.
-func (s *ruleStore) add(state persist.Image) (extent, error) {
+func (s *ruleStore) add(state persist.Image) (byteExtent, error) {
 	out := bufio.NewWriterSize(io.NewOffsetWriter(s.file, s.size), 64<<10)
 	end := s.size
-	write := func(b []byte) extent {
-		at := extent{end, int64(len(b)), wire.Checksum(b)}
+	write := func(b []byte) byteExtent {
+		at := byteExtent{end, int64(len(b)), wire.Checksum(b)}
 		out.Write(b) // Flush returns its error
 		end += at.length
 		return at
 	}
 
-	m := manifest{data: write(state.Data)}
-	blobs := make(map[*byte]extent, len(state.Blobs))
+	m := imageManifest{data: write(state.Data)}
+	blobs := make(map[*byte]byteExtent, len(state.Blobs))
 	for _, b := range state.Blobs {
 		at, isStored := s.blobs[&b[0]]
 		if !isStored {
@@ -63,7 +63,7 @@ func (s *ruleStore) add(state persist.Image) (extent, error) {
 
 	at := write(persist.Save(m.persist).Data)
 	if err := out.Flush(); err != nil {
-		return extent{}, err
+		return byteExtent{}, err
 	}
 	s.size = end
 	s.blobs = blobs
@@ -71,11 +71,11 @@ func (s *ruleStore) add(state persist.Image) (extent, error) {
 }
 
 // resume makes an empty store continue after a state in the file of another one, and returns that state.
-func (s *ruleStore) resume(other *Spool, at extent) (state persist.Image, err error) {
+func (s *ruleStore) resume(other *Spool, at byteExtent) (state persist.Image, err error) {
 	s.size = at.offset + at.length
 	s.file = other.prefix(s.size)
 
-	var m manifest
+	var m imageManifest
 	listed, err := s.read(at)
 	if err != nil {
 		return state, err
@@ -84,7 +84,7 @@ func (s *ruleStore) resume(other *Spool, at extent) (state persist.Image, err er
 		return state, err
 	}
 
-	s.blobs = make(map[*byte]extent, len(m.blobs))
+	s.blobs = make(map[*byte]byteExtent, len(m.blobs))
 	for _, at := range m.blobs {
 		b, err := s.read(at)
 		if err != nil {
@@ -99,7 +99,7 @@ func (s *ruleStore) resume(other *Spool, at extent) (state persist.Image, err er
 
 var errSpoolDamaged = errors.New("the temporary file with the past of this run is damaged")
 
-func (s *ruleStore) read(at extent) ([]byte, error) {
+func (s *ruleStore) read(at byteExtent) ([]byte, error) {
 	b := make([]byte, at.length)
 	if _, err := s.file.ReadAt(b, at.offset); err != nil {
 		return nil, err

@@ -16,7 +16,7 @@ func TestRuleStoreWritesEachBlobOnce(t *testing.T) {
 	tier.OneShard(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	const size = 1000
-	add := func(to *ruleStore, state persist.Image, letter string) (persist.Image, extent) {
+	add := func(to *ruleStore, state persist.Image, letter string) (persist.Image, byteExtent) {
 		state = persist.Image{Data: []byte(letter), Blobs: append(state.Blobs, bytes.Repeat([]byte(letter), size))}
 		at, err := to.add(state)
 		if err != nil || int(to.size/size) != len(state.Blobs) {
@@ -24,7 +24,7 @@ func TestRuleStoreWritesEachBlobOnce(t *testing.T) {
 		}
 		return state, at
 	}
-	resume := func(from *ruleStore, at extent, want persist.Image) (*ruleStore, persist.Image) {
+	resume := func(from *ruleStore, at byteExtent, want persist.Image) (*ruleStore, persist.Image) {
 		s := new(ruleStore)
 		got, err := s.resume(from.file, at)
 		if err != nil || !reflect.DeepEqual(got, want) {

@@ -25,25 +25,25 @@ type Run struct {
 	loadsAhead bool                             // see nextPart. A run that still grows has no memory to spare for that
 	frugal     bool                             // see Options
 	forgets    bool                             // see AppenderOptions
-	size       size
+	size       windowSize
 	reports    faultlist.Reports
 
 	mu sync.Mutex
-	state
+	runState
 }
 
-// state is a run at one time.
-type state struct {
+// runState is a run at one time.
+type runState struct {
 	kinds   []sm.KindSpec
 	windows []Summary        // those on disk
 	newest  *replay.Timeline // has all later events; nil if there are none
 	events  eventFile
 	index   indexFile
 
-	digests  []sm.Digest // after each digestEvery events, as far as they are known
-	heritage *heritage   // may be nil
+	digests  []sm.Digest    // after each digestEvery events, as far as they are known
+	history  *sharedHistory // may be nil
 	cluster  *grammar.Cluster
-	lifetime *lifetime // the last one that was read, or nil
+	lifetime *lifetimeExcerpt // the last one that was read, or nil
 }
 
 // eventFile has the events of the windows on disk.
@@ -68,45 +68,45 @@ func RunOf(t *replay.Timeline) *Run {
 	return r
 }
 
-// Own returns the position from which a timeline has enough past to answer as the whole run does.
-func Own(t *replay.Timeline) int { return t.Place().Own }
+// ExactFrom returns the position from which a timeline has enough past to answer as the whole run does.
+func ExactFrom(t *replay.Timeline) int { return t.Place().Own }
 
-func (r *Run) now() state {
+func (r *Run) currentState() runState {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.state
+	return r.runState
 }
 
-func (r *Run) change(do func(*state)) {
+func (r *Run) updateState(do func(*runState)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	do(&r.state)
+	do(&r.runState)
 }
 
 // Newest returns the timeline that an Appender appends to, or has appended to last. It is nil for a run that is opened by its index.
-func (r *Run) Newest() *replay.Timeline { return r.now().newest }
+func (r *Run) Newest() *replay.Timeline { return r.currentState().newest }
 
 // Cluster returns the options of the cluster that adds to the run, or nil for a recording. Unlike those of its first command,
 // they are complete: see grammar.EventText.
-func (r *Run) Cluster() *grammar.Cluster { return r.now().cluster }
+func (r *Run) Cluster() *grammar.Cluster { return r.currentState().cluster }
 
 // SetCluster sets what Cluster returns.
-func (r *Run) SetCluster(c grammar.Cluster) { r.change(func(s *state) { s.cluster = &c }) }
+func (r *Run) SetCluster(c grammar.Cluster) { r.updateState(func(s *runState) { s.cluster = &c }) }
 
 // Reports returns what the run's cluster has said about its fault rules. It is empty unless a cockpit adds to it.
 func (r *Run) Reports() *faultlist.Reports { return &r.reports }
 
 // Long reports whether no timeline has the whole run.
-func (r *Run) Long() bool { return r.now().long() }
+func (r *Run) Long() bool { return r.currentState().long() }
 
-func (s state) long() bool { return s.newest == nil || s.newest.FirstEvent() > 0 }
+func (s runState) long() bool { return s.newest == nil || s.newest.FirstEvent() > 0 }
 
 // Windows returns the summaries of the windows on disk. Newest has the events after them, and some before. The caller must not
 // change the slice.
-func (r *Run) Windows() []Summary { return r.now().windows }
+func (r *Run) Windows() []Summary { return r.currentState().windows }
 
 // stored returns the end of the windows on disk.
-func (s state) stored() keyframe.Point {
+func (s runState) stored() keyframe.Point {
 	if n := len(s.windows); n > 0 {
 		return s.windows[n-1].To
 	}
@@ -114,9 +114,9 @@ func (s state) stored() keyframe.Point {
 }
 
 // Last returns the moment after the newest event. Its time is that of the end of the run, if that is later.
-func (r *Run) Last() keyframe.Point { return r.now().last() }
+func (r *Run) Last() keyframe.Point { return r.currentState().last() }
 
-func (s state) last() keyframe.Point {
+func (s runState) last() keyframe.Point {
 	if s.newest == nil {
 		p := s.stored()
 		p.At = max(p.At, s.windows[len(s.windows)-1].Ended)
@@ -128,7 +128,7 @@ func (s state) last() keyframe.Point {
 	return p
 }
 
-func (s state) findings() (all []keyframe.Finding) {
+func (s runState) findings() (all []keyframe.Finding) {
 	if s.newest != nil {
 		return s.newest.Findings()
 	}
@@ -139,7 +139,7 @@ func (s state) findings() (all []keyframe.Finding) {
 }
 
 // upTo returns the summaries of all events up to a view. The last one is final.
-func (s state) upTo(v replay.View) []Summary {
+func (s runState) upTo(v replay.View) []Summary {
 	n := s.windowAt(v.Events())
 	s.windows = s.windows[:n:n]
 	return append(s.windows, summarize(s.stored(), v, true))
@@ -159,7 +159,7 @@ func (r *Run) each(ctx context.Context, after uint64, do func([]sm.Event) error)
 
 // eachInOrder is each. take keeps after up to date.
 func (r *Run) eachInOrder(ctx context.Context, after *uint64, take func([]sm.Event) error) error {
-	s := r.now()
+	s := r.currentState()
 	if end := s.stored().Seq; *after < end {
 		err := s.events.each(ctx, *after, func(events []sm.Event) error {
 			n := sort.Search(len(events), func(i int) bool { return events[i].Seq > end })
@@ -194,7 +194,7 @@ func Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) er
 	t := v.Timeline()
 	if first := min(t.FirstEvent(), v.Events()); skip < first {
 		r, last := RunOf(t), t.At(first).Seq()
-		after, left := r.now().locate(skip)
+		after, left := r.currentState().locate(skip)
 		err := r.each(ctx, after, func(events []sm.Event) error {
 			n := sort.Search(len(events), func(i int) bool { return events[i].Seq > last })
 			skipped := min(left, n)
@@ -224,7 +224,7 @@ func Events(ctx context.Context, v replay.View, skip int, do func([]sm.Event) er
 }
 
 // locate says how to read from a position on disk: begin after a number, and skip some events.
-func (s state) locate(position int) (after uint64, skip int) {
+func (s runState) locate(position int) (after uint64, skip int) {
 	w := &s.windows[s.windowAt(position)]
 	skip = position - w.From.Events
 	if w.hasGaps() {
@@ -235,13 +235,13 @@ func (s state) locate(position int) (after uint64, skip int) {
 
 // Commands returns the commands of a run from a position up to a view. View.Commands of a window lacks old ones that only let
 // time pass, write or read.
-func Commands(v replay.View, from int) (all []Command) {
+func Commands(v replay.View, from int) (all []CommandEvent) {
 	first := v.Timeline().FirstEvent()
 	for _, s := range RunOf(v.Timeline()).Windows() {
 		if s.To.Events > from && s.From.Events < first {
 			all = append(all, s.Commands...)
 		}
 	}
-	all = slices.DeleteFunc(all, func(c Command) bool { return c.Event < from || c.Event >= v.Events() })
+	all = slices.DeleteFunc(all, func(c CommandEvent) bool { return c.Event < from || c.Event >= v.Events() })
 	return append(all, commandsFrom(v, max(from, first))...)
 }

@@ -45,8 +45,8 @@ func (r *Run) Scan(ctx context.Context, from, to int, do func(Part) error) error
 
 // nextPart returns a function that gives the timeline of the part at a position. To load a part takes about as long as to sum it
 // up, so another processor can begin now. Memory only has room for these two.
-func (r *Run) nextPart(ctx context.Context, loads *sync.WaitGroup, from, to int) loader {
-	prepare := func() loader { return r.prepareLoad(ctx, from, min(to, r.endOfPart(from)), true) }
+func (r *Run) nextPart(ctx context.Context, loads *sync.WaitGroup, from, to int) timelineLoader {
+	prepare := func() timelineLoader { return r.prepareLoad(ctx, from, min(to, r.endOfPart(from)), true) }
 	if !r.loadsAhead || r.frugal || runtime.GOMAXPROCS(0) == 1 {
 		return func() (*replay.Timeline, error) { return prepare()() }
 	}

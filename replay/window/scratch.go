@@ -18,8 +18,8 @@ import (
 	"raftscope/sm"
 )
 
-// scratch has the windows of a growing run in a Spool. One goroutine adds while others read.
-type scratch struct {
+// windowSpool has the windows of a growing run in a Spool. One goroutine adds while others read.
+type windowSpool struct {
 	file   *Spool
 	packer wire.Packer
 
@@ -30,11 +30,11 @@ type scratch struct {
 	events    []wire.Located
 }
 
-// batches calls do with some events, until that fails.
-type batches func(do func([]sm.Event) error) error
+// eventBatches calls do with some events, until that fails.
+type eventBatches func(do func([]sm.Event) error) error
 
 // batchesOf returns the events of a view from a position on.
-func batchesOf(v replay.View, from int) batches {
+func batchesOf(v replay.View, from int) eventBatches {
 	return func(do func([]sm.Event) error) error {
 		for events := range v.BatchesFrom(from) {
 			if err := do(events); err != nil {
@@ -46,8 +46,8 @@ func batchesOf(v replay.View, from int) batches {
 }
 
 // add appends a window: its keyframe, and its events unless they are nil. If add fails, the file is as it was.
-func (s *scratch) add(window int, k keyframe.Keyframe, events batches) error {
-	w := scratchWriter{scratch: s, end: s.size}
+func (s *windowSpool) add(window int, k keyframe.Keyframe, events eventBatches) error {
+	w := windowSpoolWriter{windowSpool: s, end: s.size}
 	payload, err := encodeKeyframe(k)
 	for _, frame := range framesOf(wire.FrameKeyframe, window, payload) {
 		_, failed := w.Write(frame)
@@ -63,20 +63,20 @@ func (s *scratch) add(window int, k keyframe.Keyframe, events batches) error {
 	return nil
 }
 
-// spoolEvents returns a scratch that only has the events of a view from a position on.
-func spoolEvents(v replay.View, from int) (*scratch, error) {
-	w := scratchWriter{scratch: &scratch{file: new(Spool)}}
+// spoolEvents returns a spool that only has the events of a view from a position on.
+func spoolEvents(v replay.View, from int) (*windowSpool, error) {
+	w := windowSpoolWriter{windowSpool: &windowSpool{file: new(Spool)}}
 	if err := w.writeEvents(batchesOf(v, from)); err != nil {
 		return nil, cmp.Or(w.failed, err)
 	}
 
-	s := &scratch{file: w.file} // without the packer's buffers
+	s := &windowSpool{file: w.file} // without the packer's buffers
 	s.take(w)
 	return s, nil
 }
 
 // take makes the frames of a writer readable, as the next window.
-func (s *scratch) take(w scratchWriter) {
+func (s *windowSpool) take(w windowSpoolWriter) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.size = w.end
@@ -90,8 +90,8 @@ func (s *scratch) take(w scratchWriter) {
 	}
 }
 
-// prefix returns a scratch that shares the first n windows, and continues in a file of its own.
-func (s *scratch) prefix(n int) *scratch {
+// prefix returns a spool that shares the first n windows, and continues in a file of its own.
+func (s *windowSpool) prefix(n int) *windowSpool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -99,18 +99,18 @@ func (s *scratch) prefix(n int) *scratch {
 	shared := func(all []wire.Located) []wire.Located {
 		return slices.Clip(all[:sort.Search(len(all), func(i int) bool { return all[i].Offset >= size })])
 	}
-	return &scratch{file: s.file.prefix(size), size: size, ends: s.ends[:n:n], keyframes: shared(s.keyframes), events: shared(s.events)}
+	return &windowSpool{file: s.file.prefix(size), size: size, ends: s.ends[:n:n], keyframes: shared(s.keyframes), events: shared(s.events)}
 }
 
-// scratchWriter compresses frames, and writes them after the end of the file.
-type scratchWriter struct {
-	*scratch
+// windowSpoolWriter compresses frames, and writes them after the end of the file.
+type windowSpoolWriter struct {
+	*windowSpool
 	end     int64
 	written []wire.Located
 	failed  error
 }
 
-func (w *scratchWriter) writeEvents(each batches) error {
+func (w *windowSpoolWriter) writeEvents(each eventBatches) error {
 	enc := recorder.NewEncoder(w)
 	err := each(func(events []sm.Event) error {
 		for i := range events {
@@ -127,7 +127,7 @@ func (w *scratchWriter) writeEvents(each batches) error {
 }
 
 // Write implements io.Writer for one whole frame.
-func (w *scratchWriter) Write(frame []byte) (int, error) {
+func (w *windowSpoolWriter) Write(frame []byte) (int, error) {
 	packed, err := w.packer.Pack(frame)
 	if err != nil {
 		return 0, err
@@ -141,14 +141,14 @@ func (w *scratchWriter) Write(frame []byte) (int, error) {
 	return len(frame), err
 }
 
-func (s *scratch) payload(kind wire.FrameKind, window int) ([]byte, error) {
+func (s *windowSpool) payload(kind wire.FrameKind, window int) ([]byte, error) {
 	s.mu.Lock()
 	all := s.keyframes
 	s.mu.Unlock()
 	return readPayload(s.file, all, kind, window)
 }
 
-func (s *scratch) each(_ context.Context, after uint64, do func([]sm.Event) error) error {
+func (s *windowSpool) each(_ context.Context, after uint64, do func([]sm.Event) error) error {
 	s.mu.Lock()
 	all, size := s.events, s.size
 	s.mu.Unlock()

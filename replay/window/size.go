@@ -13,12 +13,12 @@ import (
 // SizeEnv names the variable that sets the number of events in a window.
 const SizeEnv = "RAFTSCOPE_WINDOW"
 
-// size is the number of events between two keyframes, at least.
-type size int
+// windowSize is the number of events between two keyframes, at least.
+type windowSize int
 
 const (
 	// usualSize takes a quarter of a second to load, and its keyframe adds about 2 % to a recording.
-	usualSize size = 1 << 19
+	usualSize windowSize = 1 << 19
 	// windowsInMemory is how many windows a growing timeline has before the next one begins. A run that ends sooner stays whole.
 	windowsInMemory = 3
 	// lookBack is how far the questions about a moment look into the past, unless the keyframe has samples for them.
@@ -35,25 +35,25 @@ func CheckSizeEnv() error {
 }
 
 // sizeOf returns the size for an option. 0 means the default.
-func sizeOf(events int) size {
+func sizeOf(events int) windowSize {
 	if events <= 0 {
 		events, _ = strconv.Atoi(os.Getenv(SizeEnv))
 	}
 	if events <= 0 {
 		return usualSize
 	}
-	return size(min(events, 1<<29))
+	return windowSize(min(events, 1<<29))
 }
 
 // after returns the number of events that must follow a keyframe. A large backlog makes windows longer, so that carrying it costs
 // no more than the run itself.
-func (s size) after(k keyframe.Keyframe) int {
+func (s windowSize) after(k keyframe.Keyframe) int {
 	return max(int(s), len(k.Carried)-keyframe.CarriedUsual)
 }
 
 // hasRunUp reports whether a timeline from a keyframe has enough past at a later moment.
-func (s size) hasRunUp(from keyframe.Point, events int, at sm.Time) bool {
-	n := size(events - from.Events)
+func (s windowSize) hasRunUp(from keyframe.Point, events int, at sm.Time) bool {
+	n := windowSize(events - from.Events)
 	return n >= max(s, usualSize)/2 || n >= s/2 && at-from.At >= lookBack
 }
 

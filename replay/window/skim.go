@@ -23,26 +23,26 @@ import (
 // errUnfit means that an appender would not have made a window as the parent has it.
 var errUnfit = errors.New("the window does not fit the branch")
 
-// skimmer makes a heritage from the windows of a run.
-type skimmer struct {
-	heritage
+// historySkimmer makes a shared history from the windows of a run.
+type historySkimmer struct {
+	sharedHistory
 	checker *replay.Timeline // only its rules get the events
 	store   ruleStore
-	hashed  hashed
+	hashed  prefixDigest
 	digests Run // only remembers them
 	due     int // see Appender.due
 }
 
-// skim gives the parent a heritage, as far as its windows allow that. It only changes the brancher's copy of the parent.
-func (b *brancher) skim(ctx context.Context) error {
-	kinds := b.run.now().kinds
+// skim gives the parent a shared history, as far as its windows allow that. It only changes the builder's copy of the parent.
+func (b *branchBuilder) skim(ctx context.Context) error {
+	kinds := b.run.currentState().kinds
 	windows := b.skimmable()
 	if len(windows) == 0 || !SameKinds(kinds, b.parent.kinds) {
 		return nil
 	}
 
-	s := &skimmer{checker: replay.NewTimeline(), store: ruleStore{file: new(Spool)}, due: b.due}
-	s.heritage = heritage{size: b.run.size, kinds: kinds, scratch: &scratch{file: new(Spool)}, rules: s.store.file}
+	s := &historySkimmer{checker: replay.NewTimeline(), store: ruleStore{file: new(Spool)}, due: b.due}
+	s.sharedHistory = sharedHistory{size: b.run.size, kinds: kinds, scratch: &windowSpool{file: new(Spool)}, rules: s.store.file}
 	if err := s.checker.AddKinds(kinds); err != nil {
 		return err
 	}
@@ -62,13 +62,13 @@ func (b *brancher) skim(ctx context.Context) error {
 		}
 	}
 
-	b.parent.heritage = new(s.heritage)
-	b.parent.digests = s.digests.now().digests
+	b.parent.history = new(s.sharedHistory)
+	b.parent.digests = s.digests.currentState().digests
 	return nil
 }
 
 // skimmable returns the parent's windows before the fork, the first finding and the first damage.
-func (b *brancher) skimmable() []Summary {
+func (b *branchBuilder) skimmable() []Summary {
 	limit := b.fork
 	if found := b.parent.findings(); len(found) > 0 {
 		limit = min(limit, found[0].Event)
@@ -84,8 +84,8 @@ func (b *brancher) skimmable() []Summary {
 	return b.parent.windows
 }
 
-// add copies the next window, and saves the rules at its end. If it fails, the heritage ends with the window before.
-func (s *skimmer) add(w Summary, k keyframe.Keyframe, each batches) error {
+// add copies the next window, and saves the rules at its end. If it fails, the history ends with the window before.
+func (s *historySkimmer) add(w Summary, k keyframe.Keyframe, each eventBatches) error {
 	var dueAt sm.Time // the time of the event after which an appender ends the window
 	checkAndCopy := func(write func([]sm.Event) error) error {
 		return each(func(events []sm.Event) error {
@@ -117,13 +117,13 @@ func (s *skimmer) add(w Summary, k keyframe.Keyframe, each batches) error {
 
 	s.due = k.Events + s.size.after(k)
 	s.stored = append(s.stored, w)
-	s.closes = append(s.closes, closing{k.Point, s.due})
-	s.savepoints = append(s.savepoints, savepoint{hashed: s.hashed, at: k.At, closes: number, rules: rules})
+	s.closes = append(s.closes, windowEnd{k.Point, s.due})
+	s.savepoints = append(s.savepoints, savepoint{prefixDigest: s.hashed, at: k.At, closes: number, rules: rules})
 	return nil
 }
 
 // check hashes some events, and shows them to the safety rules.
-func (s *skimmer) check(events []sm.Event) {
+func (s *historySkimmer) check(events []sm.Event) {
 	s.hashed.add(&s.digests, events)
 
 	watcher := s.checker.Watcher()

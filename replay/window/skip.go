@@ -37,7 +37,7 @@ func (r *Appender) Skip(ctx context.Context, f Forecast, lender Lender) error {
 		return errBacklog
 	}
 
-	t, err := begin(r.run.now().kinds, k, past.Findings)
+	t, err := timelineFrom(r.run.currentState().kinds, k, past.Findings)
 	if err != nil {
 		return err
 	}
@@ -49,9 +49,9 @@ func (r *Appender) Skip(ctx context.Context, f Forecast, lender Lender) error {
 		return err
 	}
 
-	files := &borrowed{lender: lender, windows: past.Windows, keyframe: bytes.Clone(payload), own: &scratch{file: new(Spool)}}
-	*r = Appender{run: r.run, opt: r.opt, bequest: r.bequest, taken: f.Skips, at: f.at, due: f.due, closed: k.Point, scratch: files.own}
-	r.run.change(func(s *state) {
+	files := &borrowedWindows{lender: lender, windows: past.Windows, keyframe: bytes.Clone(payload), own: &windowSpool{file: new(Spool)}}
+	*r = Appender{run: r.run, opt: r.opt, history: r.history, taken: f.Skips, at: f.at, due: f.due, closed: k.Point, scratch: files.own}
+	r.run.updateState(func(s *runState) {
 		s.windows = past.Windows
 		s.events = files
 		s.index = files
@@ -91,16 +91,16 @@ func (l Lender) each(ctx context.Context, from, to int, do func([]sm.Event) erro
 	return nil
 }
 
-// borrowed has the windows of an appender that has skipped some. It asks by position, because a copy of this process has another
+// borrowedWindows has the windows of an appender that has skipped some. It asks by position, because a copy of this process has another
 // lender.
-type borrowed struct {
+type borrowedWindows struct {
 	lender   Lender
-	windows  []Summary // those of the lender
-	keyframe []byte    // after the last of them
-	own      *scratch  // has the later ones
+	windows  []Summary    // those of the lender
+	keyframe []byte       // after the last of them
+	own      *windowSpool // has the later ones
 }
 
-func (b *borrowed) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
+func (b *borrowedWindows) each(ctx context.Context, after uint64, do func([]sm.Event) error) error {
 	end := b.windows[len(b.windows)-1].To
 	if err := b.lender.each(ctx, int(after), end.Events, do); err != nil {
 		return err
@@ -108,7 +108,7 @@ func (b *borrowed) each(ctx context.Context, after uint64, do func([]sm.Event) e
 	return b.own.each(ctx, max(after, end.Seq), do)
 }
 
-func (b *borrowed) payload(kind wire.FrameKind, window int) ([]byte, error) {
+func (b *borrowedWindows) payload(kind wire.FrameKind, window int) ([]byte, error) {
 	switch last := len(b.windows) - 1; {
 	case window > last:
 		return b.own.payload(kind, window)

@@ -13,7 +13,7 @@ import (
 // ErrEnough ends a loop over events. It is no failure.
 var ErrEnough = errors.New("enough events")
 
-// StreamSlack is how many times more content a stream may have than frames.Room allows in memory. An honest run reaches that
+// StreamSlack is how many times more content a stream may have than frames.MemoryBudget allows in memory. An honest run reaches that
 // limit if all its calls are refused, and it has no payload. A bomb has thousands of times more.
 const StreamSlack = 4
 
@@ -59,7 +59,7 @@ func (f *File) Events(ctx context.Context, after uint64, do func([]sm.Event) err
 // bounded returns do as the body of a loop over frames. That ends with ctx, or once the frames have more content than a file of
 // some size may have.
 func bounded(ctx context.Context, size int64, do func(frames.Frame) error) func(frames.Frame) error {
-	var room frames.Room
+	var room frames.MemoryBudget
 	return func(frame frames.Frame) error {
 		if err := room.Take(&frame, size, 0); err != nil {
 			return err

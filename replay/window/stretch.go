@@ -31,7 +31,7 @@ func Locate(ctx context.Context, since, until sm.Time, end replay.View, near *re
 	eventsUpTo := func(at sm.Time) (int, error) {
 		for _, t := range [...]*replay.Timeline{near, end.Timeline()} {
 			hasLater := t.Now() > at || t.Events() >= end.Events()
-			if v := t.AtTime(at); hasLater && Has(v, v.Events()) {
+			if v := t.AtTime(at); hasLater && IsExactFrom(v, v.Events()) {
 				return min(v.Events(), end.Events()), nil
 			}
 		}
@@ -55,7 +55,7 @@ func Locate(ctx context.Context, since, until sm.Time, end replay.View, near *re
 // Part returns the part of the stretch that begins at a position. It uses near if that has all the rest. It fails like Run.Load.
 func (s Stretch) Part(ctx context.Context, from int, near *replay.Timeline) (_ Part, err error) {
 	t := near
-	if hasRest := Own(t) <= from && t.Events() >= s.To; !hasRest {
+	if hasRest := ExactFrom(t) <= from && t.Events() >= s.To; !hasRest {
 		run := RunOf(t)
 		t, err = run.Load(ctx, from, min(s.To, run.endOfPart(from)))
 	}

@@ -24,15 +24,15 @@ type Summary struct {
 	Entries catalog.Range             `json:"entries"` // the indexes of its new entries
 	Touches []keyframe.IDs            `json:"touches"` // the older machines that its events are about, and perhaps more; ascending
 
-	Commands []Command          `json:"commands,omitempty"`
+	Commands []CommandEvent     `json:"commands,omitempty"`
 	Findings []keyframe.Finding `json:"findings,omitempty"`
 	Liveness keyframe.Liveness  `json:"liveness,omitzero"` // at its end; zero for the final one
 
 	Overview overview.Digest `json:"overview"` // for the time bar
 }
 
-// Command is the event of a command.
-type Command struct {
+// CommandEvent is the event of a command.
+type CommandEvent struct {
 	Event int     `json:"event"` // its position
 	At    sm.Time `json:"at"`
 	Text  string  `json:"text"`
@@ -73,12 +73,12 @@ func summarize(from keyframe.Point, v replay.View, final bool) Summary {
 }
 
 // commandsFrom returns the commands of a view from a position on.
-func commandsFrom(v replay.View, from int) (all []Command) {
+func commandsFrom(v replay.View, from int) (all []CommandEvent) {
 	positions := v.Commands()
 	first, _ := slices.BinarySearch(positions, uint32(from))
 	for _, at := range positions[first:] {
 		e := v.Timeline().Event(int(at))
-		all = append(all, Command{int(at), e.At, e.Text})
+		all = append(all, CommandEvent{int(at), e.At, e.Text})
 	}
 	return all
 }

@@ -7,14 +7,14 @@ import (
 	"raftscope/sm"
 )
 
-// counterpart is what a kind of dqlite is in raftscope's own terms.
-type counterpart struct {
+// dqliteCounterpart is what a kind of dqlite is in raftscope's own terms.
+type dqliteCounterpart struct {
 	kind   *sm.Kind
 	states map[string]string // those with another name
 }
 
 // counterparts has all kinds of dqlite. A REPLACED entry leaves dqlite's log at once, unlike that of hashicorp/raft.
-var counterparts = map[*sm.Kind]counterpart{
+var counterparts = map[*sm.Kind]dqliteCounterpart{
 	DqliteExec:           {Exec, nil},
 	DqliteNewExec:        {Exec, nil},
 	DqliteApply:          {Apply, map[string]string{"COMPLETE": Done}},

@@ -2,7 +2,7 @@ package catalog
 
 import "strings"
 
-// This file has the errors that clients are told and that messages fail with. Their texts are file format: see wordings.
+// This file has the errors that clients are told and that messages fail with. Their texts are file format: see wordingTable.
 
 // Failure is an error that raftscope knows, by the beginning of its text. Most are hashicorp/raft's.
 type Failure string
@@ -94,7 +94,7 @@ const (
 	PeerReset                                // a fault of the user
 )
 
-var disconnects = wordings{
+var disconnects = wordingTable{
 	PeerUnknown:   {"connection refused: " + NobodyAt + "{text}"},
 	PeerDown:      {"connection refused: {text} is down", "connection refused"},
 	PeerRestarted: {"connection reset: {text} has restarted"},
@@ -109,7 +109,9 @@ type Disconnect struct {
 }
 
 // String returns the error, like "connection refused: n3 is down".
-func (d Disconnect) String() string { return disconnects.format(uint8(d.Cause), values{text: d.Peer}) }
+func (d Disconnect) String() string {
+	return disconnects.format(uint8(d.Cause), holeValues{text: d.Peer})
+}
 
 // ParseDisconnect parses the result of String. It returns the zero Disconnect for other errors.
 func ParseDisconnect(err string) Disconnect {

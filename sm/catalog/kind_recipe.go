@@ -28,11 +28,11 @@ package catalog
 //
 //   - Report it where raft makes the call, as this does: Probe.bornCompact in engine/probe/deleterange.go.
 //   - Give it words, which fault rules, menus and labels read: byKind in sm/diskwork/diskwork.go.
-//   - Say what it waits for on the simulated disk: place.waitsFor in engine/internal/cluster/diskqueue.go. Explain that wait:
-//     waitsForRemoval in internal/explain/facts/disk.go, and tracer.diskQueue in internal/explain/latency/node_disk.go.
+//   - Say what it waits for on the simulated disk: queuePlace.waitsFor in engine/internal/cluster/diskqueue.go. Explain that wait:
+//     waitsForRemoval in internal/explain/facts/disk.go, and pathTracer.diskQueue in internal/explain/latency/node_disk.go.
 //   - If it changes the size of the log's file, measure that: life.measureFile in engine/internal/cluster/filesize.go.
 //   - If raft's main goroutine does not make the call, say which one does: runsOn in engine/internal/peek/explain.go. Then also say
-//     who waits for it: scene.whoWaits in internal/explain/narrate/instant_faults.go.
+//     who waits for it: stepEvents.whoWaits in internal/explain/narrate/instant_faults.go.
 //   - If it changes a log, tell the timeline: Timeline.move in replay/take.go. Tell the invariants too:
 //     diskOp.entered in replay/rules/diskop.go.
 //
@@ -41,7 +41,7 @@ package catalog
 //   - The lint names the places that give the request and its handling their kinds. Also give the request a label and attributes:
 //     callLabel in engine/probe/call.go, and requestAttrs in engine/probe/call.go.
 //   - Let the simulated network carry it, in engine/internal/simnet/deliver.go.
-//   - Let the search hit it: trial.messages in internal/sidejobs/explore/random/net.go.
+//   - Let the search hit it: trialRunner.messages in internal/sidejobs/explore/random/net.go.
 //
 // For a request of a client or an administrator:
 //
@@ -56,10 +56,10 @@ package catalog
 //  1. If real servers have it, record the call in engine/record, in the format of engine/record/calls. Turn that into the operation:
 //     retracedLife.take in internal/sidejobs/join/retrace_life.go.
 //  2. Give its moves a sentence, in one of these: passes in internal/explain/narrate/instant.go. If a write can wait for it, word
-//     that: Operation.wordsAfter in internal/explain/latency/operation.go.
+//     that: OperationBlocker.wordsAfter in internal/explain/latency/operation.go.
 //  3. If users look for it, make it a root of trees: mainKinds in tui/internal/pane/tree/roots.go, and
 //     headKinds in internal/debugger/hit.go. If the clock should stop at it, say when: isNotable in replay/notable.go.
-//  4. If a tree needs it long after it has finished, pin it, as this does: pins.addCompactions in replay/window/pin_removal.go.
+//  4. If a tree needs it long after it has finished, pin it, as this does: pinFinder.addCompactions in replay/window/pin_removal.go.
 //  5. If faults apply to it, name it in docs/reference/language.md. Give "break" and "hold" its other names:
 //     Operations in replay/grammar/synonym/operations.go, and ruleWords in replay/grammar/synonym/operations.go.
 //  6. Add a scenario to testdata/scenarios that reaches every state, as internal/scenario/shipped.go describes.

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Labels without values. Like all texts in this file, they are file format: see wordings.
+// Labels without values. Like all texts in this file, they are file format: see wordingTable.
 const (
 	LabelHeartbeat = "heartbeat"          // of a heartbeat and its handling
 	LabelAnyPeer   = "to whom raft takes" // of a transfer that names no node
@@ -26,7 +26,7 @@ const (
 	LabelSize                               // Bytes: data that nobody has described
 )
 
-var labels = wordings{
+var labels = wordingTable{
 	LabelTerm:          {"term {term}"},
 	LabelPreVote:       {"pre-vote term {term}"},
 	LabelVoteTerm:      {"vote in term {term}"},
@@ -48,7 +48,7 @@ type Label struct {
 
 // String returns the label, like "vote for n1".
 func (l Label) String() string {
-	return labels.format(uint8(l.Form), values{term: l.Term, first: l.Entries.First, last: l.Entries.Last, n: l.Bytes, text: l.Text})
+	return labels.format(uint8(l.Form), holeValues{term: l.Term, first: l.Entries.First, last: l.Entries.Last, n: l.Bytes, text: l.Text})
 }
 
 // ParseLabel parses the result of String. Any other label has no Form, and is in Text.
@@ -114,7 +114,7 @@ type Clipped struct {
 
 // String returns "set p...[16 bytes]", or "[16 bytes]" if nothing is kept.
 func (c Clipped) String() string {
-	v := values{text: c.Kept, n: uint64(c.Bytes)}
+	v := holeValues{text: c.Kept, n: uint64(c.Bytes)}
 	if c.Kept == "" {
 		return v.fill(clipNothing)
 	}
@@ -124,7 +124,7 @@ func (c Clipped) String() string {
 // ParseClipped parses the result of String. For a complete text, it returns all of it and false.
 func ParseClipped(text string) (c Clipped, ok bool) {
 	if strings.HasSuffix(text, clipEnd) { // most texts are complete
-		if form, v := (wordings{1: {clipNothing, clipPrefix}}).parse(text); form != 0 && int(v.n) > len(v.text) {
+		if form, v := (wordingTable{1: {clipNothing, clipPrefix}}).parse(text); form != 0 && int(v.n) > len(v.text) {
 			return Clipped{v.text, int(v.n)}, true
 		}
 	}
@@ -148,7 +148,7 @@ func (c Config) String() string {
 	if c == (Config{}) {
 		return configNone
 	}
-	return values{index: c.Index, text: c.Members}.fill(configSome)
+	return holeValues{index: c.Index, text: c.Members}.fill(configSome)
 }
 
 // ParseConfig parses the result of String.

@@ -2,7 +2,7 @@ package catalog
 
 import "strings"
 
-// This file has the types of AttrReason and AttrHeldBy. Their texts are file format: see wordings.
+// This file has the types of AttrReason and AttrHeldBy. Their texts are file format: see wordingTable.
 
 // RejectionCause says why a node rejected a request. It is zero for an unknown text.
 type RejectionCause uint8
@@ -30,7 +30,7 @@ const (
 
 const compacted = "entry {index} compacted: raft looks for it in the log, which "
 
-var rejections = wordings{
+var rejections = wordingTable{
 	RejectOlderTerm:     {"older term: the request has {asked}, {text} is in {term}"},
 	RejectStoreFailed:   {"store failed: {text}"},
 	RejectUnexplained:   {"raft gave no reason"},
@@ -62,7 +62,7 @@ type Rejection struct {
 
 // String returns the reason, like "previous entry 6 missing: the log ends at 4".
 func (r Rejection) String() string {
-	v := values{index: r.Index, first: r.First, last: r.Last, term: r.Term, asked: r.Asked, text: r.Text}
+	v := holeValues{index: r.Index, first: r.First, last: r.Last, term: r.Term, asked: r.Asked, text: r.Text}
 	if (r.Cause == RejectPrevCompacted || r.Cause == RejectCompacted) && r.First == 0 {
 		return v.fill(rejections[r.Cause][1])
 	}
@@ -92,7 +92,7 @@ const (
 	RefuseVote                              // the peer denied its vote, and answered with Term
 )
 
-var refusals = wordings{
+var refusals = wordingTable{
 	RefuseNewerTerm: {"newer term {term}"},
 	RefuseLog:       {"its log ends at {last} or differs before"},
 	RefuseVote:      {"term {term}"},
@@ -106,7 +106,7 @@ type Refusal struct {
 
 // String returns the reason, like "newer term 3".
 func (r Refusal) String() string {
-	return refusals.format(uint8(r.Cause), values{term: r.Term, last: r.Last})
+	return refusals.format(uint8(r.Cause), holeValues{term: r.Term, last: r.Last})
 }
 
 // ParseRefusal parses the result of String. It returns the zero Refusal for other reasons.
@@ -129,7 +129,7 @@ const (
 	CrashPower                          // a user has cut the power of a node whose disk does not sync
 )
 
-var crashes = wordings{
+var crashes = wordingTable{
 	CrashInjected: {CrashAt + "{text}"},
 	CrashNoStart:  {NoStart + "{text}"},
 	PanicAtStart:  {WouldPanic + StartFrom + " entry {index}: {text}"},
@@ -148,7 +148,7 @@ type Crash struct {
 
 // String returns the reason, like "raft would panic here: apply entry 2: log not found".
 func (c Crash) String() string {
-	return crashes.format(uint8(c.Cause), values{index: c.Index, text: c.Text})
+	return crashes.format(uint8(c.Cause), holeValues{index: c.Index, text: c.Text})
 }
 
 // ParseCrash parses the result of String. Any other reason has no Cause, and is in Text.
@@ -181,7 +181,7 @@ const (
 	HoldBySeveral            // none of them stands out. Explanations use it, and no event has it
 )
 
-var holds = wordings{
+var holds = wordingTable{
 	HoldByHand:     {"hand"},
 	HoldByRule:     {"rule {n}"},
 	HoldFreeze:     {"freeze {text}"},
@@ -201,7 +201,7 @@ func (h Hold) Lasts() bool { return h.Cause == HoldByHand || h.Cause == HoldByRu
 
 // String returns the reason, like "rule 2".
 func (h Hold) String() string {
-	v := values{n: uint64(h.Rule), text: h.Node}
+	v := holeValues{n: uint64(h.Rule), text: h.Node}
 	if h.Cause == HoldOvertaking && h.Rule != 0 {
 		return v.fill(holds[h.Cause][1])
 	}

@@ -164,7 +164,7 @@ func TestWordings(t *testing.T) {
 
 // A new wording needs its text in the tables above, which keep it from changing.
 func TestEachWordingHasACase(t *testing.T) {
-	for _, table := range []wordings{labels, rejections, refusals, crashes, holds, disconnects} {
+	for _, table := range []wordingTable{labels, rejections, refusals, crashes, holds, disconnects} {
 		for _, all := range table {
 		next:
 			for _, wording := range all {

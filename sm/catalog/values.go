@@ -1,6 +1,6 @@
 package catalog
 
-// Values of attributes and subjects. They are file format: see wordings.
+// Values of attributes and subjects. They are file format: see wordingTable.
 const (
 	// Of AttrTold. All others are errors: see ParseFailure.
 	ToldOK    = "ok"

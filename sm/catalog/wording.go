@@ -5,21 +5,21 @@ import (
 	"strings"
 )
 
-// wordings has the texts of one type, by form. A hole like {term} stands for a field of values.
+// wordingTable has the texts of one type, by form. A hole like {term} stands for a field of values.
 // The first wording of a form is the usual one. Form 0 has none: it stands for any other text.
 //
 // Wordings are file format. They are in recordings, and they are part of a run's digest. Never
 // change or remove one. To say something else to people, change the code that reads it.
-type wordings [][]string
+type wordingTable [][]string
 
-// values are what the holes of a wording stand for. A wording has at most one {text}.
-type values struct {
+// holeValues are what the holes of a wording stand for. A wording has at most one {text}.
+type holeValues struct {
 	index, first, last, term, asked, n uint64
 	text                               string
 }
 
 // number returns the field of a hole, or nil for {text}.
-func (v *values) number(hole string) *uint64 {
+func (v *holeValues) number(hole string) *uint64 {
 	switch hole {
 	case "index":
 		return &v.index
@@ -38,7 +38,7 @@ func (v *values) number(hole string) *uint64 {
 }
 
 // format returns the usual wording of a form, with its holes filled.
-func (w wordings) format(form uint8, v values) string {
+func (w wordingTable) format(form uint8, v holeValues) string {
 	if form == 0 || int(form) >= len(w) {
 		return v.text
 	}
@@ -46,7 +46,7 @@ func (w wordings) format(form uint8, v values) string {
 }
 
 // parse returns the first form with a wording that fits the whole text. It does not allocate.
-func (w wordings) parse(text string) (form uint8, v values) {
+func (w wordingTable) parse(text string) (form uint8, v holeValues) {
 	for form, all := range w {
 		for _, wording := range all {
 			if v, ok := scan(wording, text); ok {
@@ -54,7 +54,7 @@ func (w wordings) parse(text string) (form uint8, v values) {
 			}
 		}
 	}
-	return 0, values{text: text}
+	return 0, holeValues{text: text}
 }
 
 // nextHole splits a wording at its first hole, which is "" if there is none.
@@ -64,7 +64,7 @@ func nextHole(wording string) (before, hole, after string) {
 	return before, hole, after
 }
 
-func (v values) fill(wording string) string {
+func (v holeValues) fill(wording string) string {
 	if !strings.Contains(wording, "{") {
 		return wording
 	}
@@ -83,20 +83,20 @@ func (v values) fill(wording string) string {
 }
 
 // scan is the reverse of fill. {text} takes as much as it can, since names and errors can contain anything.
-func scan(wording, text string) (v values, ok bool) {
+func scan(wording, text string) (v holeValues, ok bool) {
 	if wording[0] != '{' && !strings.HasPrefix(text, wording[:1]) { // most wordings end here, cheaply
-		return values{}, false
+		return holeValues{}, false
 	}
 	for wording != "" {
 		var before, hole string
 		before, hole, wording = nextHole(wording)
 		if text, ok = strings.CutPrefix(text, before); !ok {
-			return values{}, false
+			return holeValues{}, false
 		}
 		if n := v.number(hole); n != nil {
 			rest := strings.TrimLeft(text, "0123456789")
 			if rest == text { // ParseUint would allocate an error
-				return values{}, false
+				return holeValues{}, false
 			}
 			var err error
 			*n, err = strconv.ParseUint(text[:len(text)-len(rest)], 10, 64)
@@ -109,7 +109,7 @@ func scan(wording, text string) (v values, ok bool) {
 			}
 		}
 		if !ok {
-			return values{}, false
+			return holeValues{}, false
 		}
 	}
 	return v, text == ""

@@ -32,7 +32,7 @@ const snapshotsKept = 2
 //
 // It only syncs as the mode says. An fsync takes real time, and the simulated disk decides what is
 // stored.
-func (m Mode) Open(dir string) (*raftboltdb.BoltStore, error) {
+func (m SyncMode) Open(dir string) (*raftboltdb.BoltStore, error) {
 	path := filepath.Join(dir, Database)
 	if err := createDatabase(path); err != nil {
 		return nil, err
@@ -46,7 +46,7 @@ func (m Mode) Open(dir string) (*raftboltdb.BoltStore, error) {
 }
 
 // Snapshots opens or creates the snapshots in a folder.
-func (m Mode) Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
+func (m SyncMode) Snapshots(dir string, log hclog.Logger) (raft.SnapshotStore, error) {
 	if onWindows {
 		log = unixLogger{log}
 	}

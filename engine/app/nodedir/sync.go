@@ -14,18 +14,18 @@ import (
 	"raftscope/internal/base/bounds"
 )
 
-// Mode says when a node's files are synced. On macOS, each sync flushes the cache of the whole drive.
-type Mode int
+// SyncMode says when a node's files are synced. On macOS, each sync flushes the cache of the whole drive.
+type SyncMode int
 
 // The modes.
 const (
-	Unsynced Mode = iota
-	RealSize      // when the database grows: only then does bbolt give it the size that it has in production
-	Synced        // as in production
+	Unsynced SyncMode = iota
+	RealSize          // when the database grows: only then does bbolt give it the size that it has in production
+	Synced            // as in production
 )
 
 // applyTo makes a store sync new snapshots only if the mode is Synced.
-func (m Mode) applyTo(snaps *raft.FileSnapshotStore) {
+func (m SyncMode) applyTo(snaps *raft.FileSnapshotStore) {
 	// Raft has this private switch for its own tests. A release without it only takes longer.
 	if noSync := reflect.ValueOf(snaps).Elem().FieldByName("noSync"); noSync.Kind() == reflect.Bool {
 		*(*bool)(noSync.Addr().UnsafePointer()) = m != Synced

@@ -32,7 +32,7 @@ func TestEmptyDatabaseEqualsBbolts(t *testing.T) {
 
 func TestModes(t *testing.T) {
 	type syncs struct{ transactions, growth, snapshots bool }
-	for mode, want := range map[Mode]syncs{Unsynced: {}, RealSize: {growth: true}, Synced: {true, true, true}} {
+	for mode, want := range map[SyncMode]syncs{Unsynced: {}, RealSize: {growth: true}, Synced: {true, true, true}} {
 		dir := t.TempDir()
 		db, err := mode.Open(dir)
 		if err != nil {

@@ -33,12 +33,12 @@ type History struct {
 	mu      sync.Mutex
 	log     []*raft.Log
 	answers int
-	stopped Reason // empty while it checks
+	stopped UncheckedReason // empty while it checks
 
 	line    chan struct{} // closed when the last check in the line has ended
 	waiting int
 
-	checker checker // belongs to the first check in the line
+	checker answerChecker // belongs to the first check in the line
 }
 
 // New returns a history that keeps files below dir. garbage counts the bytes that the checks allocate.
@@ -59,11 +59,11 @@ type Request struct {
 type Call struct {
 	Request
 	history *History
-	facts
+	callFacts
 }
 
-// facts is what has happened during a call. History.mu guards it.
-type facts struct {
+// callFacts is what has happened during a call. History.mu guards it.
+type callFacts struct {
 	began, ended int // positions
 	known        int // how many answers clients had at its start
 	saw          int // the oldest position that a handler may have read
@@ -76,7 +76,7 @@ type facts struct {
 func (h *History) Begin(r Request, index uint64) *Call {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return &Call{r, h, facts{began: len(h.log), known: h.answers, saw: h.position(index), second: thisSecond()}}
+	return &Call{r, h, callFacts{began: len(h.log), known: h.answers, saw: h.position(index), second: thisSecond()}}
 }
 
 // position returns the position after an index. h.mu is held.
@@ -120,7 +120,7 @@ func (h *History) stopIfFull() {
 }
 
 // Stop ends the checks.
-func (h *History) Stop(why Reason) {
+func (h *History) Stop(why UncheckedReason) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.stopped, h.log = why, nil
@@ -165,13 +165,13 @@ func (c *Call) Answerable() bool {
 	h.mu.Unlock()
 	<-wait
 	defer leave()
-	out := q.serve(question{version: q.real, at: q.ended})
+	out := q.serve(serverQuery{version: q.real, at: q.ended})
 	return q.broken == nil && out.err == nil
 }
 
 // getInLine begins the check of a call that ends now. wait is closed when it is the caller's turn to use the checker. h.mu is held.
-func (h *History) getInLine(c *Call) (q *inquiry, wait <-chan struct{}, leave func()) {
-	q = &inquiry{checker: &h.checker, Request: c.Request, facts: c.facts, log: h.log}
+func (h *History) getInLine(c *Call) (q *answerCheck, wait <-chan struct{}, leave func()) {
+	q = &answerCheck{answerChecker: &h.checker, Request: c.Request, callFacts: c.callFacts, log: h.log}
 	q.ended = len(h.log)
 	wait, done := h.line, make(chan struct{})
 	h.line = done

@@ -20,58 +20,58 @@ const (
 
 var errCostly = errors.New(string(TooCostly))
 
-// checker is what the answers so far have shown.
-type checker struct {
+// answerChecker is what the answers so far have shown.
+type answerChecker struct {
 	app    *app.App
-	models [app.Releases]*model
+	models [app.Releases]*stateModel
 
-	real     *version
-	versions []*version // that fit all answers
-	floors   []int      // by the number of answers: the newest position that one of them has shown
+	real     *logVersion
+	versions []*logVersion // that fit all answers
+	floors   []int         // by the number of answers: the newest position that one of them has shown
 
 	grace      time.Duration // that a new handler gets to become ready. It is zero until one has needed time
 	neverReady bool          // waiting has not helped
 }
 
-func newChecker(a *app.App, dir string, garbage func(int64)) checker {
-	c := checker{app: a, real: new(version), floors: []int{0}}
-	c.versions = []*version{c.real}
-	spares := app.NewSpares(a, dir, app.OfSingleServers)
+func newChecker(a *app.App, dir string, garbage func(int64)) answerChecker {
+	c := answerChecker{app: a, real: new(logVersion), floors: []int{0}}
+	c.versions = []*logVersion{c.real}
+	spares := app.NewSpareFactory(a, dir, app.OfSingleServers)
 	for r := range c.models {
-		c.models[r] = &model{spares: spares, release: app.Release(r), garbage: garbage, empty: new(image), images: map[string]*image{}}
+		c.models[r] = &stateModel{spares: spares, release: app.Release(r), garbage: garbage, empty: new(modelState), images: map[string]*modelState{}}
 	}
 	return c
 }
 
-// inquiry is the check of one answer.
-type inquiry struct {
-	*checker
+// answerCheck is the check of one answer.
+type answerCheck struct {
+	*answerChecker
 	Request
-	facts
+	callFacts
 	log    []*raft.Log
 	answer app.State
 
 	serves int
 	last   struct { // a write's question is usually asked twice in a row
-		question
-		outcome
+		serverQuery
+		serverOutcome
 	}
-	refused  question // the last one at which the handler has refused or hung; may be zero
-	broken   error    // why the model has stopped working
-	excuse   Reason   // why the answer may be right although nothing fits
-	foreign  bool     // a single server does not make the call's command from any state
-	lenient  bool     // fields that vary on a single server are ignored
-	uncached bool     // outcomes of earlier inquiries are not used
-	partly   bool     // all fields of a fitting answer were ignored
+	refused  serverQuery     // the last one at which the handler has refused or hung; may be zero
+	broken   error           // why the model has stopped working
+	excuse   UncheckedReason // why the answer may be right although nothing fits
+	foreign  bool            // a single server does not make the call's command from any state
+	lenient  bool            // fields that vary on a single server are ignored
+	uncached bool            // outcomes of earlier inquiries are not used
+	partly   bool            // all fields of a fitting answer were ignored
 }
 
-// fit is an explanation of an answer.
-type fit struct {
-	version *version
+// answerFit is an explanation of an answer.
+type answerFit struct {
+	version *logVersion
 	at      int
 }
 
-func (q *inquiry) verdict() Verdict {
+func (q *answerCheck) verdict() Verdict {
 	again := *q
 	v, floor := q.judge()
 	if v.Unchecked == NoModel && again.getsReady(q.refused) {
@@ -86,13 +86,13 @@ func (q *inquiry) verdict() Verdict {
 
 // getsReady reports whether a handler only needs time to answer a question. Then all later ones get that time. Waiting
 // from the start would slow down each check of a handler that returns "not found" as an error.
-func (q *inquiry) getsReady(ask question) bool {
+func (q *answerCheck) getsReady(ask serverQuery) bool {
 	if ask.version == nil || q.neverReady {
 		return false
 	}
 	began, before := time.Now(), q.grace
 	q.grace = startMax
-	if out := q.run(ask, variation{}); out.err != nil || q.broken != nil {
+	if out := q.run(ask, serverVariation{}); out.err != nil || q.broken != nil {
 		q.grace, q.neverReady = before, true
 		return false
 	}
@@ -101,7 +101,7 @@ func (q *inquiry) getsReady(ask question) bool {
 }
 
 // judge returns the verdict, and the newest position that clients know of after this answer.
-func (q *inquiry) judge() (_ Verdict, floor int) {
+func (q *answerCheck) judge() (_ Verdict, floor int) {
 	floor, stale := q.floors[len(q.floors)-1], q.app.IsStale(q.Data)
 	fits := q.fits(stale)
 	if len(fits) == 0 && q.excuse == "" {
@@ -118,14 +118,14 @@ func (q *inquiry) judge() (_ Verdict, floor int) {
 		fallthrough
 	default:
 		if q.keep(fits); !stale {
-			floor = max(floor, slices.MinFunc(fits, func(a, b fit) int { return a.at - b.at }).at)
+			floor = max(floor, slices.MinFunc(fits, func(a, b answerFit) int { return a.at - b.at }).at)
 		}
 	}
 	return v, floor
 }
 
 // leastPosition is what a client knows from an answer that is not explained.
-func (q *inquiry) leastPosition() int {
+func (q *answerCheck) leastPosition() int {
 	switch {
 	case len(q.entries) > 0:
 		return q.entries[0]
@@ -135,19 +135,19 @@ func (q *inquiry) leastPosition() int {
 	return 0
 }
 
-func (q *inquiry) fits(stale bool) (all []fit) {
+func (q *answerCheck) fits(stale bool) (all []answerFit) {
 	for _, v := range q.versions {
 		if len(q.entries) > 0 {
 			all = append(all, q.fitsOfWrite(v)...)
 		} else if at, ok := q.positionOfRead(v, stale); ok {
-			all = append(all, fit{v, at})
+			all = append(all, answerFit{v, at})
 		}
 	}
 	return all
 }
 
 // keep narrows the versions. The real log is enough if it leads to the same state as one of them.
-func (q *inquiry) keep(fits []fit) {
+func (q *answerCheck) keep(fits []answerFit) {
 	q.versions = q.versions[:0]
 	for _, f := range fits {
 		if len(fits) > versionsMax || f.version == q.real || q.state(f.version, q.ended) == q.state(q.real, q.ended) {
@@ -160,8 +160,8 @@ func (q *inquiry) keep(fits []fit) {
 
 // misfit is the verdict for an answer that fits no version. That is only wrong if the single server can stand in for
 // the real one: it gives this very answer from a state that the cluster has had, or nothing sets the two apart.
-func (q *inquiry) misfit() Verdict {
-	var wrong *Wrong
+func (q *answerCheck) misfit() Verdict {
+	var wrong *WrongAnswer
 	var reproduced bool
 	// An answer may have the time in whole seconds. Then only outcomes of this second show what the state explains.
 	late := q.second != thisSecond()
@@ -196,16 +196,16 @@ func (q *inquiry) misfit() Verdict {
 
 func thisSecond() int64 { return time.Now().Unix() }
 
-// question is a way to ask a single server for the request.
-type question struct {
-	version *version
+// serverQuery is a way to ask a single server for the request.
+type serverQuery struct {
+	version *logVersion
 	at      int       // the position of its state
 	entry   *raft.Log // that the request has led to, or nil
 	lends   bool      // the state machine gets that entry, whatever command the handler makes
 }
 
 // agrees reports whether a single server gives the answer.
-func (q *inquiry) agrees(ask question) bool {
+func (q *answerCheck) agrees(ask serverQuery) bool {
 	out := q.serve(ask)
 	switch {
 	case q.broken != nil || out.err != nil:
@@ -216,7 +216,7 @@ func (q *inquiry) agrees(ask question) bool {
 		return false
 	}
 	// A second server has another name, other random numbers, another term and index, and is slower.
-	other := q.run(ask, variation{skew: out.skew, lag: time.Millisecond})
+	other := q.run(ask, serverVariation{skew: out.skew, lag: time.Millisecond})
 	if other.answer.Equal(q.answer) {
 		return true
 	}
@@ -234,29 +234,29 @@ func (q *inquiry) agrees(ask question) bool {
 	return true
 }
 
-// variation sets a server apart from the first one. The zero value is the first one.
-type variation struct {
+// serverVariation sets a server apart from the first one. The zero value is the first one.
+type serverVariation struct {
 	skew uint64 // of the first one
 	lag  time.Duration
 }
 
 // serve asks a single server. Answers without an entry are kept, since many calls read the same state.
-func (q *inquiry) serve(ask question) outcome {
+func (q *answerCheck) serve(ask serverQuery) serverOutcome {
 	im := q.state(ask.version, ask.at)
 	if im == nil {
-		return outcome{}
+		return serverOutcome{}
 	}
 	out, ok := im.outcomes[string(q.Data)]
 	switch {
 	case ok && ask.entry == nil && !q.uncached && out.grace == q.grace:
 		return out
-	case q.last.question == ask:
-		return q.last.outcome
+	case q.last.serverQuery == ask:
+		return q.last.serverOutcome
 	}
-	out = q.run(ask, variation{})
-	if q.last.question, q.last.outcome = ask, out; ask.entry == nil && q.broken == nil && len(out.commands) == 0 {
+	out = q.run(ask, serverVariation{})
+	if q.last.serverQuery, q.last.serverOutcome = ask, out; ask.entry == nil && q.broken == nil && len(out.commands) == 0 {
 		if im.outcomes == nil {
-			im.outcomes = map[string]outcome{}
+			im.outcomes = map[string]serverOutcome{}
 		}
 		im.outcomes[string(q.Data)] = out
 		q.models[q.Release].bytes += len(q.Data) + out.answer.Size() + 200
@@ -265,7 +265,7 @@ func (q *inquiry) serve(ask question) outcome {
 }
 
 // state returns nil if the model does not work.
-func (q *inquiry) state(v *version, at int) (im *image) {
+func (q *answerCheck) state(v *logVersion, at int) (im *modelState) {
 	if q.broken == nil {
 		im, q.broken = v.state(q.models[q.Release], q.log, at)
 	}
@@ -273,7 +273,7 @@ func (q *inquiry) state(v *version, at int) (im *image) {
 }
 
 // newServer returns nil if the model does not work. The caller discards its spare.
-func (q *inquiry) newServer(ask question) *server {
+func (q *answerCheck) newServer(ask serverQuery) *singleServer {
 	m, im := q.models[q.Release], q.state(ask.version, ask.at)
 	if q.serves++; q.serves > servesMax {
 		q.broken = cmp.Or(q.broken, errCostly)
@@ -281,7 +281,7 @@ func (q *inquiry) newServer(ask question) *server {
 	if q.broken != nil {
 		return nil
 	}
-	s := &server{app: q.app, place: cmp.Or(ask.entry, q.placeAfter(ask.at)), lends: ask.lends, grace: q.grace}
+	s := &singleServer{app: q.app, place: cmp.Or(ask.entry, q.placeAfter(ask.at)), lends: ask.lends, grace: q.grace}
 	s.load = func() (*app.Spare, error) { return m.load(im) }
 	if s.spare, q.broken = s.load(); q.broken != nil {
 		return nil
@@ -290,15 +290,15 @@ func (q *inquiry) newServer(ask question) *server {
 	return s
 }
 
-func (q *inquiry) run(ask question, vary variation) (out outcome) {
+func (q *answerCheck) run(ask serverQuery, vary serverVariation) (out serverOutcome) {
 	s := q.newServer(ask)
 	if s == nil {
-		return outcome{}
+		return serverOutcome{}
 	}
 	defer s.spare.Discard()
 	s.lag = vary.lag
 	request, first, term := q.Request, s.place.Index, max(s.place.Term, 2)
-	if vary != (variation{}) {
+	if vary != (serverVariation{}) {
 		request.Seed, term = nil, term+1
 		if vary.skew > 0 { // then the first server had the wrong index. This one has a barrier more
 			first -= min(vary.skew+1, first)
@@ -317,7 +317,7 @@ func (q *inquiry) run(ask question, vary variation) (out outcome) {
 }
 
 // hasChanged reports whether the request has changed a server's state. Reads may go through the log, too.
-func (q *inquiry) hasChanged(s *server) bool {
+func (q *answerCheck) hasChanged(s *singleServer) bool {
 	fresh, err := s.load()
 	if q.broken = err; err != nil {
 		return false
@@ -330,7 +330,7 @@ func (q *inquiry) hasChanged(s *server) bool {
 }
 
 // placeAfter returns an empty entry that could follow a position.
-func (q *inquiry) placeAfter(at int) *raft.Log {
+func (q *answerCheck) placeAfter(at int) *raft.Log {
 	const firstIndex, firstTerm = 3, 2 // after the configuration and the first no-op
 	place := &raft.Log{Index: firstIndex, Term: firstTerm, Type: raft.LogCommand, AppendedAt: time.Now()}
 	if at > 0 {
@@ -340,7 +340,7 @@ func (q *inquiry) placeAfter(at int) *raft.Log {
 }
 
 // entryBefore names the entry that leads to a position.
-func (q *inquiry) entryBefore(at int) catalog.Position {
+func (q *answerCheck) entryBefore(at int) catalog.Position {
 	if at == 0 {
 		return catalog.Position{}
 	}

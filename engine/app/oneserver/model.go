@@ -16,29 +16,29 @@ const imageBytesMax = 128 << 20
 
 var errFull = errors.New(string(TooLong))
 
-// image is a state of the model. Equal snapshots share one image.
-type image struct {
+// modelState is a state of the model. Equal snapshots share one image.
+type modelState struct {
 	snapshot []byte      // nil for a new state machine
 	tail     []*raft.Log // to apply on top, because the state machine has refused a snapshot
-	outcomes map[string]outcome
+	outcomes map[string]serverOutcome
 }
 
-// model computes the states of one release of the app.
-type model struct {
-	spares  *app.Spares
+// stateModel computes the states of one release of the app.
+type stateModel struct {
+	spares  *app.SpareFactory
 	release app.Release
 	garbage func(bytes int64)
 
-	empty  *image
-	images map[string]*image // by their snapshots
+	empty  *modelState
+	images map[string]*modelState // by their snapshots
 	bytes  int
 
 	warm   *app.Spare // most states follow from the last one, so that is kept
-	warmAt *image
+	warmAt *modelState
 }
 
 // load returns a new state machine with a state.
-func (m *model) load(im *image) (*app.Spare, error) {
+func (m *stateModel) load(im *modelState) (*app.Spare, error) {
 	s, err := m.spares.New(m.release)
 	if err != nil {
 		return nil, &StartError{catalog.RuleFSMReturns, err}
@@ -68,7 +68,7 @@ func restore(s *app.Spare, snapshot []byte) error {
 }
 
 // after returns the state that an entry leads to.
-func (m *model) after(from *image, entry *raft.Log) (_ *image, err error) {
+func (m *stateModel) after(from *modelState, entry *raft.Log) (_ *modelState, err error) {
 	if m.bytes > imageBytesMax {
 		return nil, errFull
 	}
@@ -91,10 +91,10 @@ func (m *model) after(from *image, entry *raft.Log) (_ *image, err error) {
 	}
 	m.garbage(4 * int64(len(data)))
 	if err != nil {
-		m.warmAt = &image{snapshot: from.snapshot, tail: append(slices.Clip(from.tail), entry)}
+		m.warmAt = &modelState{snapshot: from.snapshot, tail: append(slices.Clip(from.tail), entry)}
 		m.bytes += 8 * len(m.warmAt.tail)
 	} else if m.warmAt = m.images[string(data)]; m.warmAt == nil {
-		m.warmAt = &image{snapshot: append([]byte{}, data...)}
+		m.warmAt = &modelState{snapshot: append([]byte{}, data...)}
 		m.images[string(data)], m.bytes = m.warmAt, m.bytes+2*len(data)
 	}
 	return m.warmAt, nil

@@ -4,7 +4,7 @@ package oneserver
 const lookBackMax = 100
 
 // positionOfRead returns a position that explains a call without entries. Unless the call may be stale, it is the first one.
-func (q *inquiry) positionOfRead(v *version, stale bool) (at int, ok bool) {
+func (q *answerCheck) positionOfRead(v *logVersion, stale bool) (at int, ok bool) {
 	first := q.floors[q.known]
 	if stale {
 		first = min(first, q.saw)
@@ -23,8 +23,8 @@ func (q *inquiry) positionOfRead(v *version, stale bool) (at int, ok bool) {
 }
 
 // readsAt reports whether the request gets the answer at a position, without a write.
-func (q *inquiry) readsAt(v *version, at int) bool {
-	ask := question{version: v, at: at}
+func (q *answerCheck) readsAt(v *logVersion, at int) bool {
+	ask := serverQuery{version: v, at: at}
 	switch {
 	case !q.serve(ask).writes:
 		return q.agrees(ask)
@@ -35,10 +35,10 @@ func (q *inquiry) readsAt(v *version, at int) bool {
 }
 
 // wrongRead describes a call without entries that fits no position. reproduced says that the real log explains it.
-func (q *inquiry) wrongRead() (_ *Wrong, reproduced bool) {
+func (q *answerCheck) wrongRead() (_ *WrongAnswer, reproduced bool) {
 	v, floor := q.versions[0], q.floors[q.known]
-	want := q.serve(question{version: v, at: q.ended})
-	wrong := &Wrong{Got: q.answer, Want: want.answer, WantErr: want.err}
+	want := q.serve(serverQuery{version: v, at: q.ended})
+	wrong := &WrongAnswer{Got: q.answer, Want: want.answer, WantErr: want.err}
 	for at := q.ended; at >= max(0, floor-lookBackMax) && q.broken == nil; at-- {
 		switch {
 		case !q.readsAt(q.real, at):
@@ -53,7 +53,7 @@ func (q *inquiry) wrongRead() (_ *Wrong, reproduced bool) {
 	if q.excuse == Unowned {
 		return nil, false
 	}
-	if q.excuse == "" && want.err == nil && q.remembers(question{version: v, at: q.ended}, want) {
+	if q.excuse == "" && want.err == nil && q.remembers(serverQuery{version: v, at: q.ended}, want) {
 		q.excuse = Remembers
 		return nil, false
 	}
@@ -64,7 +64,7 @@ func (q *inquiry) wrongRead() (_ *Wrong, reproduced bool) {
 // remembers reports whether a handler makes new answers from its own memory, such as IDs from a block that it has reserved.
 // It does if it answers a repeated request differently and without a command, but a new handler on the same state does not.
 // A cache repeats its answers, so it is no excuse.
-func (q *inquiry) remembers(ask question, first outcome) bool {
+func (q *answerCheck) remembers(ask serverQuery, first serverOutcome) bool {
 	s := q.newServer(ask)
 	if s == nil {
 		return false

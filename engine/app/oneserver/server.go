@@ -30,11 +30,11 @@ var (
 	errForward = errors.New("a single server is the leader, so it cannot forward")
 )
 
-// outcome is what a single server has done with a request.
-type outcome struct {
+// serverOutcome is what a single server has done with a request.
+type serverOutcome struct {
 	answer   app.State
 	err      error // of the handler
-	commands []command
+	commands []handlerCommand
 	writes   bool   // they have changed the state. This is only known for a request that is served without an entry
 	skew     uint64 // how many entries the handler has added before its first command
 
@@ -42,10 +42,10 @@ type outcome struct {
 }
 
 // refuses reports whether the handler has failed without a command, as it does before it is ready.
-func (o outcome) refuses() bool { return o.err != nil && len(o.commands) == 0 }
+func (o serverOutcome) refuses() bool { return o.err != nil && len(o.commands) == 0 }
 
-// server is a raft of one node, which serves one request.
-type server struct {
+// singleServer is a raft of one node, which serves one request.
+type singleServer struct {
 	app   *app.App
 	spare *app.Spare
 	place *raft.Log     // where its first command belongs in the cluster's log
@@ -61,12 +61,12 @@ type server struct {
 	open    bool   // the handler has the request
 	taken   uint64 // commands of the request
 	failure error  // of the state machine
-	out     outcome
+	out     serverOutcome
 }
 
 // serve runs a request. Raft gives its next entry the index first, and has the term. That takes two nanoseconds,
 // unless the app sleeps. The error means that the single server itself does not work.
-func (s *server) serve(r Request, first, term uint64) (_ outcome, err error) {
+func (s *singleServer) serve(r Request, first, term uint64) (_ serverOutcome, err error) {
 	app.Unlabeled(func() { err = s.run(r, first, term) })
 	if s.aside != nil {
 		s.aside.Discard()
@@ -77,7 +77,7 @@ func (s *server) serve(r Request, first, term uint64) (_ outcome, err error) {
 	return s.out, errors.Join(err, s.failure)
 }
 
-func (s *server) run(request Request, first, term uint64) error {
+func (s *singleServer) run(request Request, first, term uint64) error {
 	id := raft.ServerID(s.spare.Name)
 	address, transport := raft.NewInmemTransport(raft.ServerAddress(id))
 	transport.Connect(address, transport)
@@ -86,7 +86,7 @@ func (s *server) run(request Request, first, term uint64) error {
 	config.LocalID, config.Logger, config.NotifyCh, config.NoSnapshotRestoreOnStart = id, hclog.NewNullLogger(), leads, true
 
 	const noops = 1
-	start := origin{raft.SnapshotMeta{
+	start := logStartStore{raft.SnapshotMeta{
 		Version: raft.SnapshotVersionMax, Index: max(first, noops+1) - noops - 1, Term: term - 1, ConfigurationIndex: 1,
 		Configuration: raft.Configuration{Servers: []raft.Server{{ID: id, Address: address}}},
 	}}
@@ -127,7 +127,7 @@ func (s *server) run(request Request, first, term uint64) error {
 	}
 }
 
-func (s *server) handle(ctx context.Context, node app.Node, request Request) error {
+func (s *singleServer) handle(ctx context.Context, node app.Node, request Request) error {
 	var handler app.Handler
 	if p := app.Recover("App.Serve", func() { handler = s.app.Serve(ctx, node) }, nil); p != nil {
 		return &StartError{catalog.RuleHandlerReturns, p}
@@ -150,9 +150,9 @@ func (s *server) handle(ctx context.Context, node app.Node, request Request) err
 }
 
 // ask calls the handler once.
-func (s *server) ask(handler app.Handler, r *raft.Raft, request Request) (outcome, error) {
+func (s *singleServer) ask(handler app.Handler, r *raft.Raft, request Request) (serverOutcome, error) {
 	s.mu.Lock()
-	s.open, s.out = true, outcome{grace: s.grace}
+	s.open, s.out = true, serverOutcome{grace: s.grace}
 	s.mu.Unlock()
 	if s.lag > 0 {
 		r.Barrier(0) // keeps raft busy, so that VerifyLeader takes time, too
@@ -171,7 +171,7 @@ func (s *server) ask(handler app.Handler, r *raft.Raft, request Request) (outcom
 
 // serverFSM is the state machine that the raft of a server has.
 type serverFSM struct {
-	*server
+	*singleServer
 	first uint64
 }
 
@@ -230,7 +230,7 @@ func (serverFSM) Restore(io.ReadCloser) error { return errNoSnapshots }
 // slowStore takes time for each append of the request.
 type slowStore struct {
 	raft.LogStore
-	server *server
+	server *singleServer
 }
 
 // StoreLogs implements raft.LogStore.
@@ -244,19 +244,21 @@ func (s slowStore) StoreLogs(logs []*raft.Log) error {
 	return s.LogStore.StoreLogs(logs)
 }
 
-// origin is a raft.SnapshotStore that only tells a raft where its log begins.
-type origin struct{ meta raft.SnapshotMeta }
+// logStartStore is a raft.SnapshotStore that only tells a raft where its log begins.
+type logStartStore struct{ meta raft.SnapshotMeta }
 
 // List implements raft.SnapshotStore.
-func (o origin) List() ([]*raft.SnapshotMeta, error) { return []*raft.SnapshotMeta{&o.meta}, nil }
+func (o logStartStore) List() ([]*raft.SnapshotMeta, error) {
+	return []*raft.SnapshotMeta{&o.meta}, nil
+}
 
 // Open implements raft.SnapshotStore.
-func (origin) Open(string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+func (logStartStore) Open(string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return nil, nil, errNoSnapshots
 }
 
 // Create implements raft.SnapshotStore.
-func (origin) Create(raft.SnapshotVersion, uint64, uint64, raft.Configuration, uint64, raft.Transport) (raft.SnapshotSink, error) {
+func (logStartStore) Create(raft.SnapshotVersion, uint64, uint64, raft.Configuration, uint64, raft.Transport) (raft.SnapshotSink, error) {
 	return nil, errNoSnapshots
 }
 

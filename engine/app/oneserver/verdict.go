@@ -9,27 +9,27 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Reason says why an answer is not checked.
-type Reason string
+// UncheckedReason says why an answer is not checked.
+type UncheckedReason string
 
 // The reasons. Each completes "not checked, because ...".
 const (
-	Varies    Reason = "the answer depends on more than the state"
-	Remembers Reason = "the handler answers from its own memory, and a single server starts anew for each request"
-	Unowned   Reason = "another goroutine has written for the call"
-	Several   Reason = "the request takes several entries"
-	NoModel   Reason = "the handler fails on a single server"
-	Replaced  Reason = "a backup or a recovery has replaced the data"
-	TooCostly Reason = "too many entries were applied during the call"
-	TooMany   Reason = "too many answers waited for their checks"
-	TooLong   Reason = "the run is too long"
+	Varies    UncheckedReason = "the answer depends on more than the state"
+	Remembers UncheckedReason = "the handler answers from its own memory, and a single server starts anew for each request"
+	Unowned   UncheckedReason = "another goroutine has written for the call"
+	Several   UncheckedReason = "the request takes several entries"
+	NoModel   UncheckedReason = "the handler fails on a single server"
+	Replaced  UncheckedReason = "a backup or a recovery has replaced the data"
+	TooCostly UncheckedReason = "too many entries were applied during the call"
+	TooMany   UncheckedReason = "too many answers waited for their checks"
+	TooLong   UncheckedReason = "the run is too long"
 )
 
 // Verdict is the result of a check. The zero value means that the answer is right.
 type Verdict struct {
-	Unchecked Reason
+	Unchecked UncheckedReason
 	Cause     error // of NoModel
-	Wrong     *Wrong
+	Wrong     *WrongAnswer
 	NoStart   *StartError
 }
 
@@ -52,8 +52,8 @@ func (e *StartError) Error() string {
 	return "the single server that checks the answers cannot start: " + human.Clip(e.Err.Error(), 400)
 }
 
-// Wrong is an answer that no single server gives.
-type Wrong struct {
+// WrongAnswer is an answer that no single server gives.
+type WrongAnswer struct {
 	Got, Want app.State
 	WantErr   error // instead of Want
 
@@ -65,7 +65,7 @@ type Wrong struct {
 }
 
 // Sentence describes the answer. call is like `"get k0" on n1`.
-func (w *Wrong) Sentence(call string) string {
+func (w *WrongAnswer) Sentence(call string) string {
 	var text string
 	switch {
 	case w.Unapplied:

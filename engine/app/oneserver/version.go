@@ -9,28 +9,30 @@ import (
 	"raftscope/engine/app"
 )
 
-// version is a log that a single server could have written. It is the real one, except where an entry was a retry,
+// logVersion is a log that a single server could have written. It is the real one, except where an entry was a retry,
 // or was made from an old state. A correct app hardly needs another version than the real one.
-type version struct {
-	instead map[int][]command // by the position after the entry; none if the entry is left out
-	states  [app.Releases][]*image
+type logVersion struct {
+	instead map[int][]handlerCommand // by the position after the entry; none if the entry is left out
+	states  [app.Releases][]*modelState
 }
 
-// command is what a handler passes to raft.
-type command struct{ data, extensions string }
+// handlerCommand is what a handler passes to raft.
+type handlerCommand struct{ data, extensions string }
 
-func commandOf(log *raft.Log) command { return command{string(log.Data), string(log.Extensions)} }
+func commandOf(log *raft.Log) handlerCommand {
+	return handlerCommand{string(log.Data), string(log.Extensions)}
+}
 
 // in returns the command in the place of an entry.
-func (c command) in(entry *raft.Log) *raft.Log {
+func (c handlerCommand) in(entry *raft.Log) *raft.Log {
 	log := *entry
 	log.Data, log.Extensions = []byte(c.data), []byte(c.extensions)
 	return &log
 }
 
 // with returns a version in which the entry before a position is replaced.
-func (v *version) with(at int, commands ...command) *version {
-	w := &version{instead: map[int][]command{}}
+func (v *logVersion) with(at int, commands ...handlerCommand) *logVersion {
+	w := &logVersion{instead: map[int][]handlerCommand{}}
 	maps.Copy(w.instead, v.instead)
 	w.instead[at] = commands
 	for r, states := range v.states {
@@ -40,10 +42,10 @@ func (v *version) with(at int, commands ...command) *version {
 }
 
 // state returns the state at a position.
-func (v *version) state(m *model, log []*raft.Log, at int) (*image, error) {
+func (v *logVersion) state(m *stateModel, log []*raft.Log, at int) (*modelState, error) {
 	states := &v.states[m.release]
 	if len(*states) == 0 {
-		*states = []*image{m.empty}
+		*states = []*modelState{m.empty}
 	}
 	for next := len(*states); next <= at; next++ {
 		entry, now := log[next-1], (*states)[next-1]
@@ -63,7 +65,7 @@ func (v *version) state(m *model, log []*raft.Log, at int) (*image, error) {
 }
 
 // firstChange returns the first position at which the version departs from the real log, or zero.
-func (v *version) firstChange() int {
+func (v *logVersion) firstChange() int {
 	if len(v.instead) == 0 {
 		return 0
 	}

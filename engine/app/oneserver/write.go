@@ -9,7 +9,7 @@ import (
 const oldStatesMax = 8
 
 // fitsOfWrite returns the ways in which a call with entries can have taken effect. If one leaves v as it is, that is all.
-func (q *inquiry) fitsOfWrite(v *version) (all []fit) {
+func (q *answerCheck) fitsOfWrite(v *logVersion) (all []answerFit) {
 	for _, at := range slices.Backward(q.entries) {
 		changed, ask, _ := q.takeEffect(v, at)
 		switch {
@@ -17,9 +17,9 @@ func (q *inquiry) fitsOfWrite(v *version) (all []fit) {
 			return nil
 		case !q.agrees(ask):
 		case changed == v:
-			return []fit{{v, at}}
+			return []answerFit{{v, at}}
 		default:
-			all = append(all, fit{changed, at})
+			all = append(all, answerFit{changed, at})
 		}
 	}
 	return all
@@ -27,14 +27,14 @@ func (q *inquiry) fitsOfWrite(v *version) (all []fit) {
 
 // takeEffect returns the version in which the call takes effect at the entry before a position, and the question for its
 // answer. saw is the position from which the handler has made that entry, or else -1.
-func (q *inquiry) takeEffect(v *version, at int) (_ *version, _ question, saw int) {
+func (q *answerCheck) takeEffect(v *logVersion, at int) (_ *logVersion, _ serverQuery, saw int) {
 	for _, other := range q.entries {
 		if other != at && q.isRetry(other, at) {
 			v = v.with(other)
 		}
 	}
 	entry := q.log[at-1]
-	ask := question{version: v, at: at - 1, entry: entry, lends: true}
+	ask := serverQuery{version: v, at: at - 1, entry: entry, lends: true}
 	out := q.serve(ask)
 	switch {
 	case len(out.commands) > 1:
@@ -54,16 +54,16 @@ func (q *inquiry) takeEffect(v *version, at int) (_ *version, _ question, saw in
 
 // isRetry reports whether two entries of the call are attempts at the same thing. Otherwise, the handler has seen the result
 // of one before it made the other, as in a compare-and-swap loop, and both have their effect.
-func (q *inquiry) isRetry(one, other int) bool {
+func (q *answerCheck) isRetry(one, other int) bool {
 	return q.unsure || bytes.Equal(q.log[one-1].Data, q.log[other-1].Data)
 }
 
 // oldState returns an earlier position from which the handler makes the entry before at, or else -1. If the single server
 // refuses the request, any command counts.
-func (q *inquiry) oldState(at int, refuses bool) int {
+func (q *answerCheck) oldState(at int, refuses bool) int {
 	entry := q.log[at-1]
 	for old := min(q.saw, at-1); old < min(at-1, q.saw+oldStatesMax); old++ {
-		out := q.serve(question{version: q.real, at: old, entry: entry, lends: true})
+		out := q.serve(serverQuery{version: q.real, at: old, entry: entry, lends: true})
 		if slices.Contains(out.commands, commandOf(entry)) || refuses && len(out.commands) > 0 {
 			return old
 		}
@@ -72,11 +72,11 @@ func (q *inquiry) oldState(at int, refuses bool) int {
 }
 
 // wrongWrite describes a call with entries that fits none of them. reproduced says that the real log explains it.
-func (q *inquiry) wrongWrite() (_ *Wrong, reproduced bool) {
+func (q *answerCheck) wrongWrite() (_ *WrongAnswer, reproduced bool) {
 	v, last := q.versions[0], q.entries[len(q.entries)-1]
 	_, ask, saw := q.takeEffect(v, last)
 	want := q.serve(ask)
-	wrong := &Wrong{Got: q.answer, Want: want.answer, WantErr: want.err}
+	wrong := &WrongAnswer{Got: q.answer, Want: want.answer, WantErr: want.err}
 	switch {
 	case len(ask.version.instead) > len(v.instead):
 		wrong.Repeats = len(q.entries)
@@ -88,5 +88,5 @@ func (q *inquiry) wrongWrite() (_ *Wrong, reproduced bool) {
 	if q.foreign {
 		q.excuse = Varies
 	}
-	return wrong, saw >= 0 || q.agrees(question{version: q.real, at: last - 1, entry: q.log[last-1], lends: true})
+	return wrong, saw >= 0 || q.agrees(serverQuery{version: q.real, at: last - 1, entry: q.log[last-1], lends: true})
 }

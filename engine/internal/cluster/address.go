@@ -14,7 +14,7 @@ func (w *World) setAddress(c grammar.Address) error {
 	if w.cfg.ProtocolVersion < 3 {
 		return refuse("before ProtocolVersion 3, a node's address is also its ID, so it cannot change")
 	}
-	if _, err := w.stopped([]string{c.Node}, c); err != nil {
+	if _, err := w.stoppedNodes([]string{c.Node}, c); err != nil {
 		return err
 	}
 	w.net.SetAddress(c.Node, c.Address)

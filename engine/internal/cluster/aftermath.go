@@ -11,14 +11,14 @@ import (
 
 // Go cannot kill the user's goroutines with their node. So they get the errors of a raft that has shut down, or they stay blocked.
 
-// futures are those of the entries that a server has stored as the leader, and that raft may not have answered.
-type futures struct {
+// pendingFutures has raft's futures for the entries that a server has stored as the leader, and that raft may not have answered.
+type pendingFutures struct {
 	mu  sync.Mutex
 	all []peek.Future
 }
 
 // add takes the entries of dispatchLogs.
-func (f *futures) add(logs []*raft.Log) {
+func (f *pendingFutures) add(logs []*raft.Log) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for len(f.all) > 0 && !f.all[0].IsOpen() {

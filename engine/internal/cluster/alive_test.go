@@ -7,7 +7,7 @@ func TestLongWorkIsAlive(t *testing.T) {
 	inWorld(t, "cluster nodes=1", func(w *testWorld) {
 		calls := 0
 		count := func() { calls++ }
-		w.alive, w.past.alive, w.nodes["n1"].alive = count, count, count
+		w.alive, w.timeline.alive, w.nodes["n1"].alive = count, count, count
 		w.do("run until leader", "write n1 set x 1 x1000", "advance 10s")
 		for _, work := range []struct {
 			line  string

@@ -13,12 +13,12 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// application is what the nodes run on top of raft: builtIn, or a userApp.
-type application interface {
+// clusterApp is what the nodes run on top of raft: builtInApp, or a userApp.
+type clusterApp interface {
 	// firstRelease returns what a node runs until it is upgraded.
 	firstRelease() app.Release
 	// machine returns the state machine of a new life.
-	machine(l *life) stateMachine
+	machine(l *life) appMachine
 	// scratch returns an empty state machine, which discard throws away.
 	scratch(n *node) (fsm raft.FSM, discard func(), err error)
 	// openLog sets the log of a starting life.
@@ -32,13 +32,13 @@ type application interface {
 	// describe returns the label of a command entry.
 	describe(data []byte) string
 	// adapt returns what to send instead of a call that the cluster has made up for the built-in store.
-	adapt(call grammar.Command, random *fault.Stream) (grammar.Command, error)
+	adapt(call grammar.Command, random *fault.RandomStream) (grammar.Command, error)
 	// refuses says why a command does not work, or returns nil.
 	refuses(grammar.Command) error
 }
 
-// stateMachine is an application's state in one life. It takes no simulated time: timedFSM adds that.
-type stateMachine interface {
+// appMachine is an application's state in one life. It takes no simulated time: timedFSM adds that.
+type appMachine interface {
 	// open loads the data that the last life has left. It may crash the node and end the goroutine.
 	open() error
 	// skipRestore reports entries that are only in the snapshot that raft does not restore.
@@ -50,7 +50,7 @@ type stateMachine interface {
 	StoreConfiguration(index uint64, c raft.Configuration)
 	Snapshot() (raft.FSMSnapshot, error)
 	Restore(io.ReadCloser) error
-	observed
+	observedFSM
 	// Kill precedes close after a crash. What is not on the disk at the first call is lost.
 	Kill()
 	close()
@@ -60,14 +60,14 @@ type stateMachine interface {
 type nodeLog interface {
 	app.Store
 	raft.MonotonicLogStore
-	// Kill is like that of a stateMachine.
+	// Kill is like that of a appMachine.
 	Kill()
 }
 
 // applicationOf returns the application that a cluster names, and the cluster with the application's raft.Config.
-func applicationOf(c grammar.Cluster, w *World) (application, grammar.Cluster, error) {
+func applicationOf(c grammar.Cluster, w *World) (clusterApp, grammar.Cluster, error) {
 	if c.App == "" {
-		return builtIn{}, c, nil
+		return builtInApp{}, c, nil
 	}
 	a, err := app.Lookup(c.App)
 	if err == nil {
@@ -78,7 +78,7 @@ func applicationOf(c grammar.Cluster, w *World) (application, grammar.Cluster, e
 	}
 	if err != nil {
 		c.Start = false
-		return builtIn{}, c, err
+		return builtInApp{}, c, err
 	}
 	own := withOwnMetrics(a.App)
 	w.service = newService(own, w, c.Wall)

@@ -12,13 +12,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// background is a background client. It makes calls at random moments without waiting for
+// backgroundClient is a background client. It makes calls at random moments without waiting for
 // responses, or it has callers that wait. It has no goroutine: timers wake it.
-type background struct {
+type backgroundClient struct {
 	world  *World
 	n      int // its number
 	cmd    grammar.Client
-	stream *fault.Stream
+	stream *fault.RandomStream
 
 	mu    sync.Mutex
 	timer *time.Timer // nil if it has callers
@@ -26,11 +26,11 @@ type background struct {
 	made  int         // without retries
 	open  int         // not finished
 	ended bool
-	known map[string]known // the last known value of each key
+	known map[string]knownValue // the last known value of each key
 }
 
-// known is a value that a response contained.
-type known struct {
+// knownValue is a value that a response contained.
+type knownValue struct {
 	value  string
 	exists bool
 	n      int // the number of the call
@@ -55,7 +55,7 @@ func (w *World) startClient(cmd grammar.Client) error {
 			return err
 		}
 	}
-	b := &background{world: w, n: len(w.background) + 1, cmd: cmd, known: map[string]known{}}
+	b := &backgroundClient{world: w, n: len(w.background) + 1, cmd: cmd, known: map[string]knownValue{}}
 	b.stream = w.stream(fmt.Sprintf("client %d", b.n))
 	w.background = append(w.background, b)
 	w.buffer.Note(catalog.Client{N: b.n, Starts: true}.String())
@@ -92,7 +92,7 @@ func (w *World) stopClients(cmd grammar.ClientStop) error {
 }
 
 // stop stops the client. It returns false if it had stopped already. Its open calls continue.
-func (b *background) stop() bool {
+func (b *backgroundClient) stop() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.ended {
@@ -105,7 +105,7 @@ func (b *background) stop() bool {
 	return true
 }
 
-func (b *background) runs() bool {
+func (b *backgroundClient) runs() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return !b.ended
@@ -115,7 +115,7 @@ func (b *background) runs() bool {
 const lateMax = 100 * time.Millisecond
 
 // schedule plans the next call. b.mu is held.
-func (b *background) schedule() {
+func (b *backgroundClient) schedule() {
 	if now := time.Now(); now.Sub(b.due) > lateMax {
 		b.due = now
 	}
@@ -124,7 +124,7 @@ func (b *background) schedule() {
 }
 
 // arrive makes a call.
-func (b *background) arrive() {
+func (b *backgroundClient) arrive() {
 	r := b.next()
 	if r != nil {
 		r.send(b.world.clientNode(b.cmd.Node))
@@ -132,7 +132,7 @@ func (b *background) arrive() {
 }
 
 // next returns the client's next request, or nil.
-func (b *background) next() *request {
+func (b *backgroundClient) next() *clientRequest {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.ended {
@@ -150,10 +150,10 @@ func (b *background) next() *request {
 }
 
 // isSwamped reports whether the client must leave out a call. b.mu is held.
-func (b *background) isSwamped() bool { return b.open >= openMax || b.world.unread() }
+func (b *backgroundClient) isSwamped() bool { return b.open >= openMax || b.world.stoppedCollecting() }
 
 // newRequest draws the client's next request. It returns nil if the app fails. b.mu is held.
-func (b *background) newRequest() *request {
+func (b *backgroundClient) newRequest() *clientRequest {
 	b.made++
 	cmd, err := b.world.app.adapt(b.choose(), b.stream)
 	if err != nil {
@@ -165,7 +165,7 @@ func (b *background) newRequest() *request {
 		cmd = write
 	}
 	b.open++
-	r := &request{world: b.world, client: b.n, retry: b.cmd.Retry, cmd: cmd}
+	r := &clientRequest{world: b.world, client: b.n, retry: b.cmd.Retry, cmd: cmd}
 	r.onFinish = func(c *call, err error) { b.finished(r, c, err) }
 	if b.made == b.cmd.Calls {
 		b.ended = true
@@ -176,10 +176,10 @@ func (b *background) newRequest() *request {
 
 // choose draws a call from the mix. Each write has a unique value, so that the history can be
 // checked.
-func (b *background) choose() grammar.Command {
+func (b *backgroundClient) choose() grammar.Command {
 	k, m := 1+b.stream.IntN(b.cmd.Keys), b.cmd.Mix
 	key, value := fmt.Sprintf("k%d", k), fmt.Sprintf("c%d-%d", b.n, b.made)
-	write := func(op grammar.Op, key string, args ...string) grammar.Command {
+	write := func(op grammar.WriteOp, key string, args ...string) grammar.Command {
 		return grammar.Write{Node: b.cmd.Node, Op: op, Key: key, Args: args}
 	}
 	pick := b.stream.IntN(m.Sum())
@@ -210,7 +210,7 @@ func (b *background) choose() grammar.Command {
 
 // finished handles the last response to a request. It also remembers the value of the key, which a
 // later cas needs. Responses can come out of order, so the newest call wins.
-func (b *background) finished(r *request, c *call, err error) {
+func (b *backgroundClient) finished(r *clientRequest, c *call, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.open--
@@ -225,6 +225,6 @@ func (b *background) finished(r *request, c *call, err error) {
 		key = cmd.Key
 	}
 	if c.n > b.known[key].n {
-		b.known[key] = known{c.value, c.exists, c.n}
+		b.known[key] = knownValue{c.value, c.exists, c.n}
 	}
 }

@@ -18,7 +18,7 @@ import (
 
 // doDisk adds or heals disk faults. They stay when the node restarts.
 func (w *World) doDisk(c grammar.Disk) error {
-	n, err := w.able(c.Node, c)
+	n, err := w.ableNode(c.Node, c)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (w *World) doDisk(c grammar.Disk) error {
 }
 
 // spaceAfter returns what a command leaves that fills a disk or makes room.
-func spaceAfter(c grammar.Disk) fault.Space {
+func spaceAfter(c grammar.Disk) fault.DiskSpace {
 	switch {
 	case c.State == grammar.DiskHeal:
 		return fault.Room

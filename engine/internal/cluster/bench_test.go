@@ -41,7 +41,7 @@ func BenchmarkWorld(b *testing.B) {
 func BenchmarkClients(b *testing.B) {
 	compare(b, func(w *World, leader *node) {
 		c := grammar.DefaultClient()
-		c.Rate, c.Mix, c.Node = 200, grammar.Mix{Set: 80, Incr: 20}, leader.name
+		c.Rate, c.Mix, c.Node = 200, grammar.CallMix{Set: 80, Incr: 20}, leader.name
 		if err := w.startClient(c); err != nil {
 			b.Error(err)
 		}

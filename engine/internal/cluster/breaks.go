@@ -8,9 +8,9 @@ import (
 	"raftscope/replay/window"
 )
 
-// watch checks each event for breakpoints and for the condition of `run until`, at the end of its
+// breakWatcher checks each event for breakpoints and for the condition of `run until`, at the end of its
 // instant.
-type watch struct {
+type breakWatcher struct {
 	breaks breaks.Set
 	goal   cond.Cond    // the condition of `run until`, or nil
 	stop   *breaks.Stop // of the current or last command
@@ -18,10 +18,10 @@ type watch struct {
 }
 
 // active reports whether there is anything to check for.
-func (a *watch) active() bool { return a.goal != nil || a.breaks.Active() }
+func (a *breakWatcher) active() bool { return a.goal != nil || a.breaks.Active() }
 
-// named returns the machines that the breakpoints name.
-func (a *watch) named() (all []cond.Ref) {
+// namedMachines returns the machines that the breakpoints name.
+func (a *breakWatcher) namedMachines() (all []cond.Ref) {
 	for _, b := range a.breaks.List() {
 		all = append(all, window.NamedIn(b.Cond)...)
 	}
@@ -29,10 +29,10 @@ func (a *watch) named() (all []cond.Ref) {
 }
 
 // skipTo ignores the events so far.
-func (a *watch) skipTo(t *replay.Timeline) { a.seen = t.Events() }
+func (a *breakWatcher) skipTo(t *replay.Timeline) { a.seen = t.Events() }
 
 // check checks the events since the last call.
-func (a *watch) check(t *replay.Timeline, alive func()) {
+func (a *breakWatcher) check(t *replay.Timeline, alive func()) {
 	from, to := a.seen, t.Events()
 	a.seen = to
 	if from == to {
@@ -48,25 +48,25 @@ func (a *watch) check(t *replay.Timeline, alive func()) {
 	for i := from; i < to; i++ {
 		alive()
 		if v := t.At(i + 1); v.Holds(a.goal) {
-			a.reach(v)
+			a.stopAtGoal(v)
 			return
 		}
 	}
 }
 
 // checkSilence checks a view in which a liveness rule has broken since the last event.
-func (a *watch) checkSilence(v replay.View) {
+func (a *breakWatcher) checkSilence(v replay.View) {
 	if hit, ok := a.breaks.CheckSilence(v); ok {
 		a.stop = &breaks.Stop{Break: hit.N, Cond: hit.Cond, Seq: v.Seq(), Why: hit.Why, Also: hit.Also}
 	} else if a.goal != nil && !cond.AboutEvent(a.goal) && v.Holds(a.goal) {
-		a.reach(v)
+		a.stopAtGoal(v)
 	}
 }
 
-// reach stops at the newest event of v, where the goal holds. Breakpoints that matched later in the
+// stopAtGoal stops at the newest event of v, where the goal holds. Breakpoints that matched later in the
 // same instant are listed, too.
-func (a *watch) reach(v replay.View) {
-	s := &breaks.Stop{Cond: a.goal.String(), Seq: v.Seq(), Why: v.Met(a.goal)}
+func (a *breakWatcher) stopAtGoal(v replay.View) {
+	s := &breaks.Stop{Cond: a.goal.String(), Seq: v.Seq(), Why: v.DescribeHit(a.goal)}
 	if a.stop != nil {
 		s.Also = append([]int{a.stop.Break}, a.stop.Also...)
 	}
@@ -74,12 +74,14 @@ func (a *watch) reach(v replay.View) {
 }
 
 // atBreak reports whether a breakpoint stopped the last command.
-func (a *watch) atBreak() bool { return a.stop != nil && (a.stop.Break > 0 || len(a.stop.Also) > 0) }
+func (a *breakWatcher) atBreak() bool {
+	return a.stop != nil && (a.stop.Break > 0 || len(a.stop.Also) > 0)
+}
 
 // doBreak runs the commands about breakpoints.
 func (w *World) doBreak(cmd grammar.Command) (err error) {
-	set := &w.watch.breaks
-	w.watch.skipTo(w.Timeline())
+	set := &w.breakWatcher.breaks
+	w.breakWatcher.skipTo(w.Timeline())
 	switch c := cmd.(type) {
 	case grammar.Break:
 		_, err = set.Add(breaks.Break{Cond: c.Cond, Once: c.Once, Ignore: c.Ignore}, w.Timeline().View())
@@ -101,7 +103,7 @@ func (w *World) doBreak(cmd grammar.Command) (err error) {
 }
 
 // Stop returns why the last command stopped early, or nil.
-func (w *World) Stop() *breaks.Stop { return w.watch.stop }
+func (w *World) Stop() *breaks.Stop { return w.breakWatcher.stop }
 
 // Breaks returns all breakpoints.
-func (w *World) Breaks() []breaks.State { return w.watch.breaks.States() }
+func (w *World) Breaks() []breaks.State { return w.breakWatcher.breaks.States() }

@@ -12,7 +12,7 @@ import (
 // stopped checks why the last command stopped, and that the clock stopped at that instant.
 func (w *testWorld) stopped(n int, why string) {
 	w.t.Helper()
-	s := w.watch.stop
+	s := w.breakWatcher.stop
 	if s == nil {
 		w.t.Fatalf("not stopped, expected breakpoint %d at %q", n, why)
 	}
@@ -36,8 +36,8 @@ func TestBreakpointsStop(t *testing.T) {
 			w.do("disable 1", "run until idle", "enable 1")
 		}
 		w.do("delete 1", "write leader set x 1 wait")
-		if w.watch.stop != nil {
-			t.Errorf("stopped by %+v, which was deleted", *w.watch.stop)
+		if w.breakWatcher.stop != nil {
+			t.Errorf("stopped by %+v, which was deleted", *w.breakWatcher.stop)
 		}
 	})
 }
@@ -48,8 +48,8 @@ func TestBreakpointBeforeTheMachineMoves(t *testing.T) {
 		w.do("run until leader", "run until idle", "break type:log or kind:append-rpc", "write leader set x 1")
 		before := w.Now()
 		w.do("write leader set y 1", "step exec@1")
-		if w.watch.stop == nil || w.Now() == before || len(w.call(1).Now().Moves()) != 1 {
-			t.Errorf("stop %+v at %v, exec is %s", w.watch.stop, w.Now(), w.call(1).Now().StateName())
+		if w.breakWatcher.stop == nil || w.Now() == before || len(w.call(1).Now().Moves()) != 1 {
+			t.Errorf("stop %+v at %v, exec is %s", w.breakWatcher.stop, w.Now(), w.call(1).Now().StateName())
 		}
 	})
 }
@@ -67,12 +67,12 @@ func TestBreakpointMetByACommand(t *testing.T) {
 			t.Errorf("a wait that met a breakpoint at once took %v", time.Duration(w.Now()-before))
 		}
 		w.do("run until answered")
-		if w.watch.stop == nil || w.watch.stop.Break != 0 || w.Now() == before {
-			t.Errorf("stopped by %+v at %v", w.watch.stop, w.Now())
+		if w.breakWatcher.stop == nil || w.breakWatcher.stop.Break != 0 || w.Now() == before {
+			t.Errorf("stopped by %+v at %v", w.breakWatcher.stop, w.Now())
 		}
 		w.do("break type:command or type:note")
 		w.do("advance 1ms")
-		if s := w.watch.stop; s != nil && s.Break == 2 {
+		if s := w.breakWatcher.stop; s != nil && s.Break == 2 {
 			t.Errorf("a command met a breakpoint: %+v", *s)
 		}
 		w.do("note here")
@@ -84,8 +84,8 @@ func TestBreakpointBecomesTrue(t *testing.T) {
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		w.do("run until leader", "advance 1s")
 		w.do("break commit "+w.leads()+" >= 1", "break count exec >= 2 once", "advance 1s")
-		if w.watch.stop != nil {
-			t.Errorf("what held already stopped time: %+v", *w.watch.stop)
+		if w.breakWatcher.stop != nil {
+			t.Errorf("what held already stopped time: %+v", *w.breakWatcher.stop)
 		}
 		w.do("write leader set x 1", "write leader set x 2")
 		w.stopped(2, "there are 2")
@@ -126,16 +126,16 @@ func TestRunUntilWithinAnInstant(t *testing.T) {
 			t.Errorf("proposed at %v, stopped at %v", at, w.Now())
 		}
 		for range 2 { // each follower writes; an event matches only once
-			before := w.watch.stop.Seq
+			before := w.breakWatcher.stop.Seq
 			w.do("run until kind:append state:writing")
 			w.stopped(0, "pending > writing")
-			if w.watch.stop.Seq <= before {
-				t.Fatalf("stopped at event %d after event %d", w.watch.stop.Seq, before)
+			if w.breakWatcher.stop.Seq <= before {
+				t.Fatalf("stopped at event %d after event %d", w.breakWatcher.stop.Seq, before)
 			}
 		}
 		w.do("run until leader")
-		if w.watch.stop != nil {
-			t.Errorf("what held already was stopped at: %+v", *w.watch.stop)
+		if w.breakWatcher.stop != nil {
+			t.Errorf("what held already was stopped at: %+v", *w.breakWatcher.stop)
 		}
 	})
 }
@@ -145,8 +145,8 @@ func TestBreakpointAndRunUntil(t *testing.T) {
 	inWorld(t, "cluster nodes=3", func(w *testWorld) {
 		w.do("run until leader", "run until idle", "break kind:exec state:proposed", "break kind:apply type:born", "write leader set x 1", "run until exec@1 executed")
 		w.stopped(0, "is executed")
-		if want := []int{1, 2}; !reflect.DeepEqual(w.watch.stop.Also, want) {
-			t.Errorf("also %v, expected %v", w.watch.stop.Also, want)
+		if want := []int{1, 2}; !reflect.DeepEqual(w.breakWatcher.stop.Also, want) {
+			t.Errorf("also %v, expected %v", w.breakWatcher.stop.Also, want)
 		}
 		w.do("write leader set x 2", "run until count apply = 2")
 		w.stopped(1, "executed > proposed")

@@ -18,17 +18,17 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// builtIn is the application of package kv, on raft-boltdb.
-type builtIn struct{}
+// builtInApp is the application of package kv, on raft-boltdb.
+type builtInApp struct{}
 
-func (builtIn) machine(l *life) stateMachine {
+func (builtInApp) machine(l *life) appMachine {
 	l.store = kv.New()
 	return &kvMachine{Store: l.store, life: l}
 }
 
-func (builtIn) scratch(*node) (raft.FSM, func(), error) { return kv.New(), func() {}, nil }
+func (builtInApp) scratch(*node) (raft.FSM, func(), error) { return kv.New(), func() {}, nil }
 
-func (b builtIn) openLog(l *life) error {
+func (b builtInApp) openLog(l *life) error {
 	file, err := b.openStoppedLog(l.node)
 	if err == nil {
 		l.log = l.world.withTail(l.node, file)
@@ -36,7 +36,7 @@ func (b builtIn) openLog(l *life) error {
 	return err
 }
 
-func (builtIn) openStoppedLog(n *node) (nodeLog, error) {
+func (builtInApp) openStoppedLog(n *node) (nodeLog, error) {
 	db, err := n.openLog()
 	if err != nil {
 		return nil, HostError{err}
@@ -44,7 +44,7 @@ func (builtIn) openStoppedLog(n *node) (nodeLog, error) {
 	return boltLog{db}, nil
 }
 
-func (builtIn) openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, error) {
+func (builtInApp) openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, error) {
 	snaps, err := l.node.syncs.Snapshots(l.node.dir, log)
 	if err != nil {
 		return nil, HostError{err}
@@ -52,7 +52,7 @@ func (builtIn) openSnapshots(l *life, log hclog.Logger) (raft.SnapshotStore, err
 	return hostSnapshots{snaps, l.world, l.node}, nil
 }
 
-func (builtIn) borrowSnapshots(w *World, n *node) (raft.SnapshotStore, func(), error) {
+func (builtInApp) borrowSnapshots(w *World, n *node) (raft.SnapshotStore, func(), error) {
 	snaps, err := n.syncs.Snapshots(n.dir, hclog.NewNullLogger())
 	if err != nil {
 		return nil, nil, HostError{err}
@@ -62,7 +62,7 @@ func (builtIn) borrowSnapshots(w *World, n *node) (raft.SnapshotStore, func(), e
 
 // describe returns the label of a command entry. A command of another application shows the text
 // in its beginning, and a hash that tells it from others.
-func (builtIn) describe(data []byte) string {
+func (builtInApp) describe(data []byte) string {
 	ws, err := kv.Decode(data)
 	if err == nil {
 		return ws.String()
@@ -75,13 +75,13 @@ func (builtIn) describe(data []byte) string {
 	return fmt.Sprintf("%s (%d B, %s)", text, len(data), kv.Sum(string(data))[:8])
 }
 
-func (builtIn) adapt(call grammar.Command, _ *fault.Stream) (grammar.Command, error) {
+func (builtInApp) adapt(call grammar.Command, _ *fault.RandomStream) (grammar.Command, error) {
 	return call, nil
 }
 
-func (builtIn) refuses(cmd grammar.Command) error { return grammar.Cluster{}.Refuses(cmd) }
+func (builtInApp) refuses(cmd grammar.Command) error { return grammar.Cluster{}.Refuses(cmd) }
 
-func (builtIn) firstRelease() app.Release { return app.Current }
+func (builtInApp) firstRelease() app.Release { return app.Current }
 
 // boltLog is raft-boltdb as a nodeLog. Closing it writes nothing.
 type boltLog struct{ *raftboltdb.BoltStore }
@@ -89,7 +89,7 @@ type boltLog struct{ *raftboltdb.BoltStore }
 func (boltLog) IsMonotonic() bool { return false }
 func (boltLog) Kill()             {}
 
-// kvMachine is the stateMachine of builtIn. Its data on disk is in data.go.
+// kvMachine is the appMachine of builtInApp. Its data on disk is in data.go.
 type kvMachine struct {
 	*kv.Store
 	life *life

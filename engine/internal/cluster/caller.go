@@ -7,33 +7,33 @@ import (
 	"raftscope/engine/internal/fault"
 )
 
-// caller is one of the callers of a client with concurrency. It sends its next call after its answer. The client's lock guards it.
-type caller struct {
-	client *background
+// waitingCaller is one of the callers of a client with concurrency. It sends its next call after its answer. The client's lock guards it.
+type waitingCaller struct {
+	client *backgroundClient
 	// stream has the pause after its newest call. Many callers can be answered at one instant, in no fixed order. So each call has
 	// its own stream, and it does not matter which caller makes which call.
-	stream *fault.Stream
+	stream *fault.RandomStream
 
-	awaited *request    // nil between two calls
-	timeout *time.Timer // of that request; nil without one
+	awaited *clientRequest // nil between two calls
+	timeout *time.Timer    // of that request; nil without one
 }
 
 // turnaround is the time from an answer to the next call. It gives each call an instant of its own.
-var turnaround = fault.Range{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
+var turnaround = fault.DurationRange{Lo: time.Microsecond, Hi: 20 * time.Microsecond}
 
 // errorPause is that time after an error. A node that is down fails a call at once, so the clock would hardly advance without it.
 var errorPause = backoff(2)
 
 // startCallers starts the client's callers. b.mu is held.
-func (b *background) startCallers() {
+func (b *backgroundClient) startCallers() {
 	for range b.cmd.Concurrency {
-		c := &caller{client: b, stream: b.stream}
+		c := &waitingCaller{client: b, stream: b.stream}
 		c.pause(turnaround)
 	}
 }
 
 // pause plans the next call. The client's lock is held.
-func (c *caller) pause(length fault.Range) {
+func (c *waitingCaller) pause(length fault.DurationRange) {
 	d := c.stream.Draw(length)
 	if c.client.world.cfg.Wall && length == turnaround {
 		d = 0 // a real timer would add up to a millisecond
@@ -42,7 +42,7 @@ func (c *caller) pause(length fault.Range) {
 }
 
 // takeTurn makes the next call as soon as the client's rate allows it.
-func (c *caller) takeTurn() {
+func (c *waitingCaller) takeTurn() {
 	if wait := c.client.reserve(); wait > 0 {
 		time.AfterFunc(wait, c.call)
 		return
@@ -51,7 +51,7 @@ func (c *caller) takeTurn() {
 }
 
 // reserve takes the next moment at which the rate allows a call, and returns the time until then.
-func (b *background) reserve() time.Duration {
+func (b *backgroundClient) reserve() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.cmd.Rate == 0 || b.ended {
@@ -62,14 +62,14 @@ func (b *background) reserve() time.Duration {
 	return wait
 }
 
-func (c *caller) call() {
+func (c *waitingCaller) call() {
 	if r := c.next(); r != nil {
 		r.send(c.client.world.clientNode(c.client.cmd.Node))
 	}
 }
 
 // next returns the request that the caller now waits for, or nil.
-func (c *caller) next() *request {
+func (c *waitingCaller) next() *clientRequest {
 	b := c.client
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -96,7 +96,7 @@ func (c *caller) next() *request {
 }
 
 // moveOn ends the wait for a request, at its answer or its timeout, whichever comes first.
-func (c *caller) moveOn(r *request, failed bool) {
+func (c *waitingCaller) moveOn(r *clientRequest, failed bool) {
 	c.client.mu.Lock()
 	defer c.client.mu.Unlock()
 	if c.awaited != r {

@@ -23,12 +23,12 @@ const (
 )
 
 // catchUp adds the waiting events to the timeline.
-func (p *past) catchUp() error {
-	waiting := p.waiting
+func (p *lazyTimeline) catchUp() error {
+	waiting := p.queue
 	if waiting == nil {
 		return nil
 	}
-	p.waiting = nil
+	p.queue = nil
 	defer p.endInstant()
 
 	for {
@@ -41,11 +41,11 @@ func (p *past) catchUp() error {
 }
 
 // skip leaves out as many waiting events as it can. It returns the position after which that is worth another try.
-func (p *past) skip(waiting *waiting) (until int) {
+func (p *lazyTimeline) skip(waiting *eventQueue) (until int) {
 	if p.lender == nil {
 		return math.MaxInt
 	}
-	f := p.appender.Foresee(waiting.outline.from(p.position))
+	f := p.appender.Foresee(waiting.instants.from(p.position))
 	if f.Replaced < replacedMin {
 		return f.Until
 	}
@@ -64,7 +64,7 @@ var errMaySkip = errors.New("the next events may be skipped")
 
 // build appends waiting events, and fails with errMaySkip once it has passed a position. first is where the timeline began at
 // the last collection.
-func (p *past) build(waiting *waiting, first, until int) error {
+func (p *lazyTimeline) build(waiting *eventQueue, first, until int) error {
 	return waiting.each(p.position, func(events []sm.Event) error {
 		p.alive()
 		err := p.appendPart(events)
@@ -82,7 +82,7 @@ func (p *past) build(waiting *waiting, first, until int) error {
 
 // noteBacklog estimates whether a keyframe after the newest instant could be large. A node that is down keeps its backlog.
 func (w *World) noteBacklog() {
-	if w.past.lender == nil {
+	if w.timeline.lender == nil {
 		return
 	}
 
@@ -94,7 +94,7 @@ func (w *World) noteBacklog() {
 		}
 		carried += n.unapplied * uint64(len(w.names)) * carriedPerEntry
 	}
-	w.past.border.Unsure = w.past.border.Unsure || carried >= backlogMin
+	w.timeline.border.Unsure = w.timeline.border.Unsure || carried >= backlogMin
 }
 
 // unapplied returns how many entries the state machine has yet to get. While the node starts, that can be any number.

@@ -20,30 +20,30 @@ import (
 // fanOut gives the events of a cluster to an appender like that of a session, and to a past that builds everything.
 type fanOut struct {
 	session *window.Appender
-	plain   *past
+	plain   *lazyTimeline
 }
 
 func (f fanOut) Take(events []sm.Event) error {
-	return errors.Join(f.session.AppendPart(events), f.plain.take(events))
+	return errors.Join(f.session.AppendPart(events), f.plain.addInstant(events))
 }
 
 // withLender lets a new cluster skip. It returns a past with the same events that does not.
-func (w *testWorld) withLender() *past {
-	out := fanOut{window.NewAppender(window.AppenderOptions{Branches: true}), newPast(func() {})}
+func (w *testWorld) withLender() *lazyTimeline {
+	out := fanOut{window.NewAppender(window.AppenderOptions{Branches: true}), newLazyTimeline(func() {})}
 	out.session.AddKinds(catalog.Specs())
 	out.plain.appender.AddKinds(catalog.Specs())
-	w.past.waiting.each(0, out.Take)
-	out.plain.waiting.enc.Flush() // each has ended a frame, and collections follow frames
+	w.timeline.queue.each(0, out.Take)
+	out.plain.queue.enc.Flush() // each has ended a frame, and collections follow frames
 
 	w.opt.Out = out
-	w.past.lender = func(request []byte) ([]byte, error) {
+	w.timeline.lender = func(request []byte) ([]byte, error) {
 		return window.Lend(w.t.Context(), out.session.Timeline(), request)
 	}
 	return out.plain
 }
 
 // stateOf returns what decides a past's answers and its next collections.
-func stateOf(t *testing.T, p *past, named cond.Ref) []any {
+func stateOf(t *testing.T, p *lazyTimeline, named cond.Ref) []any {
 	var collections, last int
 	p.collect = func() {
 		collections = min(2, collections+1) // two empty the pools
@@ -60,8 +60,8 @@ func stateOf(t *testing.T, p *past, named cond.Ref) []any {
 	v := pinned.View()
 	newest := p.appender.Timeline()
 	return []any{
-		collections, last, newest.FirstEvent(), window.Own(newest), newest.Events(), v.CountBroken(""),
-		v.Saw(cond.Violation{}), v.Saw(cond.Fate{Machine: named}), v.Saw(cond.LogsEqual{}), v.LogSpan("n1"), v.LogSpan("n3"),
+		collections, last, newest.FirstEvent(), window.ExactFrom(newest), newest.Events(), v.CountBroken(""),
+		v.DescribeActual(cond.Violation{}), v.DescribeActual(cond.Fate{Machine: named}), v.DescribeActual(cond.LogsEqual{}), v.LogSpan("n1"), v.LogSpan("n3"),
 	}
 }
 
@@ -81,12 +81,12 @@ func TestSkippingEqualsBuilding(t *testing.T) {
 				for round, seconds := range []int{20, 2, 20} {
 					w.do(faults[(int(seed)+round)%len(faults)], fmt.Sprintf("advance %ds", seconds))
 					named := cond.Ref{Form: cond.Nth, Kind: catalog.Exec.Name(), N: uint64(1 + random.IntN(w.ordinal))}
-					if got, want := stateOf(t, w.past, named), stateOf(t, plain, named); !reflect.DeepEqual(got, want) {
+					if got, want := stateOf(t, w.timeline, named), stateOf(t, plain, named); !reflect.DeepEqual(got, want) {
 						t.Fatalf("round %d: got\n%v, want\n%v", round, got, want)
 					}
 				}
-				if w.Built() > w.past.events*2/3 {
-					t.Errorf("it has built %d of %d events", w.Built(), w.past.events)
+				if w.Built() > w.timeline.events*2/3 {
+					t.Errorf("it has built %d of %d events", w.Built(), w.timeline.events)
 				}
 			})
 		})
@@ -98,14 +98,14 @@ func TestFailedLenderOnlyCostsTime(t *testing.T) {
 	windowtest.Tiny(t, 500)
 	inWorld(t, "cluster", func(w *testWorld) {
 		asked := 0
-		w.past.lender = func([]byte) ([]byte, error) {
+		w.timeline.lender = func([]byte) ([]byte, error) {
 			asked++
 			return nil, window.ErrDisk
 		}
 
 		w.do("run until leader ; client rate=5 set=1 ; advance 20s ; finish exec@1")
-		if asked != 1 || w.Built() != w.past.events {
-			t.Errorf("it has asked %d times, and built %d of %d events", asked, w.Built(), w.past.events)
+		if asked != 1 || w.Built() != w.timeline.events {
+			t.Errorf("it has asked %d times, and built %d of %d events", asked, w.Built(), w.timeline.events)
 		}
 	})
 }

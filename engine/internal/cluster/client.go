@@ -28,8 +28,8 @@ var (
 	errValueTooBig = errors.New("the value would be too long")
 )
 
-// clients is what the clients of one life share.
-type clients struct {
+// clientLocks has the locks and limits that the clients of one life share.
+type clientLocks struct {
 	verifying chan struct{} // has one value for each VerifyLeader call in flight
 
 	serial chan struct{} // has a value while a read-modify-write is in progress; the others wait in order
@@ -39,7 +39,7 @@ type clients struct {
 	changed chan struct{}  // closed and replaced when blind changes
 
 	// These are nil in virtual time.
-	barriers, changes *turn
+	barriers, changes *callOrder
 	modifying         *keyLock
 }
 
@@ -52,9 +52,9 @@ type clients struct {
 //     pass while a goroutine waits for a lock, so the whole run would stop.
 const verifyingMax = 8
 
-func (c *clients) init(wall bool) {
+func (c *clientLocks) init(wall bool) {
 	if wall {
-		c.barriers, c.changes, c.modifying = new(turn), new(turn), new(keyLock)
+		c.barriers, c.changes, c.modifying = new(callOrder), new(callOrder), new(keyLock)
 	}
 	c.verifying = make(chan struct{}, verifyingMax)
 	c.serial = make(chan struct{}, 1)
@@ -63,7 +63,7 @@ func (c *clients) init(wall bool) {
 }
 
 // pend changes the number of unfinished blind writes of a key.
-func (c *clients) pend(key string, by int) {
+func (c *clientLocks) pend(key string, by int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.blind[key] += by; c.blind[key] == 0 {
@@ -73,7 +73,7 @@ func (c *clients) pend(key string, by int) {
 	c.changed = make(chan struct{})
 }
 
-func (c *clients) pending(key string) (n int, changed <-chan struct{}) {
+func (c *clientLocks) pending(key string) (n int, changed <-chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.blind[key], c.changed
@@ -85,7 +85,7 @@ type call struct {
 	n       int // its number
 	machine *sm.Machine
 	failed  sm.State // of that machine, after an error
-	request *request
+	request *clientRequest
 	timeout time.Duration // until raft takes an entry; zero means none
 	size    quantity.Size // of a write; zero means the real one
 
@@ -96,7 +96,7 @@ type call struct {
 
 // newCall creates the machine of a request's next call. The machine belongs to the client, not to
 // the node's life, so it can still report that the node went down.
-func (w *World) newCall(n *node, r *request, kind *sm.Kind, failed sm.State, label string, timeout time.Duration) *call {
+func (w *World) newCall(n *node, r *clientRequest, kind *sm.Kind, failed sm.State, label string, timeout time.Duration) *call {
 	w.buffer.Hold()
 	defer w.buffer.Release()
 	w.mu.Lock()
@@ -125,7 +125,7 @@ func (w *World) newCall(n *node, r *request, kind *sm.Kind, failed sm.State, lab
 }
 
 // write sends a client's write to a node. It runs in the background.
-func (w *World) write(n *node, r *request, cmd grammar.Write) {
+func (w *World) write(n *node, r *clientRequest, cmd grammar.Write) {
 	c := w.newCall(n, r, catalog.Exec, catalog.ExecFailed, w.writeLabel(cmd), cmd.Timeout)
 	if c.size = cmd.Size; c.life == nil {
 		c.fail(errNodeDown, catalog.StoredNever)
@@ -152,7 +152,7 @@ func (c *call) fail(err error, stored string) {
 	w := c.request.world
 	w.buffer.Hold()
 	c.showPath()
-	if err = c.life.tell(c.machine, err); errors.Is(err, errNoAnswer) {
+	if err = c.life.callerError(c.machine, err); errors.Is(err, errNoAnswer) {
 		w.buffer.Release()
 		c.request.finish(err)
 		return
@@ -212,8 +212,8 @@ func (c *call) exec(cmd grammar.Write, takes time.Duration) {
 		c.readModifyWrite(cmd)
 		return
 	}
-	l.clients.modifying.whenFree(cmd.Key, func() { l.clients.pend(cmd.Key, +1) })
-	defer l.clients.pend(cmd.Key, -1)
+	l.clientLocks.modifying.whenFree(cmd.Key, func() { l.clientLocks.pend(cmd.Key, +1) })
+	defer l.clientLocks.pend(cmd.Key, -1)
 	c.propose(ws)
 }
 
@@ -331,10 +331,10 @@ func (c *call) barrier() error {
 	if !ok {
 		return errConnection
 	}
-	c.life.clients.barriers.take()
+	c.life.clientLocks.barriers.take()
 	a := c.life.probe.Barrier(c.machine, c.n)
 	future := r.Barrier(c.timeout)
-	c.life.clients.barriers.pass()
+	c.life.clientLocks.barriers.pass()
 	err, ok := c.life.await(future)
 	if !ok {
 		return err

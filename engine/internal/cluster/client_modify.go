@@ -14,19 +14,19 @@ import (
 func (c *call) readModifyWrite(cmd grammar.Write) {
 	l := c.life
 	select {
-	case l.clients.serial <- struct{}{}:
+	case l.clientLocks.serial <- struct{}{}:
 	default:
 		c.machine.Move(catalog.ExecQueued)
 		select {
-		case l.clients.serial <- struct{}{}:
+		case l.clientLocks.serial <- struct{}{}:
 		case <-l.dead:
 			c.fail(errConnection, catalog.StoredNever)
 			return
 		}
 	}
-	defer func() { <-l.clients.serial }()
-	l.clients.modifying.lock(cmd.Key)
-	defer l.clients.modifying.unlock()
+	defer func() { <-l.clientLocks.serial }()
+	l.clientLocks.modifying.lock(cmd.Key)
+	defer l.clientLocks.modifying.unlock()
 	if err := c.awaitFSM(cmd.Key); err != nil {
 		c.fail(err, catalog.StoredNever)
 		return
@@ -53,7 +53,7 @@ func (c *call) awaitFSM(key string) error {
 	}
 	var term uint64 // of the last barrier
 	for {
-		n, changed := l.clients.pending(key)
+		n, changed := l.clientLocks.pending(key)
 		if n > 0 {
 			wait()
 			select {

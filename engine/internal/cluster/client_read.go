@@ -11,7 +11,7 @@ import (
 )
 
 // read sends a client's read to a node. It runs in the background.
-func (w *World) read(n *node, r *request, cmd grammar.Read) {
+func (w *World) read(n *node, r *clientRequest, cmd grammar.Read) {
 	c := w.newCall(n, r, catalog.Read, catalog.ReadFailed, catalog.Request{Verb: catalog.VerbGet, Args: kv.Show(cmd.Key)}.String(), 0)
 	if c.life == nil {
 		c.fail(errNodeDown, catalog.StoredNever)
@@ -60,8 +60,8 @@ func (c *call) confirm() error {
 	c.path = catalog.PathVerify
 	c.machine.Move(catalog.ReadVerifying)
 	select {
-	case l.clients.verifying <- struct{}{}:
-		defer func() { <-l.clients.verifying }()
+	case l.clientLocks.verifying <- struct{}{}:
+		defer func() { <-l.clientLocks.verifying }()
 	case <-l.dead:
 		return errConnection
 	}

@@ -110,7 +110,7 @@ func replayLog(t *testing.T, w *testWorld) {
 		}
 		want := ws.Value
 		if words := strings.Fields(m.Label()); words[0] == "incr" || words[0] == "append" {
-			if want, err = modify(grammar.Write{Op: grammar.Op(words[0]), Key: words[1], Args: words[2:]}, value, exists); err != nil {
+			if want, err = modify(grammar.Write{Op: grammar.WriteOp(words[0]), Key: words[1], Args: words[2:]}, value, exists); err != nil {
 				t.Errorf("entry %d: %s of %q: %v", log.Index, m.Label(), value, err)
 			}
 		}
@@ -242,7 +242,7 @@ func TestModify(t *testing.T) {
 	const none = "\x00none"
 	long := strings.Repeat("x", grammar.ValueBytesMax)
 	for _, c := range []struct {
-		op   grammar.Op
+		op   grammar.WriteOp
 		args []string
 		old  string
 		want string

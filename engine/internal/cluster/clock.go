@@ -9,9 +9,9 @@ import (
 	"raftscope/sm"
 )
 
-// clock measures virtual and real time since the start of the run. Each event reads it. That also
+// runClock measures virtual and real time since the start of the run. Each event reads it. That also
 // wakes the root goroutine, so the root can stop at every instant at which something happens.
-type clock struct {
+type runClock struct {
 	start     time.Time // virtual
 	wallStart int64
 	wake      chan struct{}
@@ -19,12 +19,12 @@ type clock struct {
 	tracer    *peek.Tracer // nil in an ordinary run
 }
 
-func newClock() *clock {
-	return &clock{start: time.Now(), wallStart: rawio.Now(), wake: make(chan struct{}, 1)}
+func newClock() *runClock {
+	return &runClock{start: time.Now(), wallStart: rawio.Now(), wake: make(chan struct{}, 1)}
 }
 
 // Now implements sm.Clock.
-func (c *clock) Now() (sm.Time, int64) {
+func (c *runClock) Now() (sm.Time, int64) {
 	if len(c.wake) == 0 { // cheaper than a send that fails, as most do
 		c.read.Store(true)
 		select {
@@ -39,7 +39,7 @@ func (c *clock) Now() (sm.Time, int64) {
 }
 
 // now returns virtual time without waking the root.
-func (c *clock) now() sm.Time { return sm.Time(time.Since(c.start)) }
+func (c *runClock) now() sm.Time { return sm.Time(time.Since(c.start)) }
 
 // at converts a time of the bubble.
-func (c *clock) at(t time.Time) sm.Time { return sm.Time(t.Sub(c.start)) }
+func (c *runClock) at(t time.Time) sm.Time { return sm.Time(t.Sub(c.start)) }

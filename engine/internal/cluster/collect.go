@@ -41,7 +41,7 @@ func (w *World) collectIfDue(passed time.Duration, events int) {
 	case events >= largeInstant:
 		w.collectWith(debug.FreeOSMemory)
 	case w.work >= due || w.garbage.Load() >= garbageMax:
-		w.collect()
+		w.collectGarbage()
 	case w.opt.GC && w.work/part > before/part:
 		w.runCollector(runtimeseed.CollectKeepingPools)
 	}
@@ -54,15 +54,15 @@ func (w *World) anyUp() bool {
 	return false
 }
 
-// collect collects garbage, unless Go does that by itself.
-func (w *World) collect() { w.collectWith(runtime.GC) }
+// collectGarbage collects garbage, unless Go does that by itself.
+func (w *World) collectGarbage() { w.collectWith(runtime.GC) }
 
 func (w *World) collectWith(collector func()) {
 	w.garbage.Store(0)
 	if !w.opt.GC {
 		return
 	}
-	w.work, w.slack = 0, w.entriesKept()/entriesPerWork+min(w.past.events, eventsKeptMax)/eventsPerWork
+	w.work, w.slack = 0, w.entriesKept()/entriesPerWork+min(w.timeline.events, eventsKeptMax)/eventsPerWork
 	w.runCollector(collector)
 }
 
@@ -83,7 +83,7 @@ func (w *World) entriesKept() int {
 			sum += last - min(last, max(l.covered.Load(), l.node.untracked.Last))
 		}
 	}
-	return int(min(sum, uint64(w.past.events))) // a restored backup can leave a gap
+	return int(min(sum, uint64(w.timeline.events))) // a restored backup can leave a gap
 }
 
 // addGarbage counts what the checks of an app have allocated.

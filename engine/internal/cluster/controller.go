@@ -26,8 +26,8 @@ func (w *World) passOn(events []sm.Event) (err error) {
 	return err
 }
 
-// ask calls Options.Lender, which must not be nil.
-func (w *World) ask(request []byte) (answer []byte, err error) {
+// askLender calls Options.Lender, which must not be nil.
+func (w *World) askLender(request []byte) (answer []byte, err error) {
 	w.chance.Isolate(func() { answer, err = w.opt.Lender(request) })
 	return answer, err
 }

@@ -41,11 +41,11 @@ func (d backgroundDisk) Defer(op probe.Op, began func(due sm.Time), call func() 
 // On the wall clock, only faults add time. A real call that has begun when the node crashes still
 // completes, like a write that a killed process has passed to the kernel.
 type disk struct {
-	clock  *clock
+	clock  *runClock
 	faults *fault.Board
 	node   string
-	stream *fault.Stream
-	time   fault.Range
+	stream *fault.RandomStream
+	time   fault.DurationRange
 	dead   <-chan struct{}
 	crash  func(reason string) // ends the node's life
 	seed   func()              // called last before returning into raft
@@ -80,14 +80,14 @@ func (d *disk) SnapshotSize(real int64) int64 { return cmp.Or(int64(d.snapshotSi
 // ReadsToSend tells the probe whether the read of a snapshot that is sent is an operation. Without a rate or a rule it takes no
 // time, so that runs of earlier releases repeat.
 func (d *disk) ReadsToSend() bool {
-	read := fault.What{Class: fault.Disk, Kind: catalog.Restore.Name(), Node: d.node, Reads: true}
+	read := fault.OpInfo{Class: fault.Disk, Kind: catalog.Restore.Name(), Node: d.node, Reads: true}
 	return d.rate > 0 || d.readsFail && d.faults.HasRuleFor(read)
 }
 
 // enter adds an operation to the queue and registers it with the faults.
-func (d *disk) enter(op probe.Op) (*place, *fault.Op) {
+func (d *disk) enter(op probe.Op) (*queuePlace, *fault.Op) {
 	at := d.queue.enter(op)
-	o := d.faults.Begin(fault.What{Class: fault.Disk, Kind: op.Kind, Part: op.Part, Node: d.node, Reads: op.Reads, Entries: op.Entries})
+	o := d.faults.Begin(fault.OpInfo{Class: fault.Disk, Kind: op.Kind, Part: op.Part, Node: d.node, Reads: op.Reads, Entries: op.Entries})
 	if op.Machine != nil {
 		o.SetMachine(op.Machine, nil)
 	}
@@ -97,7 +97,7 @@ func (d *disk) enter(op probe.Op) (*place, *fault.Op) {
 
 // carry runs an operation when its turn has come. If a fault ends it earlier, the operations behind
 // it still wait for those before it.
-func (d *disk) carry(at *place, o *fault.Op, op probe.Op, began func(due sm.Time), call func() error) error {
+func (d *disk) carry(at *queuePlace, o *fault.Op, op probe.Op, began func(due sm.Time), call func() error) error {
 	if len(at.blockers) > 0 {
 		showBarrier(op, catalog.DiskBarrierDraining)
 	}
@@ -133,7 +133,7 @@ func showBarrier(op probe.Op, state sm.State) {
 }
 
 // run runs an operation whose turn has come, unless a fault ends it.
-func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time), call func() error) error {
+func (d *disk) run(at *queuePlace, o *fault.Op, op probe.Op, began func(due sm.Time), call func() error) error {
 	if failsOrExits(o.Pass(d.dead)) {
 		return d.failed(o, op, call)
 	}
@@ -151,12 +151,12 @@ func (d *disk) run(at *place, o *fault.Op, op probe.Op, began func(due sm.Time),
 	if failsOrExits(o.Wait(took, d.dead)) {
 		return d.failed(o, op, call)
 	}
-	return d.real(op, call)
+	return d.realCall(op, call)
 }
 
-// real makes the real call. If it fails, that is an error of this computer, unless the store
+// realCall makes the real call. If it fails, that is an error of this computer, unless the store
 // refuses the call.
-func (d *disk) real(op probe.Op, call func() error) error {
+func (d *disk) realCall(op probe.Op, call func() error) error {
 	d.exitIfDead()
 	err := call()
 	d.exitIfDead()

@@ -23,7 +23,7 @@ func testDisk(dead chan struct{}) *disk {
 	const took = 2 * time.Millisecond
 	return &disk{
 		clock: newClock(), faults: fault.NewBoard(fault.Options{}), seed: func() {}, host: func(error) {}, stream: fault.NewStream(1, "disk"),
-		time: fault.Range{Lo: took, Hi: took}, dead: dead,
+		time: fault.DurationRange{Lo: took, Hi: took}, dead: dead,
 	}
 }
 

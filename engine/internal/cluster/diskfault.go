@@ -17,7 +17,7 @@ func (d *disk) failed(o *fault.Op, op probe.Op, call func() error) error {
 	var real error
 	switch {
 	case how.After || how.Wrote > 0 && how.Wrote >= op.Entries:
-		real, wrote = d.real(op, call), op.Entries
+		real, wrote = d.realCall(op, call), op.Entries
 	case how.Wrote > 0 && op.First != nil:
 		real = op.First(how.Wrote)
 	default:

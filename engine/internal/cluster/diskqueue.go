@@ -26,16 +26,16 @@ type diskQueue struct {
 	shared    bool // a snapshot is written alone: snapshot-disk=shared
 
 	mu       sync.Mutex
-	inFlight []*place // in order of arrival
+	inFlight []*queuePlace // in order of arrival
 }
 
-// place is an operation in a disk's queue.
-type place struct {
+// queuePlace is an operation in a disk's queue.
+type queuePlace struct {
 	queue     *diskQueue
 	kind      string
 	main      bool // raft's main goroutine waits for it
 	passes    bool
-	blockers  []*place // the operations that it waits for
+	blockers  []*queuePlace // the operations that it waits for
 	op        *fault.Op
 	begun     bool          // guarded by the queue's lock
 	inherited error         // why it will fail: an operation before it has failed; guarded by the queue's lock
@@ -44,10 +44,10 @@ type place struct {
 }
 
 // enter adds an operation to the end of the queue.
-func (q *diskQueue) enter(op probe.Op) *place {
+func (q *diskQueue) enter(op probe.Op) *queuePlace {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	p := &place{queue: q, kind: op.Kind, main: op.Main, passes: op.Passes, done: make(chan struct{})}
+	p := &queuePlace{queue: q, kind: op.Kind, main: op.Main, passes: op.Passes, done: make(chan struct{})}
 	for _, before := range q.inFlight {
 		if before.inherited == nil && p.waitsFor(before) {
 			p.blockers = append(p.blockers, before)
@@ -58,7 +58,7 @@ func (q *diskQueue) enter(op probe.Op) *place {
 }
 
 // waitsFor reports whether p waits for an earlier operation.
-func (p *place) waitsFor(before *place) bool {
+func (p *queuePlace) waitsFor(before *queuePlace) bool {
 	switch {
 	case p.isRestore() || before.isRestore(): // it only reads
 		return false
@@ -74,58 +74,58 @@ func (p *place) waitsFor(before *place) bool {
 	return !before.passes
 }
 
-func (p *place) isMeta() bool { return p.kind == catalog.Meta.Name() }
+func (p *queuePlace) isMeta() bool { return p.kind == catalog.Meta.Name() }
 
-func (p *place) isSnapshot() bool { return p.kind == catalog.Snapshot.Name() }
+func (p *queuePlace) isSnapshot() bool { return p.kind == catalog.Snapshot.Name() }
 
-func (p *place) isRestore() bool { return p.kind == catalog.Restore.Name() }
+func (p *queuePlace) isRestore() bool { return p.kind == catalog.Restore.Name() }
 
 //raftscope:covers removalKind
-func (p *place) isRemoval() bool {
+func (p *queuePlace) isRemoval() bool {
 	return p.kind == catalog.Truncate.Name() || p.kind == catalog.Compact.Name()
 }
 
 // inheritedErr returns an error if an operation before this one has failed. Call it when all of
 // them are over.
-func (p *place) inheritedErr() error {
+func (p *queuePlace) inheritedErr() error {
 	p.queue.mu.Lock()
 	defer p.queue.mu.Unlock()
 	return p.inherited
 }
 
 // failDependents marks the operations that wait for p, which has failed. The queue's lock is held.
-func (p *place) failDependents() {
+func (p *queuePlace) failDependents() {
 	err := p.err
 	if !errors.Is(err, errClosed) {
 		err = fmt.Errorf("the %s before it failed: %v", p.kind, p.err) // %v, because a DoneError does not apply to the others
 	}
 	for _, later := range p.queue.inFlight {
-		if later.inherited == nil && slices.Contains(later.blockers, p) && p.breaks(later) {
+		if later.inherited == nil && slices.Contains(later.blockers, p) && p.failsLater(later) {
 			later.inherited = err
 		}
 	}
 }
 
-// breaks reports whether p's failure also fails a later operation. Compactions and snapshots
+// failsLater reports whether p's failure also fails a later operation. Compactions and snapshots
 // depend on nothing, and nothing depends on them.
-func (p *place) breaks(later *place) bool {
+func (p *queuePlace) failsLater(later *queuePlace) bool {
 	return p.queue.pipelined && !p.isMeta() && !p.isIndependent() && !later.isIndependent()
 }
 
-func (p *place) isIndependent() bool { return p.kind == catalog.Compact.Name() || p.isSnapshot() }
+func (p *queuePlace) isIndependent() bool { return p.kind == catalog.Compact.Name() || p.isSnapshot() }
 
 // begin marks the operation as running.
-func (p *place) begin() {
+func (p *queuePlace) begin() {
 	p.queue.mu.Lock()
 	defer p.queue.mu.Unlock()
 	p.begun = true
 }
 
 // leave removes the operation from the queue. err says how it ended.
-func (p *place) leave(err error) {
+func (p *queuePlace) leave(err error) {
 	p.queue.mu.Lock()
 	defer p.queue.mu.Unlock()
-	p.queue.inFlight = slices.DeleteFunc(p.queue.inFlight, func(other *place) bool { return other == p })
+	p.queue.inFlight = slices.DeleteFunc(p.queue.inFlight, func(other *queuePlace) bool { return other == p })
 	if p.err = err; err != nil {
 		p.failDependents()
 	}
@@ -140,7 +140,7 @@ var errClosed = errors.New("the disk is closed")
 // the others, or until the life has ended.
 func (q *diskQueue) close(dead <-chan struct{}) {
 	q.mu.Lock()
-	var removals, writes, begun []*place
+	var removals, writes, begun []*queuePlace
 	for _, p := range q.inFlight {
 		switch {
 		case p.begun:
@@ -167,17 +167,17 @@ func (q *diskQueue) close(dead <-chan struct{}) {
 }
 
 // ofMain returns an operation for which raft's main goroutine waits, or nil.
-func (q *diskQueue) ofMain() *place {
+func (q *diskQueue) ofMain() *queuePlace {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if i := slices.IndexFunc(q.inFlight, func(p *place) bool { return p.main }); i >= 0 {
+	if i := slices.IndexFunc(q.inFlight, func(p *queuePlace) bool { return p.main }); i >= 0 {
 		return q.inFlight[i]
 	}
 	return nil
 }
 
 // wait waits until the operation is over. It returns false if the life has ended.
-func (p *place) wait(dead <-chan struct{}) bool {
+func (p *queuePlace) wait(dead <-chan struct{}) bool {
 	select {
 	case <-p.done:
 		return true

@@ -7,17 +7,8 @@
 // A World must be created and used inside a [Bubble]. With clock=wall, it runs outside of one, on
 // real timers and real disks. Then time always passes, and only the network is simulated.
 //
-// # Files
-//
-//   - world.go and run.go let time pass, and wall.go has what differs on the wall clock.
-//   - do.go leads to the code of each command. faults.go, effects.go, expiry.go and until.go begin and end faults.
-//   - intervene.go changes raft's memory, for the commands timeout and corrupt raft.
-//   - life.go starts and ends a node, and disk*.go simulate its disk.
-//   - client*.go, request.go and background.go make the calls of clients.
-//   - application.go says what runs on top of raft: builtin.go or userapp.go. served.go passes calls to an app's handler.
-//   - truncate.go runs the plans of package truncation that wait for their result.
-//   - past.go has the cluster's own timeline. Breakpoints, run until and faults on named operations need it, because they must
-//     decide within an instant. catchup.go builds it when they do, and borrows most of a long run from the main process.
+// The cluster has a timeline of its own. Breakpoints, run until and faults on named operations need it, because they must decide
+// within an instant. It is only built when they do, and it borrows most of a long run from the main process.
 //
 // # Edge cases of commands
 //

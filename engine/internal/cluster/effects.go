@@ -6,16 +6,16 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// effect is what a fault or a client does to one part of the cluster, like one direction of a link.
-type effect struct {
+// faultEffect is what a fault or a client does to one part of the cluster, like one direction of a link.
+type faultEffect struct {
 	part  string          // equal for effects on the same part
 	undo  grammar.Command // restores the part's state from before; nil if the fault changes nothing
 	lasts func() bool     // false once it has ended in another way
 }
 
 // undoneBy returns an effect on the part that a command repairs. If that is faulty already, there is nothing to undo.
-func undoneBy(undo grammar.Command, already bool, lasts func() bool) effect {
-	e := effect{undo.String(), undo, lasts}
+func undoneBy(undo grammar.Command, already bool, lasts func() bool) faultEffect {
+	e := faultEffect{undo.String(), undo, lasts}
 	if already {
 		e.undo = nil
 	}
@@ -23,7 +23,7 @@ func undoneBy(undo grammar.Command, already bool, lasts func() bool) effect {
 }
 
 // effectsOf returns the effects that a command is about to have. Each verb that takes for= needs a case.
-func (w *World) effectsOf(cmd grammar.Command) (all []effect) {
+func (w *World) effectsOf(cmd grammar.Command) (all []faultEffect) {
 	add := func(undo grammar.Command, lasts func() bool) { all = append(all, undoneBy(undo, lasts(), lasts)) }
 	//raftscope:covers lastingFault
 	switch c := cmd.(type) {
@@ -34,7 +34,7 @@ func (w *World) effectsOf(cmd grammar.Command) (all []effect) {
 	case grammar.Bandwidth:
 		for _, l := range linksOf(c.Links()) {
 			undo := grammar.Bandwidth{Left: []string{l.from}, Right: []string{l.to}, OneWay: true, Rate: w.net.Rate(l.from, l.to)}
-			all = append(all, effect{"rate " + l.from + " " + l.to, undo, func() bool { return true }})
+			all = append(all, faultEffect{"rate " + l.from + " " + l.to, undo, func() bool { return true }})
 		}
 	case grammar.Fault:
 		rule := w.faults.Made() + 1
@@ -58,32 +58,32 @@ func (w *World) effectsOf(cmd grammar.Command) (all []effect) {
 	return all
 }
 
-type link struct{ from, to string }
+type linkDirection struct{ from, to string }
 
-func linksOf(c grammar.Cut) (all []link) {
+func linksOf(c grammar.Cut) (all []linkDirection) {
 	for _, a := range c.Left {
 		for _, b := range c.Right {
-			if all = append(all, link{a, b}); !c.OneWay {
-				all = append(all, link{b, a})
+			if all = append(all, linkDirection{a, b}); !c.OneWay {
+				all = append(all, linkDirection{b, a})
 			}
 		}
 	}
 	return all
 }
 
-func (l link) heal() grammar.Heal {
+func (l linkDirection) heal() grammar.Heal {
 	return grammar.Heal{Left: []string{l.from}, Right: []string{l.to}, OneWay: true}
 }
 
-// shorten words the commands that end a fault as a user would. Recordings have the result, so it must not change.
-func (w *World) shorten(fault grammar.Command, undo []grammar.Command) []grammar.Command {
+// shortenUndo words the commands that end a fault as a user would. Recordings have the result, so it must not change.
+func (w *World) shortenUndo(fault grammar.Command, undo []grammar.Command) []grammar.Command {
 	switch c := fault.(type) {
 	case grammar.Cut:
 		if len(undo) == len(linksOf(c)) {
 			return []grammar.Command{grammar.Heal(c)}
 		}
 		for i := 0; i+1 < len(undo); i++ { // the two directions of a link are next to each other
-			if heal := undo[i].(grammar.Heal); undo[i+1].String() == (link{heal.Right[0], heal.Left[0]}).heal().String() {
+			if heal := undo[i].(grammar.Heal); undo[i+1].String() == (linkDirection{heal.Right[0], heal.Left[0]}).heal().String() {
 				heal.OneWay = false
 				undo = slices.Replace(undo, i, i+2, grammar.Command(heal))
 			}

@@ -10,10 +10,10 @@ import (
 
 // Faults compose by one rule: each part of the cluster obeys the newest command whose time is not up.
 
-// expiry is the planned end of one effect of a command with for= or until=.
-type expiry struct {
-	effect
-	of  *ending
+// faultExpiry is the planned end of one effect of a command with for= or until=.
+type faultExpiry struct {
+	faultEffect
+	of  *timedCommand
 	due time.Time
 }
 
@@ -24,7 +24,7 @@ func (w *World) doGiven(cmd grammar.Command) error {
 		cmd = timed.Command
 	}
 
-	end := &ending{Timed: timed}
+	end := &timedCommand{Timed: timed}
 	effects := w.effectsOf(cmd)
 	due := time.Now().Add(cmp.Or(timed.For, forever))
 	if err := w.do(cmd); err != nil {
@@ -32,16 +32,16 @@ func (w *World) doGiven(cmd grammar.Command) error {
 	}
 	for _, e := range effects {
 		if ends {
-			w.expiries = append(w.expiries, expiry{e, end, due})
+			w.expiries = append(w.expiries, faultExpiry{e, end, due})
 		} else {
-			w.expiries = slices.DeleteFunc(w.expiries, func(older expiry) bool { return older.part == e.part })
+			w.expiries = slices.DeleteFunc(w.expiries, func(older faultExpiry) bool { return older.part == e.part })
 		}
 	}
 	return nil
 }
 
 // isReady reports whether an effect can be undone. A node only restarts once it has stopped.
-func (w *World) isReady(e expiry) bool {
+func (w *World) isReady(e faultExpiry) bool {
 	if len(w.unpowered) > 0 && w.isLosingPower(w.nodes[grammar.NodeOf(e.undo)]) {
 		return false
 	}
@@ -54,7 +54,7 @@ func (w *World) isReady(e expiry) bool {
 	return !w.awaitsStop && n.up() == nil && n.standaloneDisk() == nil
 }
 
-func (w *World) isDue(e expiry) bool { return !e.due.After(time.Now()) && w.isReady(e) }
+func (w *World) isDue(e faultExpiry) bool { return !e.due.After(time.Now()) && w.isReady(e) }
 
 // nextExpiry returns when the next one is due, or end if that is earlier.
 func (w *World) nextExpiry(end time.Time) time.Time {
@@ -68,7 +68,7 @@ func (w *World) nextExpiry(end time.Time) time.Time {
 
 // pruneExpiries forgets the effects that have ended early. Otherwise their expiry would end a later fault.
 func (w *World) pruneExpiries() {
-	w.expiries = slices.DeleteFunc(w.expiries, func(e expiry) bool { return !e.lasts() })
+	w.expiries = slices.DeleteFunc(w.expiries, func(e faultExpiry) bool { return !e.lasts() })
 }
 
 // takeExpiry removes an expiry, and returns the command to run now, or nil. If a newer effect on the same part lasts longer,
@@ -108,7 +108,7 @@ func (w *World) endFault(i int) {
 			undo = append(undo, c)
 		}
 	}
-	for _, c := range w.shorten(fault.Command, undo) {
+	for _, c := range w.shortenUndo(fault.Command, undo) {
 		w.buffer.Command(c.String() + fault.mark())
 		w.flush()
 		if err := w.do(c); err != nil { // it is no error of the command that lets the time pass

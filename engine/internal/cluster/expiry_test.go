@@ -108,7 +108,7 @@ func (w *testWorld) follows(given []setting) {
 		}
 	}
 	maps.DeleteFunc(want, func(_, value string) bool { return value == "" })
-	if w.now(w.nodes["n2"]).Stopping {
+	if w.nodeState(w.nodes["n2"]).Stopping {
 		delete(want, "down")
 	}
 	if !maps.Equal(got, want) {

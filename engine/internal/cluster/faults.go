@@ -36,7 +36,7 @@ func (w *World) doFault(cmd grammar.Command) error {
 	case grammar.Freeze:
 		return w.freeze(c)
 	case grammar.Thaw:
-		if _, err := w.able(c.Node, c); err != nil {
+		if _, err := w.ableNode(c.Node, c); err != nil {
 			return err
 		}
 		w.thaw(c.Node)
@@ -60,11 +60,11 @@ func refused(err error) error {
 func ruleOf(c grammar.Fault) fault.Rule {
 	return fault.Rule{
 		Verb: c.Verb, For: patternOf(c.Ops), Skip: c.Skip, Count: c.Count, Chance: c.Chance,
-		By: c.By, Err: errorNamed(c.With), How: fault.How{After: c.After, Wrote: c.Wrote, Crash: c.Verb == grammar.CrashAt}, Text: c.String(),
+		By: c.By, Err: errorNamed(c.With), How: fault.FailMode{After: c.After, Wrote: c.Wrote, Crash: c.Verb == grammar.CrashAt}, Text: c.String(),
 	}
 }
 
-func patternOf(o grammar.Ops) fault.Pattern {
+func patternOf(o grammar.OpSelector) fault.Pattern {
 	p := fault.Pattern{Class: fault.Disk, Kind: o.Kind, Node: o.Node, Answers: o.Answers}
 	switch {
 	case o.From != "":
@@ -106,7 +106,7 @@ func (w *World) withOperation(ref cond.Ref, act func(*fault.Op) error) error {
 }
 
 func (w *World) freeze(c grammar.Freeze) error {
-	n, err := w.able(c.Node, c)
+	n, err := w.ableNode(c.Node, c)
 	if err != nil {
 		return err
 	}

@@ -21,8 +21,8 @@ import (
 // never is the heartbeat and election timeout of a node that yields.
 const never = 10 * 365 * 24 * time.Hour
 
-// leads is called when a node becomes leader.
-func (w *World) leads(n *node) {
+// onLeader is called when a node becomes leader.
+func (w *World) onLeader(n *node) {
 	if w.ledLast.Swap(n) == nil {
 		close(w.elected)
 	}
@@ -43,17 +43,17 @@ func (w *World) checkReservation(n *node) error {
 	return nil
 }
 
-// yield stands in for the node's first heartbeat timer, as if that had started when the election was won. It cannot
+// yieldElection stands in for the node's first heartbeat timer, as if that had started when the election was won. It cannot
 // reload the timeouts sooner: raft then checks its last contact at once (raft.go, followerNotifyCh), and would campaign
 // if it had not heard from the leader yet.
-func (l *life) yield() {
+func (l *life) yieldElection() {
 	select {
 	case <-l.dead:
 		return
 	case <-l.world.elected:
 	}
 	timeout := l.world.raftConfig(l.node).HeartbeatTimeout
-	left := l.world.stream("yield " + l.node.name).Draw(fault.Range{Lo: timeout, Hi: 2 * timeout})
+	left := l.world.stream("yield " + l.node.name).Draw(fault.DurationRange{Lo: timeout, Hi: 2 * timeout})
 	l.yieldEnds.Store(new(time.Now().Add(left)))
 	if l.sleep(left) {
 		l.seed()
@@ -86,7 +86,7 @@ func (l *life) candidateObserver() *raft.Observer {
 
 func (l *life) stopYielding() {
 	if l.yields.Swap(false) {
-		l.reload(l.node.factor())
+		l.reload(l.node.timeoutFactor())
 	}
 }
 

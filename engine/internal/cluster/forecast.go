@@ -54,7 +54,7 @@ func (w *World) diskFree(m replay.MachineView) (end sm.Time) {
 
 // earliestCommit is earliestEnd for a call that needs an entry. That is only committed after the entries before it.
 func (w *World) earliestCommit(call replay.MachineView) sm.Time {
-	v, write := w.Timeline().View(), w.bulk.write
+	v, write := w.Timeline().View(), w.sizes.write
 	own := v.Outcome(call.Machine)
 	mayBeDeclined := own.Entry == nil && call.Number(catalog.AttrTimeout) > 0
 	awaitsBarrier := call.Kind().Model() == catalog.Read && call.State() == catalog.ReadAwaitFSM
@@ -90,7 +90,7 @@ func bytesOf(entry *replay.Machine) quantity.Size {
 func (w *World) majorityHas(leader string, since sm.Time, largest, total quantity.Size) sm.Time {
 	disk := w.cfg.DiskRate
 	takes := func(voter string) time.Duration {
-		if voter == leader || w.bulk.rateSince[link{leader, voter}] > since { // the link may have been fast
+		if voter == leader || w.sizes.rateSince[linkDirection{leader, voter}] > since { // the link may have been fast
 			return disk.Time(total)
 		}
 		rate := w.net.Rate(leader, voter)

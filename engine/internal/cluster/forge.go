@@ -16,7 +16,7 @@ import (
 // forge replaces the files of nodes that are not running. If one of the nodes is refused, or a copy
 // is interrupted, none of them changes.
 func (w *World) forge(c grammar.Forge) error {
-	nodes, err := w.stopped(c.Nodes, c)
+	nodes, err := w.stoppedNodes(c.Nodes, c)
 	if err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, 
 	if c.From != "" {
 		defer w.collectFreely()() // the files can be large
 	}
-	ctx, before := newPolling(w.check), *w.forger
+	ctx, before := newPollingContext(w.checkCanContinue), *w.forger
 	for _, n := range nodes {
 		var f *forge.Files
 		if f, err = w.forger.Build(ctx, forge.Node{Name: n.name, Dir: n.dir, Started: n.booted, Syncs: n.syncs}, c); err != nil {
@@ -56,11 +56,11 @@ func (w *World) buildFiles(nodes []*node, c grammar.Forge) (all []*forge.Files, 
 	switch cause := context.Cause(ctx.Context); {
 	case cause != nil:
 		err, *w.forger = cause, before
-	case errors.As(err, new(forge.Refused)):
+	case errors.As(err, new(forge.RefusedError)):
 		err = refused(err)
 	case err != nil:
 		err = HostError{err}
-	case c.From != "" && w.limit != nil && w.past.events >= w.limit.Events && w.Now() >= w.limit.At:
+	case c.From != "" && w.limit != nil && w.timeline.events >= w.limit.Events && w.Now() >= w.limit.At:
 		err, *w.forger = ErrInterrupted, before // a journal that ends the command without its note was interrupted here
 	default:
 		return all, nil
@@ -161,7 +161,7 @@ func (w *World) start(c grammar.Start) error {
 				continue
 			}
 		}
-		n, err := w.able(name, c)
+		n, err := w.ableNode(name, c)
 		if err != nil {
 			return err
 		}

@@ -368,7 +368,7 @@ func TestForgeFromIsInterrupted(t *testing.T) {
 					return nil
 				}
 				err = w.Do(cmd)
-				end = Moment{w.Now(), w.past.events}
+				end = Moment{w.Now(), w.timeline.events}
 			}
 			if left, _ := filepath.Glob("*/" + nodedir.Database); !errors.Is(err, ErrInterrupted) || left != nil {
 				t.Errorf("got %v and the files %q", err, left)

@@ -28,11 +28,11 @@ func (l *life) hostFailed(err error) { l.world.hostFailed(l.node, err) }
 
 func (w *World) hostError(n *node, err error) error {
 	return HostError{LocatedError{fmt.Errorf("write the files of %s to the disk of this computer: %w (they are in %s; set %s to use another directory)",
-		n.name, err, w.home(), datadir.Env)}}
+		n.name, err, w.parentDir(), datadir.Env)}}
 }
 
-// home returns the folder that has the world's folder.
-func (w *World) home() string {
+// parentDir returns the folder that has the world's folder.
+func (w *World) parentDir() string {
 	dir, _ := filepath.Abs(w.opt.Dir) // if that fails, "." is all that we know
 	return filepath.Dir(dir)
 }

@@ -80,8 +80,8 @@ func (w *World) intervene(node string, c grammar.Command, act func(*life) error)
 	result := peek.ErrBusy
 	triedAfter := -1
 	err := w.untilDone(busyMax, func() bool {
-		if w.past.events > triedAfter { // between two events, a repeated run can stop at other times
-			triedAfter = w.past.events
+		if w.timeline.events > triedAfter { // between two events, a repeated run can stop at other times
+			triedAfter = w.timeline.events
 			result = w.tryIntervention(node, c, act)
 		}
 		return !errors.Is(result, peek.ErrBusy)
@@ -93,7 +93,7 @@ func (w *World) intervene(node string, c grammar.Command, act func(*life) error)
 }
 
 func (w *World) tryIntervention(node string, c grammar.Command, act func(*life) error) error {
-	n, err := w.able(node, c)
+	n, err := w.ableNode(node, c)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (w *World) tryIntervention(node string, c grammar.Command, act func(*life) 
 		return err
 	}
 
-	switch now := w.now(n); {
+	switch now := w.nodeState(n); {
 	case now.Held != "":
 		return human.Advise(refuse("raft on %s is busy, and %s is held", n.name, now.Held), "To let it continue, type: release %s", now.Held)
 	case now.Frozen:

@@ -22,8 +22,8 @@ import (
 // So each node has an inventory of the files that the run has given it. The cluster checks that before and after each command,
 // and wherever the run would otherwise see a difference.
 
-// inventory lists the files that a node must have. An app's own files are not among them, because it may delete those.
-type inventory struct {
+// fileInventory lists the files that a node must have. An app's own files are not among them, because it may delete those.
+type fileInventory struct {
 	mu        sync.Mutex
 	lasting   []string // only forge removes these
 	snapshots []string // their files, also of unfinished ones
@@ -31,7 +31,7 @@ type inventory struct {
 }
 
 // missing returns the first path that is gone, or "".
-func (v *inventory) missing() string {
+func (v *fileInventory) missing() string {
 	for _, path := range slices.Concat(v.lasting, v.snapshots) {
 		if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
 			return path
@@ -41,7 +41,7 @@ func (v *inventory) missing() string {
 }
 
 // add adds the files that are new in a node's folder.
-func (v *inventory) add(dir string) {
+func (v *fileInventory) add(dir string) {
 	for _, name := range []string{".", nodedir.Database, nodedir.SnapshotsDir, dataFile} {
 		path := filepath.Join(dir, name)
 		if _, err := os.Lstat(path); err == nil {
@@ -66,7 +66,7 @@ func withPath(all []string, path string) []string {
 }
 
 // withInventory calls use with the node's inventory. Looking at files must not change what the run draws.
-func (w *World) withInventory(n *node, use func(*inventory)) {
+func (w *World) withInventory(n *node, use func(*fileInventory)) {
 	n.files.mu.Lock()
 	defer n.files.mu.Unlock()
 	w.chance.Isolate(func() { use(&n.files) })
@@ -75,7 +75,7 @@ func (w *World) withInventory(n *node, use func(*inventory)) {
 // checkFiles ends the run with a HostError if one of the node's files has vanished, and returns that error.
 func (w *World) checkFiles(n *node) error {
 	var path string
-	w.withInventory(n, func(v *inventory) { path = v.missing() })
+	w.withInventory(n, func(v *fileInventory) { path = v.missing() })
 	if path == "" {
 		return nil
 	}
@@ -98,12 +98,12 @@ func (w *World) CheckFiles() error {
 
 // addFiles follows whatever may have given a node new files.
 func (w *World) addFiles(n *node) {
-	w.withInventory(n, func(v *inventory) { v.add(n.dir) })
+	w.withInventory(n, func(v *fileInventory) { v.add(n.dir) })
 }
 
 // replaceFiles follows a command that has given a node another folder.
 func (w *World) replaceFiles(n *node) {
-	w.withInventory(n, func(v *inventory) {
+	w.withInventory(n, func(v *fileInventory) {
 		v.lasting, v.snapshots = nil, nil
 		v.add(n.dir)
 	})
@@ -112,13 +112,13 @@ func (w *World) replaceFiles(n *node) {
 // finishSnapshot closes or cancels a sink with finish. That renames or removes its files, and can reap older snapshots.
 func (w *World) finishSnapshot(n *node, finish func() error) error {
 	w.checkFiles(n)
-	w.withInventory(n, func(v *inventory) {
+	w.withInventory(n, func(v *fileInventory) {
 		v.finishing++
 		v.snapshots = nil
 	})
 
 	defer w.checkFiles(n)
-	defer w.withInventory(n, func(v *inventory) {
+	defer w.withInventory(n, func(v *fileInventory) {
 		v.finishing--
 		v.add(n.dir)
 	})

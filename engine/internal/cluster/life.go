@@ -30,18 +30,18 @@ import (
 type node struct {
 	name  string
 	dir   string
-	syncs nodedir.Mode
+	syncs nodedir.SyncMode
 	alive func() // see Options.Alive
-	disk  *fault.Stream
-	exec  *fault.Stream
-	apply *fault.Stream
-	wake  *fault.Stream
+	disk  *fault.RandomStream
+	exec  *fault.RandomStream
+	apply *fault.RandomStream
+	wake  *fault.RandomStream
 
 	fileSize atomic.Int64            // as last measured, with file-size=on
 	tail     atomic.Pointer[tailLog] // of the raft.db that a life opened last; may be nil
 
 	cache *writeCache // nil while its disk syncs
-	files inventory
+	files fileInventory
 
 	lives  uint32
 	mu     sync.Mutex    // guards life and scale, which other goroutines read
@@ -54,10 +54,10 @@ type node struct {
 	untracked probe.Untracked   // old entries of that copy
 	gaps      map[uint64]uint64 // in its log when it was opened, see nodedir.Gaps
 
-	scale      float64     // the factor of its timeouts; zero means 1
-	standalone *standalone // its standalone disk; nil if it was never used
-	quiet      uint64      // heartbeats in earlier lives
-	unapplied  uint64      // entries, see noteBacklog
+	scale      float64         // the factor of its timeouts; zero means 1
+	standalone *standaloneDisk // its standalone disk; nil if it was never used
+	quiet      uint64          // heartbeats in earlier lives
+	unapplied  uint64          // entries, see noteBacklog
 
 	outside bool // not a member at first, so it starts without a configuration
 
@@ -87,30 +87,30 @@ func (n *node) replacedTo() uint64 {
 
 // life is one run of a node, from its start to its stop or crash. It has one raft.Raft.
 type life struct {
-	world    *World
-	node     *node
-	release  app.Release
-	dead     chan struct{} // closed when the life ends
-	gone     chan struct{} // closed when it has closed its files
-	started  atomic.Bool   // on the wall clock: raft's goroutines may run
-	ready    chan struct{} // closed when raft has started, or failed to
-	once     sync.Once
-	stopping atomic.Bool // the node is shutting down
-	closing  shutdown
-	labels   *peek.Labels
-	device   *disk
-	probe    *probe.Probe
-	endpoint *simnet.Endpoint
-	log      nodeLog
-	machine  stateMachine
-	store    *kv.Store // the data of the built-in application, for its clients
-	raft     *raft.Raft
-	inside   *tap.Inside
-	server   *server
-	clients  clients
-	applying applying
-	shut     atomic.Bool // raft has shut itself down, and nobody waits for its goroutines: see leave
-	yields   atomic.Bool // it leaves the first election to another node, see firstleader.go
+	world       *World
+	node        *node
+	release     app.Release
+	dead        chan struct{} // closed when the life ends
+	gone        chan struct{} // closed when it has closed its files
+	started     atomic.Bool   // on the wall clock: raft's goroutines may run
+	ready       chan struct{} // closed when raft has started, or failed to
+	once        sync.Once
+	stopping    atomic.Bool // the node is shutting down
+	closing     shutdownCall
+	labels      *peek.Labels
+	device      *disk
+	probe       *probe.Probe
+	endpoint    *simnet.Endpoint
+	log         nodeLog
+	machine     appMachine
+	store       *kv.Store // the data of the built-in application, for its clients
+	raft        *raft.Raft
+	inside      *tap.Inside
+	server      *server
+	clientLocks clientLocks
+	applying    applyCall
+	shut        atomic.Bool // raft has shut itself down, and nobody waits for its goroutines: see leave
+	yields      atomic.Bool // it leaves the first election to another node, see firstleader.go
 
 	yieldEnds atomic.Pointer[time.Time] // nil until that election is won
 
@@ -134,7 +134,7 @@ func (w *World) newLife(n *node) *life {
 	l.lease = w.raftConfig(n).LeaderLeaseTimeout
 	l.yields.Store(w.reservedAgainst(n))
 	l.device, l.labels = l.disk(), peek.NewLabels(n.name, n.lives)
-	l.clients.init(w.cfg.Wall)
+	l.clientLocks.init(w.cfg.Wall)
 	returns := l.seed
 	if w.cfg.Wall {
 		returns = l.awaitObservers
@@ -152,7 +152,7 @@ func (w *World) newLife(n *node) *life {
 			CommitTimeout: w.cfg.CommitTimeout,
 
 			OnReturn:   returns,
-			OnLead:     func() { w.leads(n) },
+			OnLead:     func() { w.onLeader(n) },
 			OnSnapshot: l.covered.Store,
 			BeginApply: l.beginApply,
 			WouldPanic: l.wouldPanic,
@@ -267,7 +267,7 @@ func (l *life) start() error {
 	r.RegisterObserver(l.shutdownObserver())
 	if l.yields.Load() {
 		r.RegisterObserver(l.candidateObserver())
-		go l.yield()
+		go l.yieldElection()
 	}
 	l.server.start()
 	return nil

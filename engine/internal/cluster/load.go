@@ -21,7 +21,7 @@ func (n *node) openLog() (db *raftboltdb.BoltStore, err error) {
 	return n.syncs.Open(n.dir)
 }
 
-func (w *World) syncMode() nodedir.Mode {
+func (w *World) syncMode() nodedir.SyncMode {
 	switch {
 	case w.cfg.Wall:
 		return nodedir.Synced
@@ -33,7 +33,7 @@ func (w *World) syncMode() nodedir.Mode {
 
 // loadEntries reports the entries in the database from openLog to a probe.
 func (n *node) loadEntries(db raft.LogStore, p *probe.Probe) error {
-	first, last, err := n.span(db)
+	first, last, err := n.logBounds(db)
 	if err != nil {
 		return err
 	}
@@ -81,17 +81,17 @@ func (w *World) collectFreely() (end func()) {
 	if !w.opt.GC {
 		return func() {}
 	}
-	w.collect()
+	w.collectGarbage()
 	before := debug.SetGCPercent(50)
 	return func() {
 		debug.SetGCPercent(before)
 		debug.FreeOSMemory()
-		w.collect()
+		w.collectGarbage()
 	}
 }
 
-// span returns the first and the last index of the node's log.
-func (n *node) span(db raft.LogStore) (first, last uint64, err error) {
+// logBounds returns the first and the last index of the node's log.
+func (n *node) logBounds(db raft.LogStore) (first, last uint64, err error) {
 	if first, err = db.FirstIndex(); err == nil {
 		last, err = db.LastIndex()
 	}

@@ -49,7 +49,7 @@ func (a *adminRequest) send(wait bool, call func(*raft.Raft)) error {
 
 // fail answers the request with err.
 func (a *adminRequest) fail(err error, stored string) {
-	if err = a.life.tell(a.machine, err); errors.Is(err, errNoAnswer) {
+	if err = a.life.callerError(a.machine, err); errors.Is(err, errNoAnswer) {
 		a.over.Store(true)
 		return
 	}
@@ -71,8 +71,8 @@ func (a *adminRequest) done(state sm.State, stored string) {
 	a.over.Store(true)
 }
 
-// change asks the leader to change the configuration.
-func (w *World) change(cmd grammar.Change) error {
+// changeConfig asks the leader to change the configuration.
+func (w *World) changeConfig(cmd grammar.Change) error {
 	n, err := w.nodeFor(grammar.LeaderNode)
 	if err != nil {
 		return err
@@ -101,7 +101,7 @@ func (w *World) plainChange(c grammar.Change) grammar.Change {
 // refusesMember refuses a command that does not fit the leader's newest configuration.
 func (w *World) refusesMember(leader *node, name string, cmd grammar.Command) error {
 	c, _ := leader.life.probe.Configuration()
-	s := grammar.Node{Name: name, Leads: name == leader.name, Suffrage: suffrage(c, name), Members: probe.ConfigText(c), Moved: w.hasMoved(c, name)}
+	s := grammar.NodeStatus{Name: name, Leads: name == leader.name, Suffrage: suffrage(c, name), Members: probe.ConfigText(c), Moved: w.hasMoved(c, name)}
 	voters := 0
 	for _, server := range c.Servers {
 		if server.Suffrage == raft.Voter {
@@ -130,10 +130,10 @@ func suffrage(c raft.Configuration, node string) string {
 // configurationChangeChIfStable).
 func (a *adminRequest) change(r *raft.Raft, cmd grammar.Change, address raft.ServerAddress) {
 	l := a.life
-	l.clients.changes.take()
+	l.clientLocks.changes.take()
 	call := l.probe.ChangeTo(a.machine, func(c raft.Configuration) bool { return isCarriedOut(cmd, c) })
 	future := callRaft(r, cmd, address)
-	l.clients.changes.pass()
+	l.clientLocks.changes.pass()
 	err, ok := l.await(future)
 	if !ok {
 		a.fail(err, catalog.StoredUnknown)
@@ -223,7 +223,7 @@ func withoutAddress(err error) error {
 // elect sends a node a TimeoutNow message. It comes from the leader if possible, otherwise from any
 // other running node.
 func (w *World) elect(cmd grammar.Elect) error {
-	n, err := w.able(cmd.Node, cmd)
+	n, err := w.ableNode(cmd.Node, cmd)
 	if err != nil {
 		return err
 	}

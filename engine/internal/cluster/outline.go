@@ -11,25 +11,25 @@ import (
 // pageBytes is how much of an outline stays in memory.
 const pageBytes = 1 << 20
 
-// outline lists the borders between the instants of waiting events, in about four bytes each. Reading it is a hundred times
+// instantIndex lists the borders between the instants of waiting events, in about four bytes each. Reading it is a hundred times
 // faster than decoding the events. The zero value is ready.
-type outline struct {
-	pages []outlinePage
+type instantIndex struct {
+	pages []instantIndexPage
 	disk  window.Spool
 	size  int64 // on disk
 }
 
-// outlinePage has the differences between successive borders. The first one follows the zero border.
-type outlinePage struct {
-	last   window.Border
+// instantIndexPage has the differences between successive borders. The first one follows the zero border.
+type instantIndexPage struct {
+	last   window.InstantBorder
 	data   []byte // nil once it is on disk
 	offset int64
 	size   int
 }
 
-func (o *outline) add(b window.Border) {
+func (o *instantIndex) add(b window.InstantBorder) {
 	if len(o.pages) == 0 {
-		o.pages = make([]outlinePage, 1)
+		o.pages = make([]instantIndexPage, 1)
 	}
 	page := &o.pages[len(o.pages)-1]
 
@@ -43,22 +43,22 @@ func (o *outline) add(b window.Border) {
 
 	if len(page.data) >= pageBytes {
 		o.store(page)
-		o.pages = append(o.pages, outlinePage{})
+		o.pages = append(o.pages, instantIndexPage{})
 	}
 }
 
 // store moves a page to the disk. If that is full, the page stays.
-func (o *outline) store(page *outlinePage) {
+func (o *instantIndex) store(page *instantIndexPage) {
 	size, err := o.disk.WriteAt(page.data, o.size)
 	if err == nil {
-		*page = outlinePage{last: page.last, offset: o.size, size: size}
+		*page = instantIndexPage{last: page.last, offset: o.size, size: size}
 		o.size += int64(size)
 	}
 }
 
 // from returns the borders from a position on. They end early if the disk fails.
-func (o *outline) from(position int) iter.Seq[window.Border] {
-	return func(yield func(window.Border) bool) {
+func (o *instantIndex) from(position int) iter.Seq[window.InstantBorder] {
+	return func(yield func(window.InstantBorder) bool) {
 		for _, page := range o.pages {
 			if page.last.Events < position {
 				continue
@@ -68,11 +68,11 @@ func (o *outline) from(position int) iter.Seq[window.Border] {
 				return
 			}
 
-			for b := (window.Border{}); len(data) > 0; {
+			for b := (window.InstantBorder{}); len(data) > 0; {
 				events, n := binary.Uvarint(data)
 				passed, m := binary.Uvarint(data[n:])
 				data = data[n+m:]
-				b = window.Border{Events: b.Events + int(events>>1), At: b.At + sm.Time(passed), Unsure: events&1 == 1}
+				b = window.InstantBorder{Events: b.Events + int(events>>1), At: b.At + sm.Time(passed), Unsure: events&1 == 1}
 				if b.Events >= position && !yield(b) {
 					return
 				}
@@ -81,7 +81,7 @@ func (o *outline) from(position int) iter.Seq[window.Border] {
 	}
 }
 
-func (o *outline) read(page outlinePage) ([]byte, error) {
+func (o *instantIndex) read(page instantIndexPage) ([]byte, error) {
 	if page.data != nil {
 		return page.data, nil
 	}

@@ -13,10 +13,10 @@ func TestOutlineSpansPages(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	random := rand.New(rand.NewPCG(1, 0))
 
-	var o outline
-	var all []window.Border
-	for b := (window.Border{}); len(o.pages) < 3 || len(o.pages[2].data) == 0; {
-		b = window.Border{Events: b.Events + 1 + random.IntN(999), At: b.At + sm.Time(random.Int64N(1e12)), Unsure: random.IntN(2) == 0}
+	var o instantIndex
+	var all []window.InstantBorder
+	for b := (window.InstantBorder{}); len(o.pages) < 3 || len(o.pages[2].data) == 0; {
+		b = window.InstantBorder{Events: b.Events + 1 + random.IntN(999), At: b.At + sm.Time(random.Int64N(1e12)), Unsure: random.IntN(2) == 0}
 		o.add(b)
 		all = append(all, b)
 	}

@@ -16,49 +16,49 @@ import (
 // pastWindow is smaller than the usual window, because commands only ask about the present.
 const pastWindow = 1 << 16
 
-// past has the events of a run. Building the timeline costs half as much as all of raft, and most
+// lazyTimeline has the events of a run. Building the timeline costs half as much as all of raft, and most
 // commands never read it. So events wait until somebody needs the timeline.
-type past struct {
+type lazyTimeline struct {
 	appender *window.Appender
-	waiting  *waiting // nil if no events wait
-	inUse    bool     // the current command has read the timeline, so its events go there directly
+	queue    *eventQueue // nil if no events wait
+	inUse    bool        // the current command has read the timeline, so its events go there directly
 	events   int
 	alive    func() // see Options.Alive
 	collect  func() // collects garbage
 
-	lender   window.Lender // may be nil
-	border   window.Border // after the newest event
-	position int           // of the appender
-	built    int           // how many of the events before it were not skipped
+	lender   window.Lender        // may be nil
+	border   window.InstantBorder // after the newest event
+	position int                  // of the appender
+	built    int                  // how many of the events before it were not skipped
 
 	named   []cond.Ref       // the machines that the command and the breakpoints ask about
 	checked *replay.Timeline // the appender's timeline, if it is known whether that has them
 	pinned  *replay.Timeline // gets the same events, and has them; nil unless checked lacks some
 }
 
-func newPast(alive func()) *past {
+func newLazyTimeline(alive func()) *lazyTimeline {
 	opt := window.AppenderOptions{Size: pastWindow}
 	if os.Getenv(window.SizeEnv) != "" {
 		opt.Size = 0
 	}
-	return &past{appender: window.NewAppender(opt), alive: alive}
+	return &lazyTimeline{appender: window.NewAppender(opt), alive: alive}
 }
 
 // begin is called before each command.
-func (p *past) begin(named []cond.Ref) {
+func (p *lazyTimeline) begin(named []cond.Ref) {
 	p.inUse = false
-	p.name(named)
+	p.requireMachines(named)
 }
 
-// name sets the machines that the timeline must have, however old they are.
-func (p *past) name(named []cond.Ref) {
+// requireMachines sets the machines that the timeline must have, however old they are.
+func (p *lazyTimeline) requireMachines(named []cond.Ref) {
 	if !slices.Equal(p.named, named) {
 		p.named, p.checked, p.pinned = named, nil, nil
 	}
 }
 
-// take adds the events of an instant. It does not keep the slice.
-func (p *past) take(events []sm.Event) error {
+// addInstant adds the events of an instant. It does not keep the slice.
+func (p *lazyTimeline) addInstant(events []sm.Event) error {
 	if len(events) == 0 {
 		return nil
 	}
@@ -67,23 +67,23 @@ func (p *past) take(events []sm.Event) error {
 	before := p.border
 	last := &events[len(events)-1]
 	p.events += len(events)
-	p.border = window.Border{Events: p.events, At: last.At, Unsure: last.Type == sm.Command && !grammar.ClassOf(last.Text).Passive()}
+	p.border = window.InstantBorder{Events: p.events, At: last.At, Unsure: last.Type == sm.Command && !grammar.ClassOf(last.Text).Passive()}
 
 	if p.inUse {
 		defer p.endInstant()
 		return p.appendPart(events)
 	}
-	if p.waiting == nil {
-		p.waiting = newWaiting()
+	if p.queue == nil {
+		p.queue = newEventQueue()
 	}
 	if p.lender != nil && last.At > before.At {
-		p.waiting.outline.add(before)
+		p.queue.instants.add(before)
 	}
-	return p.waiting.add(events)
+	return p.queue.add(events)
 }
 
 // appendPart ignores a full disk: the main process pauses the run then, and the timeline grows until it does.
-func (p *past) appendPart(events []sm.Event) error {
+func (p *lazyTimeline) appendPart(events []sm.Event) error {
 	p.position += len(events)
 	p.built += len(events)
 
@@ -98,28 +98,28 @@ func (p *past) appendPart(events []sm.Event) error {
 	return err
 }
 
-func (p *past) endInstant() {
+func (p *lazyTimeline) endInstant() {
 	if p.appender.EndInstant(); p.pinned != nil {
 		p.shareFindings()
 		p.pinned.EndInstant()
 	}
 }
 
-// reach is Timeline.Reach, after read.
-func (p *past) reach(now sm.Time) bool {
-	found := p.appender.Timeline().Reach(now)
+// reach is Timeline.AdvanceTo, after read.
+func (p *lazyTimeline) reach(now sm.Time) bool {
+	found := p.appender.Timeline().AdvanceTo(now)
 	if p.pinned != nil {
 		p.shareFindings()
-		p.pinned.Reach(now)
+		p.pinned.AdvanceTo(now)
 	}
 	return found
 }
 
 // shareFindings is needed because only the appender's timeline checks the rules.
-func (p *past) shareFindings() { p.pinned.Know(p.checked.Findings()) }
+func (p *lazyTimeline) shareFindings() { p.pinned.SetKnownFindings(p.checked.Findings()) }
 
 // read returns a timeline with the newest events and the named machines. It may collect garbage, so nothing else must be able to run.
-func (p *past) read() (*replay.Timeline, error) {
+func (p *lazyTimeline) read() (*replay.Timeline, error) {
 	p.inUse = true
 	err := p.catchUp()
 	t := p.appender.Timeline()
@@ -132,7 +132,7 @@ func (p *past) read() (*replay.Timeline, error) {
 	return t, err
 }
 
-func (p *past) pin() error {
+func (p *lazyTimeline) pin() error {
 	v, err := window.ForCondition(p.context(), p.checked.View(), p.named...)
 	if err == nil && v.Timeline() != p.checked {
 		p.pinned = v.Timeline()
@@ -142,4 +142,6 @@ func (p *past) pin() error {
 }
 
 // context returns one for reading old windows. It never ends, but gives a sign of life each time that it is asked.
-func (p *past) context() context.Context { return polling{context.Background(), p.alive} }
+func (p *lazyTimeline) context() context.Context {
+	return pollingContext{context.Background(), p.alive}
+}

@@ -34,7 +34,7 @@ func (l *life) resume() {
 func (l *life) awake() (waited bool) {
 	for resumed := l.paused.Load(); resumed != nil && !l.isDead(); resumed = l.paused.Load() {
 		waited = true
-		late := l.node.wake.Draw(fault.Range{Hi: l.world.cfg.Net.Hi})
+		late := l.node.wake.Draw(fault.DurationRange{Hi: l.world.cfg.Net.Hi})
 		select {
 		case <-*resumed:
 			l.wait(late)

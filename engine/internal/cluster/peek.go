@@ -9,16 +9,16 @@ import (
 // Call it in virtual time, between commands or from Options.Out.
 func (w *World) Trace() *peek.Tracer {
 	if w.clock.tracer == nil {
-		w.clock.tracer = peek.NewTracer(w.past.events, w.clock.now, &w.methods)
+		w.clock.tracer = peek.NewTracer(w.timeline.events, w.clock.now, &w.methods)
 	}
 	return w.clock.tracer
 }
 
 // Peek returns the inside of all running nodes. Call it between instants.
 func (w *World) Peek() []source.Node {
-	var lives []peek.Life
+	var lives []peek.RunningNode
 	for l := range w.running {
-		life := peek.Life{Labels: l.labels, App: &w.methods, Paused: l.paused.Load() != nil}
+		life := peek.RunningNode{Labels: l.labels, App: &w.methods, Paused: l.paused.Load() != nil}
 		if !w.cfg.Wall {
 			life.Raft = l.raft
 		}

@@ -14,7 +14,7 @@ import (
 
 // cutPower crashes a node unless it is down, and takes its cache.
 func (w *World) cutPower(cmd grammar.Crash) error {
-	n, err := w.able(cmd.Node, cmd)
+	n, err := w.ableNode(cmd.Node, cmd)
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (w *World) finishPowerCuts() {
 			continue
 		}
 
-		if err := n.cache.forget(); err != nil {
+		if err := n.cache.dropUnsynced(); err != nil {
 			w.fail(w.hostError(n, err))
 		}
 		w.flush()
@@ -67,8 +67,8 @@ func (w *World) finishPowerCuts() {
 	w.unpowered = open
 }
 
-// forget returns the closed files of the node to their durable state, and records that.
-func (c *writeCache) forget() error {
+// dropUnsynced returns the closed files of the node to their durable state, and records that.
+func (c *writeCache) dropUnsynced() error {
 	had, err := nodedir.RestoreDurable(c.node.dir)
 	if err != nil {
 		return err

@@ -24,13 +24,13 @@ const recoveryTime = time.Millisecond
 // recover runs raft.RecoverCluster on nodes that are not running. If raft refuses one of the nodes,
 // none of them changes.
 func (w *World) recover(c grammar.Recover) error {
-	nodes, err := w.stopped(c.Nodes, c)
+	nodes, err := w.stoppedNodes(c.Nodes, c)
 	if err != nil {
 		return err
 	}
 	members := raft.Configuration{Servers: w.servers(c.Voters(), raft.Voter)}
 	for _, n := range nodes {
-		if err := w.withFiles(n, members, (*recovery).rehearse); err != nil {
+		if err := w.withFiles(n, members, (*recoverCall).rehearse); err != nil {
 			return err
 		}
 	}
@@ -39,15 +39,15 @@ func (w *World) recover(c grammar.Recover) error {
 		if err := w.untilDone(recoveryTime, func() bool { return false }); !errors.Is(err, ErrTimeout) {
 			return err
 		}
-		if err := w.withFiles(n, members, (*recovery).run); err != nil {
+		if err := w.withFiles(n, members, (*recoverCall).run); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// recovery is one call of raft.RecoverCluster. It runs on the root goroutine, within one instant.
-type recovery struct {
+// recoverCall is one call of raft.RecoverCluster. It runs on the root goroutine, within one instant.
+type recoverCall struct {
 	world   *World
 	node    *node
 	members raft.Configuration
@@ -56,7 +56,7 @@ type recovery struct {
 }
 
 // withFiles opens the files of a node for one step of its recovery.
-func (w *World) withFiles(n *node, members raft.Configuration, step func(*recovery) error) (err error) {
+func (w *World) withFiles(n *node, members raft.Configuration, step func(*recoverCall) error) (err error) {
 	if err := w.checkFiles(n); err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (w *World) withFiles(n *node, members raft.Configuration, step func(*recove
 	if err := os.MkdirAll(n.dir, 0o700); err != nil {
 		return HostError{fmt.Errorf("make the directory of %s: %w", n.name, err)}
 	}
-	r := &recovery{world: w, node: n, members: members}
+	r := &recoverCall{world: w, node: n, members: members}
 	var done func()
 	if r.snaps, done, err = w.app.borrowSnapshots(w, n); err != nil {
 		return err
@@ -81,7 +81,7 @@ func (w *World) withFiles(n *node, members raft.Configuration, step func(*recove
 }
 
 // call calls raft. As raft's documentation demands, the state machine is thrown away afterward.
-func (r *recovery) call(p *probe.Probe, snaps raft.SnapshotStore) error {
+func (r *recoverCall) call(p *probe.Probe, snaps raft.SnapshotStore) error {
 	cfg := r.world.raftConfig(r.node)
 	cfg.LocalID = raft.ServerID(r.node.name)
 	cfg.Logger = p.Logger(hclog.LevelFromString(cfg.LogLevel))
@@ -95,8 +95,8 @@ func (r *recovery) call(p *probe.Probe, snaps raft.SnapshotStore) error {
 
 // rehearse returns raft's refusal, if there is one. It changes nothing: raft has checked and read
 // everything before it creates the snapshot, and the rehearsal ends there.
-func (r *recovery) rehearse() error {
-	snaps := &rehearsal{SnapshotStore: r.snaps}
+func (r *recoverCall) rehearse() error {
+	snaps := &dryRunSnapshots{SnapshotStore: r.snaps}
 	err := r.call(nil, snaps)
 	if snaps.reached {
 		return nil
@@ -109,7 +109,7 @@ func (r *recovery) rehearse() error {
 }
 
 // run recovers the node. That is a life of its own, in which the probe sees what raft does.
-func (r *recovery) run() error {
+func (r *recoverCall) run() error {
 	w, n := r.world, r.node
 	n.cache.flushBeforeEdit()
 	replacedTo := n.replacedTo()
@@ -135,14 +135,14 @@ func (r *recovery) run() error {
 	return nil
 }
 
-// rehearsal is a snapshot store that creates nothing.
-type rehearsal struct {
+// dryRunSnapshots is a snapshot store that creates nothing.
+type dryRunSnapshots struct {
 	raft.SnapshotStore
 	reached bool // raft wanted to create a snapshot
 }
 
 // Create implements raft.SnapshotStore.
-func (s *rehearsal) Create(raft.SnapshotVersion, uint64, uint64, raft.Configuration, uint64, raft.Transport) (raft.SnapshotSink, error) {
+func (s *dryRunSnapshots) Create(raft.SnapshotVersion, uint64, uint64, raft.Configuration, uint64, raft.Transport) (raft.SnapshotSink, error) {
 	s.reached = true
 	return nil, errors.ErrUnsupported
 }
@@ -150,7 +150,7 @@ func (s *rehearsal) Create(raft.SnapshotVersion, uint64, uint64, raft.Configurat
 // recoveryLog is the log of a node that is being recovered. Unlike badLog, it never takes time.
 type recoveryLog struct {
 	raft.LogStore
-	of *recovery
+	of *recoverCall
 }
 
 // GetLog implements raft.LogStore.

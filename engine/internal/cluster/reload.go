@@ -30,7 +30,7 @@ func (w *World) checkReload(c grammar.Reload) error {
 				"To set both, type: %s", c)
 		}
 		if n := w.nodes[name]; n != nil {
-			if err := n.checkLease(n.config(next, n.factor())); err != nil {
+			if err := n.checkLease(n.config(next, n.timeoutFactor())); err != nil {
 				return human.Advise(err, "Or type: crash %s ; %s ; start %[1]s", c.Node, c)
 			}
 		}
@@ -54,7 +54,7 @@ func (w *World) reload(c grammar.Reload) {
 		if c.Covers(l.node.name) {
 			go func() {
 				if _, ok := l.running(); ok {
-					l.reload(l.node.factor())
+					l.reload(l.node.timeoutFactor())
 				}
 			}()
 		}

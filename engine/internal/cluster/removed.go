@@ -22,7 +22,7 @@ func (l *life) shutdownObserver() *raft.Observer {
 		case l.world.cfg.Compat || l.stopping.Load(): // or it is stopping abruptly
 			l.shut.Store(true)
 			l.stopping.Store(true)
-			go l.leave()
+			go l.endAfterRemoval()
 		default:
 			l.probe.Look()
 			l.endAfter(removedReason, goroutinesOf(o.Raft).Wait)
@@ -45,9 +45,9 @@ const (
 	leaveMax  = 100 * time.Millisecond
 )
 
-// leave abruptly ends the life of a node whose raft has shut itself down. Raft's FSM goroutine can still be
+// endAfterRemoval abruptly ends the life of a node whose raft has shut itself down. Raft's FSM goroutine can still be
 // applying committed entries, including the one that removed the node.
-func (l *life) leave() {
+func (l *life) endAfterRemoval() {
 	l.probe.Look()
 	index := l.raft.CommitIndex()
 	for until := time.Now().Add(leaveMax); time.Now().Before(until) && !l.hasApplied(index); {

@@ -15,8 +15,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// request is a client's write or read: one call, or several if the client retries.
-type request struct {
+// clientRequest is a client's write or read: one call, or several if the client retries.
+type clientRequest struct {
 	world    *World
 	cmd      grammar.Command // a Write or a Read; its node gets the first call
 	client   int             // the background client's number, or zero
@@ -30,17 +30,17 @@ type request struct {
 }
 
 // isSettled reports whether `wait` is done with the request.
-func (r *request) isSettled() bool { return r.over.Load() && r.checks.Load() == 0 }
+func (r *clientRequest) isSettled() bool { return r.over.Load() && r.checks.Load() == 0 }
 
 // request sends a client's request to n.
-func (w *World) request(n *node, cmd grammar.Command, retry bool) *request {
-	r := &request{world: w, cmd: cmd, retry: retry}
+func (w *World) request(n *node, cmd grammar.Command, retry bool) *clientRequest {
+	r := &clientRequest{world: w, cmd: cmd, retry: retry}
 	r.send(n)
 	return r
 }
 
 // send makes the next call, to n.
-func (r *request) send(n *node) {
+func (r *clientRequest) send(n *node) {
 	r.attempt++
 	r.world.unfinished.Add(1)
 
@@ -53,19 +53,19 @@ func (r *request) send(n *node) {
 }
 
 // finish ends the request: the client will not retry.
-func (r *request) finish(err error) {
-	r.tell(err)
+func (r *clientRequest) finish(err error) {
+	r.respond(err)
 	r.end()
 }
 
 // end marks the request as finished, after its last response.
-func (r *request) end() {
+func (r *clientRequest) end() {
 	r.over.Store(true)
 	r.world.unfinished.Add(int64(-r.attempt))
 }
 
-// tell gives the client the last response.
-func (r *request) tell(err error) {
+// respond gives the client the last response.
+func (r *clientRequest) respond(err error) {
 	if r.onFinish != nil {
 		r.onFinish(r.call, err)
 	}
@@ -76,7 +76,7 @@ const attemptsMax = bounds.AttemptsMax
 
 // shouldRetry reports whether the client tries again after err. stored says whether the write was
 // applied. If it was, it would fail in the same way again.
-func (r *request) shouldRetry(err error, stored string) bool {
+func (r *clientRequest) shouldRetry(err error, stored string) bool {
 	return r.retry && r.attempt < attemptsMax && stored != catalog.StoredYes && isTemporary(err)
 }
 
@@ -94,16 +94,16 @@ func isTemporary(err error) bool {
 // backoff returns how long a client waits before an attempt. The wait doubles from attempt 2 to
 // attempt 6. Ten attempts take about seven seconds. In that time, a cluster with raft's default
 // timeouts elects a new leader.
-func backoff(attempt int) fault.Range {
+func backoff(attempt int) fault.DurationRange {
 	const lo, hi = 50 * time.Millisecond, 100 * time.Millisecond
 	times := time.Duration(1) << min(attempt-2, 4)
-	return fault.Range{Lo: lo * times, Hi: hi * times}
+	return fault.DurationRange{Lo: lo * times, Hi: hi * times}
 }
 
 // sendAgain sends the request to the leader after its backoff, unless the world is closed by then. Hundreds of
 // calls can fail at one instant, and their goroutines run in no fixed order. So each call has its
 // own random stream.
-func (r *request) sendAgain() {
+func (r *clientRequest) sendAgain() {
 	stream := r.world.stream("retry " + strconv.Itoa(r.call.n))
 	time.AfterFunc(stream.Draw(backoff(r.attempt+1)), func() {
 		if !r.world.closed.Load() {
@@ -130,7 +130,7 @@ func (w *World) clientNode(name string) *node {
 }
 
 // await runs until all requests are finished, if the command says wait.
-func (w *World) await(all []*request, wait bool) error {
+func (w *World) await(all []*clientRequest, wait bool) error {
 	w.settle()
 	if !wait {
 		return nil
@@ -158,7 +158,7 @@ func (w *World) await(all []*request, wait bool) error {
 }
 
 // newest returns the machine of the newest call. It is unknown if the cluster is not observed.
-func (r *request) newest() replay.MachineView {
+func (r *clientRequest) newest() replay.MachineView {
 	r.world.mu.Lock()
 	id := r.call.machine.ID()
 	r.world.mu.Unlock()

@@ -141,7 +141,7 @@ func TestBackoff(t *testing.T) {
 func TestRetriesClose(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &World{names: []string{"n1"}, nodes: map[string]*node{"n1": {}}}
-		r := &request{world: w, attempt: 1, call: &call{}}
+		r := &clientRequest{world: w, attempt: 1, call: &call{}}
 		r.sendAgain()
 		time.Sleep(10 * time.Millisecond)
 		w.closed.Store(true)

@@ -12,8 +12,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// backup is a snapshot that a user has copied.
-type backup struct {
+// userBackup is a snapshot that a user has copied.
+type userBackup struct {
 	meta *raft.SnapshotMeta
 	data []byte
 }
@@ -44,7 +44,7 @@ func (w *World) restore(c grammar.Restore) error {
 }
 
 // backup reads the node's newest snapshot.
-func (n *node) backup(w *World) (b backup, err error) {
+func (n *node) backup(w *World) (b userBackup, err error) {
 	snaps, done, err := w.app.borrowSnapshots(w, n)
 	if err != nil {
 		return b, err
@@ -70,7 +70,7 @@ func (n *node) backup(w *World) (b backup, err error) {
 }
 
 // restore calls Raft.Restore, and answers the request.
-func (a *adminRequest) restore(r *raft.Raft, b backup) {
+func (a *adminRequest) restore(r *raft.Raft, b userBackup) {
 	l := a.life
 	defer l.restoring.Store(false)
 	call := l.probe.UserRestore(a.machine, b.meta.Index)

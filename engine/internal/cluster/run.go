@@ -22,37 +22,37 @@ var (
 	ErrInterrupted = errors.New("interrupted")
 )
 
-// refusal is an ErrRefused whose message is only the reason.
-type refusal struct{ error }
+// refusalError is an ErrRefused whose message is only the reason.
+type refusalError struct{ error }
 
-func (refusal) Is(target error) bool { return target == ErrRefused }
+func (refusalError) Is(target error) bool { return target == ErrRefused }
 
-func (r refusal) Unwrap() error { return r.error }
+func (r refusalError) Unwrap() error { return r.error }
 
 // refuse returns an ErrRefused with a reason.
-func refuse(format string, args ...any) error { return refusal{fmt.Errorf(format, args...)} }
+func refuse(format string, args ...any) error { return refusalError{fmt.Errorf(format, args...)} }
 
 // quietMax is how long a step waits for something visible.
 const quietMax = 2 * time.Second
 
-// until runs the cluster until done returns true or a breakpoint matches. It checks done before it
+// advanceUntil runs the cluster until done returns true or a breakpoint matches. It checks done before it
 // advances the clock. After limit, it returns ErrTimeout.
-func (w *World) until(limit time.Duration, done func() bool) error {
+func (w *World) advanceUntil(limit time.Duration, done func() bool) error {
 	return w.untilDone(limit, func() bool {
-		if w.watch.stop == nil && w.watch.active() && w.breaksInSilence() {
-			w.watch.checkSilence(w.Timeline().View())
+		if w.breakWatcher.stop == nil && w.breakWatcher.active() && w.breaksInSilence() {
+			w.breakWatcher.checkSilence(w.Timeline().View())
 		}
-		return w.watch.stop != nil || done()
+		return w.breakWatcher.stop != nil || done()
 	})
 }
 
 // breaksInSilence reports whether a liveness rule has broken since the last event.
 func (w *World) breaksInSilence() bool {
 	w.Timeline()
-	return w.past.reach(w.Now())
+	return w.timeline.reach(w.Now())
 }
 
-// untilDone is until without breakpoints, for operations that must not stop halfway.
+// untilDone is World.advanceUntil without breakpoints, for operations that must not stop halfway.
 //
 // It checks for interrupts only between two instants. So DoUntil can repeat an interrupted command
 // exactly.
@@ -69,7 +69,7 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 			return w.timedOut(limit)
 		}
 		if !first {
-			if err := w.check(); err != nil {
+			if err := w.checkCanContinue(); err != nil {
 				return err
 			}
 		}
@@ -77,7 +77,7 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 		if err != nil {
 			return err
 		}
-		w.next(w.nextExpiry(to))
+		w.nextInstant(w.nextExpiry(to))
 		w.expire()
 	}
 }
@@ -85,7 +85,7 @@ func (w *World) untilDone(limit time.Duration, done func() bool) error {
 // withinLimit returns how far the clock may advance toward end. At the limit, the command ends, or pauses until that has moved.
 // Its caller must not notice such a pause: a step would count it as an instant.
 func (w *World) withinLimit(end time.Time) (time.Time, error) {
-	for w.limit != nil && w.past.events >= w.limit.Events { // only time is left to pass
+	for w.limit != nil && w.timeline.events >= w.limit.Events { // only time is left to pass
 		if left := time.Duration(w.limit.At - w.Now()); left > 0 {
 			return time.Now().Add(min(left, time.Until(end))), nil
 		}
@@ -103,8 +103,8 @@ func (w *World) timedOut(after time.Duration) error {
 	return fmt.Errorf("%w after %s of virtual time", ErrTimeout, after)
 }
 
-// check returns why the cluster cannot continue, or ErrInterrupted.
-func (w *World) check() error {
+// checkCanContinue returns why the cluster cannot continue, or ErrInterrupted.
+func (w *World) checkCanContinue() error {
 	if w.err != nil || w.opt.Poll == nil {
 		return w.err
 	}
@@ -115,28 +115,28 @@ func (w *World) runUntil(cmd grammar.RunUntil) error {
 	if w.Timeline().View().Holds(cmd.Cond) {
 		return nil
 	}
-	w.watch.skipTo(w.Timeline())
-	w.watch.goal = cmd.Cond // so that it also stops for a condition that only holds within an instant
-	err := w.until(cmd.Timeout, func() bool { return false })
+	w.breakWatcher.skipTo(w.Timeline())
+	w.breakWatcher.goal = cmd.Cond // so that it also stops for a condition that only holds within an instant
+	err := w.advanceUntil(cmd.Timeout, func() bool { return false })
 	if errors.Is(err, ErrTimeout) {
 		t := w.Timeline()
-		return fmt.Errorf("%w: expected %q, but %s%s", err, cmd.Cond, t.View().Saw(cmd.Cond), window.WaitLimit(t, cmd.Cond))
+		return fmt.Errorf("%w: expected %q, but %s%s", err, cmd.Cond, t.View().DescribeActual(cmd.Cond), window.WaitLimit(t, cmd.Cond))
 	}
 	return err
 }
 
 // run runs until a breakpoint matches.
 func (w *World) run(cmd grammar.Run) error {
-	if !w.watch.breaks.Active() {
+	if !w.breakWatcher.breaks.Active() {
 		return human.Advise(refuse("no breakpoint is enabled, so nothing would stop the run"), "Set one, like: break kind:append")
 	}
-	err := w.until(cmd.Timeout, func() bool { return false })
+	err := w.advanceUntil(cmd.Timeout, func() bool { return false })
 	if !errors.Is(err, ErrTimeout) {
 		return err
 	}
 
 	limit := ""
-	for _, b := range w.watch.breaks.List() {
+	for _, b := range w.breakWatcher.breaks.List() {
 		if !b.Disabled {
 			limit = cmp.Or(limit, window.WaitLimit(w.Timeline(), b.Cond))
 		}
@@ -146,7 +146,7 @@ func (w *World) run(cmd grammar.Run) error {
 
 // advance runs for exactly the given virtual time.
 func (w *World) advance(d time.Duration) error {
-	err := w.until(d, func() bool { return false })
+	err := w.advanceUntil(d, func() bool { return false })
 	if errors.Is(err, ErrTimeout) {
 		return nil
 	}
@@ -156,9 +156,9 @@ func (w *World) advance(d time.Duration) error {
 // step runs n instants with visible events. It stops early at a breakpoint, or if nothing visible
 // happens for quietMax.
 func (w *World) step(n int) error {
-	for i := 0; i < n && w.watch.stop == nil; i++ {
+	for i := 0; i < n && w.breakWatcher.stop == nil; i++ {
 		looks := 0
-		err := w.until(quietMax, func() bool {
+		err := w.advanceUntil(quietMax, func() bool {
 			looks++
 			return looks > 1 && w.visible
 		})
@@ -182,7 +182,7 @@ func (w *World) stepMachine(cmd grammar.Step) error {
 		return refuse("%s is %s, which is its last state", m.Name(), m.StateName())
 	}
 	moved, open, now := lastMove(m), m.Open(), w.follow(m.Machine)
-	err := w.until(w.answerMax(), func() bool { return lastMove(now()) != moved || now().Open() != open })
+	err := w.advanceUntil(w.answerMax(), func() bool { return lastMove(now()) != moved || now().Open() != open })
 	return stillOpen(err, now())
 }
 
@@ -195,7 +195,7 @@ func lastMove(m replay.MachineView) int {
 // follow returns a function for the state of a machine during this command. The timeline may be another one by then.
 func (w *World) follow(m *replay.Machine) func() replay.MachineView {
 	id, had := m.ID(), w.Timeline()
-	w.past.name(append(w.named(), cond.Ref{Form: cond.ByID, Kind: m.Kind().Name(), ID: uint64(id)}))
+	w.timeline.requireMachines(append(w.watchedMachines(), cond.Ref{Form: cond.ByID, Kind: m.Kind().Name(), ID: uint64(id)}))
 	return func() replay.MachineView {
 		if now := w.Timeline().View().Machine(id); now.Known() {
 			return now

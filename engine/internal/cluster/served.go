@@ -16,8 +16,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// served is a client's call that goes to a handler of App.Serve.
-type served struct {
+// handlerCall is a client's call that goes to a handler of App.Serve.
+type handlerCall struct {
 	*call
 	label  string // in quotes
 	record *oneserver.Call
@@ -31,18 +31,18 @@ type served struct {
 	wrote    bool // one of them is applied
 }
 
-// response is what a handler has returned.
-type response struct {
+// handlerResponse is what a handler has returned.
+type handlerResponse struct {
 	answer   any
 	err      error
-	verified *verification // during the call, so the answer may rely on it; or nil
+	verified *verifyCall // during the call, so the answer may rely on it; or nil
 }
 
 // serve passes a request to the node's handler, and checks the answer.
 func (c *call) serve(request []byte) {
 	l, w := c.life, c.life.world
 	who, began := runtimeseed.Name("call", strconv.Itoa(c.n)), time.Now()
-	s := &served{call: c, label: quotedLabel(w.service.app, request)}
+	s := &handlerCall{call: c, label: quotedLabel(w.service.app, request)}
 	s.record = w.service.history.Begin(oneserver.Request{
 		Data: request, Release: l.release,
 		Seed: func() { w.chance.SeedAt(who, began) }, // calls at one instant must not draw the same ID
@@ -63,7 +63,7 @@ func (c *call) serve(request []byte) {
 		s.failWith(r.err, calm)
 		return
 	}
-	l.server.refusals.forget(request)
+	l.server.failing.forget(request)
 	check := s.record.Returns(fields)
 	w.rememberAnswer(request, r.answer)
 	c.succeed(catalog.ExecDone, func() {
@@ -75,12 +75,12 @@ func (c *call) serve(request []byte) {
 		}
 	})
 	// The check takes nanoseconds, unless the handler sleeps. Clients go on meanwhile, but `wait` waits for it.
-	c.request.tell(nil)
+	c.request.respond(nil)
 	s.show(check(), r.verified)
 	c.request.end()
 }
 
-func (s *served) show(v oneserver.Verdict, verified *verification) {
+func (s *handlerCall) show(v oneserver.Verdict, verified *verifyCall) {
 	switch {
 	case v.Wrong != nil:
 		s.showVerification(verified)
@@ -98,7 +98,7 @@ func (s *served) show(v oneserver.Verdict, verified *verification) {
 }
 
 // showVerification adds what the call's own goroutines have not shown. Raft's known bugs in VerifyLeader may explain a wrong answer.
-func (s *served) showVerification(v *verification) {
+func (s *handlerCall) showVerification(v *verifyCall) {
 	if v == nil || s.path != "" {
 		return
 	}
@@ -109,7 +109,7 @@ func (s *served) showVerification(v *verification) {
 }
 
 // stored says what a client can know about its write after an error.
-func (s *served) stored(err error) string {
+func (s *handlerCall) stored(err error) string {
 	if s.entries > 0 || !isRefusal(err) {
 		return catalog.StoredUnknown
 	}
@@ -117,7 +117,7 @@ func (s *served) stored(err error) string {
 }
 
 // propose moves the call's machine on, at its first Apply.
-func (s *served) propose() {
+func (s *handlerCall) propose() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.proposed {
@@ -128,7 +128,7 @@ func (s *served) propose() {
 }
 
 // isOpen reports whether the client still waits. The call may be nil.
-func (s *served) isOpen() bool {
+func (s *handlerCall) isOpen() bool {
 	if s == nil {
 		return false
 	}
@@ -138,7 +138,7 @@ func (s *served) isOpen() bool {
 }
 
 // forwards shows that the call goes to another node.
-func (s *served) forwards(to *node) {
+func (s *handlerCall) forwards(to *node) {
 	if s.isOpen() {
 		s.forwarded.Add(1)
 		s.machine.AttrText(catalog.AttrForwarded, to.name)
@@ -147,8 +147,8 @@ func (s *served) forwards(to *node) {
 
 // handle runs the handler. That has a goroutine of its own, because raft may never answer after a crash. c is nil for a
 // request that another goroutine of the app has forwarded.
-func (s *server) handle(c *served, request []byte) response {
-	l, lost := s.life, response{err: errConnection}
+func (s *server) handle(c *handlerCall, request []byte) handlerResponse {
+	l, lost := s.life, handlerResponse{err: errConnection}
 	select {
 	case <-s.ready:
 	case <-l.dead:
@@ -156,7 +156,7 @@ func (s *server) handle(c *served, request []byte) response {
 	if l.awake(); l.isDead() {
 		return lost
 	}
-	returned, began := make(chan response, 1), time.Now()
+	returned, began := make(chan handlerResponse, 1), time.Now()
 	go func() {
 		r := lost // after a panic or runtime.Goexit
 		defer func() { returned <- r }()
@@ -171,7 +171,7 @@ func (s *server) handle(c *served, request []byte) response {
 		peek.TakeMetrics()
 		_ = app.Recover("the handler", func() { r.answer, r.err = s.handler(bytes.Clone(request)) }, s.blamePanic)
 	}()
-	var r response
+	var r handlerResponse
 	select {
 	case r = <-returned:
 	case <-l.dead:

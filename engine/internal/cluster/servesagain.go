@@ -15,29 +15,29 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// reign is one term of one leader. The zero value means that a node has an excuse for not answering.
-type reign struct {
+// leaderTerm is one term of one leader. The zero value means that a node has an excuse for not answering.
+type leaderTerm struct {
 	leader *life
 	term   uint64
 }
 
 // calmReign returns the reign under which the node has no excuse: no fault is at work, all members run, and both the leader's raft
 // and its own have nothing to do.
-func (s *server) calmReign() reign {
+func (s *server) calmReign() leaderTerm {
 	l, w := s.life, s.life.world
 	if !w.service.traces || l.isDead() || l.raft == nil {
-		return reign{}
+		return leaderTerm{}
 	}
 	if w.faults.Holding(nil) != nil || slices.ContainsFunc(w.faults.Rules(), func(r grammar.RuleState) bool { return !r.Spent }) {
-		return reign{}
+		return leaderTerm{}
 	}
 	_, id := l.raft.LeaderWithID()
 	leader := w.soundLife(id)
 	if leader == nil || leader.raft.State() != raft.Leader || !peek.IsIdle(leader.raft) {
-		return reign{}
+		return leaderTerm{}
 	}
 	if l != leader && (!peek.IsIdle(l.raft) || l.raft.LastIndex() != leader.raft.LastIndex()) {
-		return reign{}
+		return leaderTerm{}
 	}
 	members := leader.raft.GetConfiguration().Configuration().Servers
 	isCutOff := func(from raft.Server) bool {
@@ -45,9 +45,9 @@ func (s *server) calmReign() reign {
 			slices.ContainsFunc(members, func(to raft.Server) bool { return w.net.IsCut(string(from.ID), string(to.ID)) })
 	}
 	if slices.ContainsFunc(members, isCutOff) || !slices.ContainsFunc(members, func(m raft.Server) bool { return string(m.ID) == l.node.name }) {
-		return reign{}
+		return leaderTerm{}
 	}
-	return reign{leader, currentTerm(leader.raft)}
+	return leaderTerm{leader, currentTerm(leader.raft)}
 }
 
 // soundLife returns the life of a node whose raft runs without a fault of its own, or else nil.
@@ -62,49 +62,49 @@ func (w *World) soundLife(id raft.ServerID) *life {
 	return nil
 }
 
-// Limits of refusals.
+// Limits for requests that keep failing.
 const (
 	refusalsMin = 3    // in a row break the rule
 	refusedMax  = 1000 // requests are remembered
 )
 
-// refusals are the requests that keep failing on a server without an excuse.
-type refusals struct {
+// failingRequests has the requests that keep failing on a server without an excuse.
+type failingRequests struct {
 	mu    sync.Mutex
-	reign reign
-	all   []failureRow
+	reign leaderTerm
+	all   []failureStreak
 }
 
-// failureRow is the failures of one request.
-type failureRow struct {
+// failureStreak is the failures of one request.
+type failureStreak struct {
 	request string
 	times   int
 	since   time.Time
 }
 
-// add notes a failure, and returns the request's row of them.
-func (r *refusals) add(request []byte, under reign) failureRow {
+// add notes a failure, and returns the request's streak of failures.
+func (r *failingRequests) add(request []byte, under leaderTerm) failureStreak {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.reign != under || len(r.all) >= refusedMax {
 		r.reign, r.all = under, nil
 	}
-	i := slices.IndexFunc(r.all, func(x failureRow) bool { return x.request == string(request) })
+	i := slices.IndexFunc(r.all, func(x failureStreak) bool { return x.request == string(request) })
 	if i < 0 {
-		i, r.all = len(r.all), append(r.all, failureRow{request: string(request), since: time.Now()})
+		i, r.all = len(r.all), append(r.all, failureStreak{request: string(request), since: time.Now()})
 	}
 	r.all[i].times++
 	return r.all[i]
 }
 
-func (r *refusals) forget(request []byte) {
+func (r *failingRequests) forget(request []byte) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.all = slices.DeleteFunc(r.all, func(x failureRow) bool { return x.request == string(request) })
+	r.all = slices.DeleteFunc(r.all, func(x failureStreak) bool { return x.request == string(request) })
 }
 
 // failWith gives the client the handler's error, and checks the rule serves-again. began is the calm reign at the call's start.
-func (s *served) failWith(err error, began reign) {
+func (s *handlerCall) failWith(err error, began leaderTerm) {
 	server, request := s.life.server, s.record.Data
 	// A follower may refuse all requests. One that forwards them has promised an answer.
 	owed := began.leader == s.life || began.leader != nil && s.wasForwarded()
@@ -113,11 +113,11 @@ func (s *served) failWith(err error, began reign) {
 	defer s.request.checks.Add(-1)
 	s.fail(err, s.stored(err))
 	if !suspect || !s.record.Answerable() {
-		server.refusals.forget(request)
+		server.failing.forget(request)
 		return
 	}
 	s.machine.AttrText(catalog.AttrUnchecked, app.Suspect)
-	if row := server.refusals.add(request, began); row.times >= refusalsMin && time.Since(row.since) >= app.Grace {
+	if row := server.failing.add(request, began); row.times >= refusalsMin && time.Since(row.since) >= app.Grace {
 		sentence := fmt.Sprintf("%s on %s has failed %d times in %s, now with %q, although there is no fault, %s leads in term %d, and a single server answers it",
 			s.label, s.life.node.name, row.times, time.Since(row.since).Round(time.Second), human.Clip(err.Error(), 100), began.leader.node.name, began.term)
 		showBroken(s.machine, catalog.RuleServesAgain, sentence)
@@ -125,6 +125,6 @@ func (s *served) failWith(err error, began reign) {
 }
 
 // wasForwarded reports whether the call has gone to other nodes, and the network has brought back all their responses.
-func (s *served) wasForwarded() bool {
+func (s *handlerCall) wasForwarded() bool {
 	return s.forwarded.Load() > 0 && s.responses.Load() == s.forwarded.Load()
 }

@@ -15,24 +15,24 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// service is what the servers of a cluster share. Without App.Serve, it is nil, and its methods do nothing.
-type service struct {
+// appService is what the servers of a cluster share. Without App.Serve, it is nil, and its methods do nothing.
+type appService struct {
 	app     *app.App
 	history *oneserver.History
 	traces  bool // it can tell which call an entry comes from
 
-	watchdog watchdog
+	watchdog serveWatchdog
 
 	mu     sync.Mutex
 	owners map[catalog.Position]*oneserver.Call // of the entries that no node has applied yet
 }
 
 // newService returns a service. If it is blind, as on the wall clock, it does not look into raft's futures.
-func newService(a *app.App, w *World, blind bool) *service {
+func newService(a *app.App, w *World, blind bool) *appService {
 	if a.Serve == nil {
 		return nil
 	}
-	s := &service{app: a, traces: !blind && peek.SeesFutures(), owners: map[catalog.Position]*oneserver.Call{}}
+	s := &appService{app: a, traces: !blind && peek.SeesFutures(), owners: map[catalog.Position]*oneserver.Call{}}
 	s.history = oneserver.New(a, w.opt.Dir, w.addGarbage)
 	s.watchdog.world, s.watchdog.stopped = w, !s.traces
 	if s.traces {
@@ -41,15 +41,15 @@ func newService(a *app.App, w *World, blind bool) *service {
 	return s
 }
 
-// owns notes which call has made an entry.
-func (s *service) owns(log *raft.Log, c *oneserver.Call) {
+// noteOwner notes which call has made an entry.
+func (s *appService) noteOwner(log *raft.Log, c *oneserver.Call) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.owners[catalog.Position{Term: log.Term, Index: log.Index}] = c
 }
 
-// applies precedes each call of a state machine.
-func (s *service) applies(logs ...*raft.Log) {
+// beforeApply precedes each call of a state machine.
+func (s *appService) beforeApply(logs ...*raft.Log) {
 	if s == nil {
 		return
 	}
@@ -63,7 +63,7 @@ func (s *service) applies(logs ...*raft.Log) {
 }
 
 // dataIsReplaced ends the checks, because the log no longer explains the state.
-func (s *service) dataIsReplaced() {
+func (s *appService) dataIsReplaced() {
 	if s != nil {
 		s.history.Stop(oneserver.Replaced)
 	}
@@ -78,17 +78,17 @@ type server struct {
 	handler  app.Handler
 	applied  atomic.Uint64 // its state machine has at least the entries up to here
 	returns  atomic.Int64  // of its handler
-	refusals refusals
-	futures  futures
+	failing  failingRequests
+	futures  pendingFutures
 
-	verified atomic.Pointer[verification] // the newest by any of its goroutines, or for a request that one has forwarded
-	submissions
+	verified atomic.Pointer[verifyCall] // the newest by any of its goroutines, or for a request that one has forwarded
+	pendingApplies
 }
 
 // leadershipsMax is the room in NotifyCh. Raft blocks if that is full, and not every app reads it.
 const leadershipsMax = 1 << 16
 
-func (s *service) newServer(l *life) *server {
+func (s *appService) newServer(l *life) *server {
 	if s == nil {
 		return nil
 	}
@@ -167,7 +167,7 @@ func (s *server) forward(to raft.ServerID, request []byte) (any, error) {
 	}
 	c.forwards(peer)
 	request = append([]byte{}, request...)
-	var r response
+	var r handlerResponse
 	err := s.life.endpoint.Exchange(peer.name, func() bool {
 		l := peer.up()
 		if l != nil {

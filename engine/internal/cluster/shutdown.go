@@ -11,16 +11,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// shutdown is a call of Raft.Shutdown, by a user or by raft itself.
-type shutdown struct {
+// shutdownCall is a call of Raft.Shutdown, by a user or by raft itself.
+type shutdownCall struct {
 	returned atomic.Pointer[chan struct{}] // closed when raft's goroutines have ended; nil before the call
 	clean    atomic.Bool                   // the life ends because of that, and not by a crash
 }
 
-func (s *shutdown) began() bool { return s.returned.Load() != nil }
+func (s *shutdownCall) began() bool { return s.returned.Load() != nil }
 
 // await waits for the call, if there is one. A second call of Raft.Shutdown would not wait.
-func (s *shutdown) await() {
+func (s *shutdownCall) await() {
 	if returned := s.returned.Load(); returned != nil {
 		<-*returned
 	}
@@ -79,9 +79,9 @@ func (l *life) orLost(err error) (_ error, answered bool) {
 	return err, true
 }
 
-// tell returns the error that the caller of a failed call gets. For errNoAnswer, it abandons the call's machine: a real
+// callerError returns the error that the caller of a failed call gets. For errNoAnswer, it abandons the call's machine: a real
 // caller would wait forever. The life may be nil for other errors than that and errConnection.
-func (l *life) tell(call *sm.Machine, err error) error {
+func (l *life) callerError(call *sm.Machine, err error) error {
 	if !errors.Is(err, errConnection) && !errors.Is(err, errNoAnswer) {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 
 // snapshot makes a node take a snapshot.
 func (w *World) snapshot(c grammar.Snapshot) error {
-	n, err := w.able(c.Node, c)
+	n, err := w.ableNode(c.Node, c)
 	if err != nil {
 		return err
 	}

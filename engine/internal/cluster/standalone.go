@@ -18,9 +18,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// standalone is the disk of a node that is not running. A user can queue more operations on it than
+// standaloneDisk is the disk of a node that is not running. A user can queue more operations on it than
 // raft would. It uses the same queue and the same file as raft, and counts as a life of the node.
-type standalone struct {
+type standaloneDisk struct {
 	world *World
 	node  *node
 	dead  chan struct{} // closed when it is closed or crashed
@@ -85,7 +85,7 @@ func (w *World) diskQueue(c grammar.DiskQueue) error {
 }
 
 // standaloneDisk returns the node's standalone disk if it is open, otherwise nil.
-func (n *node) standaloneDisk() *standalone {
+func (n *node) standaloneDisk() *standaloneDisk {
 	if n.standalone == nil || isClosed(n.standalone.dead) {
 		return nil
 	}
@@ -93,7 +93,7 @@ func (n *node) standaloneDisk() *standalone {
 }
 
 // openDisk opens the disk of a stopped node. It becomes a life of the node in begin.
-func (w *World) openDisk(n *node) (*standalone, error) {
+func (w *World) openDisk(n *node) (*standaloneDisk, error) {
 	if l := n.up(); l != nil && !l.stopping.Load() {
 		return nil, human.Advise(refuse("%s is running", n.name), "Stop or crash it first")
 	}
@@ -107,7 +107,7 @@ func (w *World) openDisk(n *node) (*standalone, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &standalone{world: w, node: n, dead: make(chan struct{}), gone: make(chan struct{}), bolt: db}
+	b := &standaloneDisk{world: w, node: n, dead: make(chan struct{}), gone: make(chan struct{}), bolt: db}
 	_, term, err := nodedir.LastEntry(db, n.dir)
 	if err == nil {
 		b.covered, _, err = nodedir.NewestSnapshot(n.dir)
@@ -121,7 +121,7 @@ func (w *World) openDisk(n *node) (*standalone, error) {
 }
 
 // begin begins the life before the first operation.
-func (b *standalone) begin() error {
+func (b *standaloneDisk) begin() error {
 	if b.probe != nil {
 		return nil
 	}
@@ -140,14 +140,14 @@ func (b *standalone) begin() error {
 }
 
 // release closes a disk that was opened for a command that was then refused.
-func (b *standalone) release() {
+func (b *standaloneDisk) release() {
 	if b.probe == nil {
 		b.bolt.Close()
 	}
 }
 
 // next returns the index after the last entry, once everything in the queue is done.
-func (b *standalone) next() (uint64, error) {
+func (b *standaloneDisk) next() (uint64, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, op := range slices.Backward(b.ops) {
@@ -155,13 +155,13 @@ func (b *standalone) next() (uint64, error) {
 			return op.end, nil
 		}
 	}
-	_, last, err := b.node.span(b.bolt)
+	_, last, err := b.node.logBounds(b.bolt)
 	return max(last, b.covered) + 1, err
 }
 
 // enter registers the next operation. The caller must call ended when it is over. If an operation
 // fails, those behind it fail, too.
-func (b *standalone) enter(end uint64) (ended func(error), err error) {
+func (b *standaloneDisk) enter(end uint64) (ended func(error), err error) {
 	if err := b.begin(); err != nil {
 		return nil, err
 	}
@@ -175,7 +175,7 @@ func (b *standalone) enter(end uint64) (ended func(error), err error) {
 	return func(err error) { b.leave(op, err) }, nil
 }
 
-func (b *standalone) leave(op *queuedOp, err error) {
+func (b *standaloneDisk) leave(op *queuedOp, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	i := slices.Index(b.ops, op)
@@ -185,7 +185,7 @@ func (b *standalone) leave(op *queuedOp, err error) {
 	}
 }
 
-func (b *standalone) append(n int) error {
+func (b *standaloneDisk) append(n int) error {
 	next, err := b.next()
 	if err != nil {
 		return err
@@ -215,12 +215,12 @@ func entryData(w grammar.Write) []byte {
 	return kv.WriteSet{Op: kv.OpSet, Key: w.Key, Value: w.Args[0]}.Encode()
 }
 
-func (b *standalone) truncate(from uint64) error {
+func (b *standaloneDisk) truncate(from uint64) error {
 	next, err := b.next()
 	if err != nil {
 		return err
 	}
-	first, _, err := b.node.span(b.bolt)
+	first, _, err := b.node.logBounds(b.bolt)
 	switch {
 	case err != nil:
 		return err
@@ -238,8 +238,8 @@ func (b *standalone) truncate(from uint64) error {
 	return err
 }
 
-func (b *standalone) compact(to uint64) error {
-	first, last, err := b.node.span(b.bolt)
+func (b *standaloneDisk) compact(to uint64) error {
+	first, last, err := b.node.logBounds(b.bolt)
 	switch {
 	case err != nil:
 		return err
@@ -257,15 +257,15 @@ func (b *standalone) compact(to uint64) error {
 }
 
 // close cancels operations that have not begun, waits for the others, and closes the file.
-func (b *standalone) close() {
+func (b *standaloneDisk) close() {
 	b.disk.queue.close(b.dead)
 	b.end(catalog.NodeStopped, "")
 }
 
 // crash ends the disk's life at once. Unfinished operations never happen.
-func (b *standalone) crash(reason string) { b.end(catalog.NodeCrashed, reason) }
+func (b *standaloneDisk) crash(reason string) { b.end(catalog.NodeCrashed, reason) }
 
-func (b *standalone) end(state sm.State, reason string) {
+func (b *standaloneDisk) end(state sm.State, reason string) {
 	b.once.Do(func() {
 		b.probe.Stop(state, reason)
 		close(b.dead)

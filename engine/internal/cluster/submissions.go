@@ -21,10 +21,10 @@ import (
 //   - Apply and Barrier begin with a metric. There, the apply machine is born, with the user's lines on the stack.
 //   - A leader stores an entry that is part of its future. The goroutine that waits for that future names the call.
 
-// actor is the user's goroutines that work for one call on one node, or for the node itself.
-type actor struct {
+// callActor is the user's goroutines that work for one call on one node, or for the node itself.
+type callActor struct {
 	server *server
-	call   *served // nil for the node's own
+	call   *handlerCall // nil for the node's own
 
 	verifying sync.Once
 	verified  chan struct{} // closed when the actor ends
@@ -34,14 +34,14 @@ type actor struct {
 var actors sync.Map
 
 // enter makes the calling goroutine an actor.
-func (s *server) enter(c *served) (leave func()) {
+func (s *server) enter(c *handlerCall) (leave func()) {
 	name := app.ActorNode
 	if c != nil {
 		name = strconv.Itoa(c.n)
 	}
 	s.life.labels.SetNew(name)
-	s.life.world.service.watchdog.stir()
-	labels, a := app.LabelSet(), &actor{server: s, call: c, verified: make(chan struct{})}
+	s.life.world.service.watchdog.noteActivity()
+	labels, a := app.LabelSet(), &callActor{server: s, call: c, verified: make(chan struct{})}
 	actors.Store(labels, a)
 	return func() {
 		actors.Delete(labels)
@@ -50,11 +50,11 @@ func (s *server) enter(c *served) (leave func()) {
 }
 
 // currentActor returns an empty actor on other goroutines.
-func currentActor() *actor {
+func currentActor() *callActor {
 	if a, ok := actors.Load(app.LabelSet()); ok {
-		return a.(*actor)
+		return a.(*callActor)
 	}
-	return new(actor)
+	return new(callActor)
 }
 
 // callsRaft runs at the beginning of a method of raft.
@@ -70,7 +70,7 @@ func (w *World) callsRaft(m peek.Method) {
 	switch {
 	case m == peek.VerifyLeader:
 		if l := w.lifeOf(a); l != nil {
-			l.server.verified.Store(&verification{l.node.name, time.Now()})
+			l.server.verified.Store(&verifyCall{l.node.name, time.Now()})
 		}
 	case m == peek.Restore:
 		if l := w.lifeOf(a); l != nil && !l.restoring.Load() { // the command restore has done this itself
@@ -84,7 +84,7 @@ func (w *World) callsRaft(m peek.Method) {
 
 // lifeOf returns the life of the calling goroutine, or nil on a single server. A goroutine is no actor if App.New has started it,
 // or if it outlives its call.
-func (w *World) lifeOf(a *actor) *life {
+func (w *World) lifeOf(a *callActor) *life {
 	if a.server != nil {
 		return a.server.life
 	}
@@ -94,14 +94,14 @@ func (w *World) lifeOf(a *actor) *life {
 	return nil
 }
 
-// verification is a call of VerifyLeader.
-type verification struct {
+// verifyCall is a call of VerifyLeader.
+type verifyCall struct {
 	node string
 	at   time.Time
 }
 
 // verifiedSince returns the server's newest verification, or nil if it is older than a time.
-func (s *server) verifiedSince(t time.Time) *verification {
+func (s *server) verifiedSince(t time.Time) *verifyCall {
 	if v := s.verified.Load(); v != nil && !v.at.Before(t) {
 		return v
 	}
@@ -109,10 +109,10 @@ func (s *server) verifiedSince(t time.Time) *verification {
 }
 
 // waitToVerify takes one of verifyingMax places. Nothing shows when raft answers, but it does so within two leases.
-func (a *actor) waitToVerify() {
+func (a *callActor) waitToVerify() {
 	l := a.server.life
 	select {
-	case l.clients.verifying <- struct{}{}:
+	case l.clientLocks.verifying <- struct{}{}:
 	case <-l.dead:
 		return
 	}
@@ -126,26 +126,26 @@ func (a *actor) waitToVerify() {
 		case <-a.verified:
 		case <-answered.C:
 		}
-		<-l.clients.verifying
+		<-l.clientLocks.verifying
 	}()
 }
 
-// submission is a call's Apply or Barrier that raft has not answered.
-type submission struct {
-	call    *served
+// pendingApply is a call's Apply or Barrier that raft has not answered.
+type pendingApply struct {
+	call    *handlerCall
 	apply   *probe.Apply
 	barrier bool
 	future  *peek.Future // nil until raft stores its entry
 }
 
-// submissions are those of a server, oldest first.
-type submissions struct {
+// pendingApplies has a server's unanswered calls of Apply and Barrier, oldest first.
+type pendingApplies struct {
 	mu       sync.Mutex
-	open     []*submission
+	open     []*pendingApply
 	matching bool // raft has taken some, and match is about to look at them
 }
 
-func (s *server) submit(c *served, barrier bool) {
+func (s *server) submit(c *handlerCall, barrier bool) {
 	s.settle(c, nil)
 	label := catalog.TypeBarrier
 	if !barrier {
@@ -155,14 +155,14 @@ func (s *server) submit(c *served, barrier bool) {
 	apply := probe.Unmatched(s.life.probe, c.machine, c.n, label, barrier)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.open = append(s.open, &submission{call: c, apply: apply, barrier: barrier})
+	s.open = append(s.open, &pendingApply{call: c, apply: apply, barrier: barrier})
 }
 
 // match finds the submissions of the entries that a leader is about to store.
 func (s *server) match(logs []*raft.Log) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !slices.ContainsFunc(s.open, func(x *submission) bool { return x.future == nil }) {
+	if !slices.ContainsFunc(s.open, func(x *pendingApply) bool { return x.future == nil }) {
 		return
 	}
 	s.matching = true
@@ -173,7 +173,7 @@ func (s *server) match(logs []*raft.Log) {
 	for _, log := range logs {
 		future := peek.FutureOf(log)
 		for _, labels := range future.Waiters() {
-			if a, ok := actors.Load(labels); ok && s.matchCall(a.(*actor).call, log, &future) {
+			if a, ok := actors.Load(labels); ok && s.matchCall(a.(*callActor).call, log, &future) {
 				break
 			}
 		}
@@ -182,16 +182,16 @@ func (s *server) match(logs []*raft.Log) {
 }
 
 // matchCall gives an entry to a call's oldest submission of its type. s.mu is held.
-func (s *server) matchCall(c *served, log *raft.Log, future *peek.Future) bool {
+func (s *server) matchCall(c *handlerCall, log *raft.Log, future *peek.Future) bool {
 	barrier := log.Type == raft.LogBarrier
-	i := slices.IndexFunc(s.open, func(x *submission) bool { return x.call == c && x.future == nil && x.barrier == barrier })
+	i := slices.IndexFunc(s.open, func(x *pendingApply) bool { return x.call == c && x.future == nil && x.barrier == barrier })
 	if i < 0 || !barrier && log.Type != raft.LogCommand {
 		return false
 	}
 	s.open[i].future = future
 	if s.open[i].apply.Match(log); !barrier {
 		c.entries++
-		s.life.world.service.owns(log, c.record)
+		s.life.world.service.noteOwner(log, c.record)
 		if len(log.Extensions) == 0 {
 			log.Extensions = tap.WithSize(probe.Extension(c.n), int64(c.size))
 		}
@@ -201,10 +201,10 @@ func (s *server) matchCall(c *served, log *raft.Log, future *peek.Future) bool {
 
 // settle ends the machines of a call's submissions that raft has answered. err is what its handler has returned, if it has.
 // The goroutines of other calls may not have taken their results yet.
-func (s *server) settle(c *served, err error) {
+func (s *server) settle(c *handlerCall, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.open = slices.DeleteFunc(s.open, func(x *submission) bool {
+	s.open = slices.DeleteFunc(s.open, func(x *pendingApply) bool {
 		if x.call == c && x.future == nil && isRefusal(err) {
 			x.end(err)
 			return true
@@ -213,18 +213,18 @@ func (s *server) settle(c *served, err error) {
 	})
 }
 
-// look is settle for all calls, at the end of an instant. Then a submission that is neither queued nor matched will never be.
-func (s *server) look() {
+// settleAll is settle for all calls, at the end of an instant. Then a submission that is neither queued nor matched will never be.
+func (s *server) settleAll() {
 	if s == nil {
 		return
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open = slices.DeleteFunc(s.open, (*submission).endIfAnswered); len(s.open) == 0 || s.matching || peek.HasQueuedApplies(s.life.raft) {
+	if s.open = slices.DeleteFunc(s.open, (*pendingApply).endIfAnswered); len(s.open) == 0 || s.matching || peek.HasQueuedApplies(s.life.raft) {
 		return
 	}
 	leads := s.life.raft.State() == raft.Leader
-	s.open = slices.DeleteFunc(s.open, func(x *submission) bool {
+	s.open = slices.DeleteFunc(s.open, func(x *pendingApply) bool {
 		switch {
 		case x.future != nil:
 			return false
@@ -237,7 +237,7 @@ func (s *server) look() {
 	})
 }
 
-func (x *submission) endIfAnswered() bool {
+func (x *pendingApply) endIfAnswered() bool {
 	if x.future == nil {
 		return false
 	}
@@ -248,7 +248,7 @@ func (x *submission) endIfAnswered() bool {
 	return answered
 }
 
-func (x *submission) end(err error) {
+func (x *pendingApply) end(err error) {
 	x.apply.Answered(err)
 	x.call.machine.After(x.apply.Machine())
 	switch {

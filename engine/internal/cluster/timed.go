@@ -22,22 +22,22 @@ func (l *life) fsm() raft.FSM {
 	case batches:
 		return l.probe.FSM(struct {
 			raft.BatchingFSM
-			observed
+			observedFSM
 		}{s, s})
 	case configurations:
 		return l.probe.FSM(struct {
 			raft.ConfigurationStore
-			observed
+			observedFSM
 		}{s, s})
 	}
 	return l.probe.FSM(struct {
 		raft.FSM
-		observed
+		observedFSM
 	}{s, s})
 }
 
-// observed is what the probe asks of a state machine.
-type observed interface {
+// observedFSM is what the probe asks of a state machine.
+type observedFSM interface {
 	probe.Hasher
 	probe.Annotator
 }
@@ -94,8 +94,8 @@ func (s *timedFSM) ApplyBatch(logs []*raft.Log) []any {
 	return s.life.machine.apply(logs, outcome, err)
 }
 
-// applying is the call that raft's FSM goroutine is making. Only that goroutine uses it.
-type applying struct {
+// applyCall is the call that raft's FSM goroutine is making. Only that goroutine uses it.
+type applyCall struct {
 	op   *fault.Op
 	took time.Duration
 }
@@ -103,12 +103,12 @@ type applying struct {
 // beginApply begins to apply entries. It returns when that will be done, or zero if it is held.
 func (l *life) beginApply(logs []*raft.Log, entries []*sm.Machine) (due sm.Time) {
 	commands := slices.ContainsFunc(logs, func(log *raft.Log) bool { return log.Type == raft.LogCommand })
-	op := l.world.faults.Begin(fault.What{Class: fault.FSM, Kind: "fsm", Node: l.node.name, Configuration: !commands})
+	op := l.world.faults.Begin(fault.OpInfo{Class: fault.FSM, Kind: "fsm", Node: l.node.name, Configuration: !commands})
 	took := l.node.apply.Draw(l.world.cfg.Apply) + op.Extra()
 	if len(entries) > 0 {
-		op.SetMachine(fault.Batch(entries), nil)
+		op.SetMachine(fault.MachineBatch(entries), nil)
 	}
-	l.applying = applying{op, took}
+	l.applying = applyCall{op, took}
 	if !op.HasDue() || took == 0 {
 		return 0
 	}
@@ -129,7 +129,7 @@ func (l *life) spendApply() (fault.Outcome, error) {
 		return fault.Arrived, nil // the entries are untracked, so no event could explain the wait
 	}
 	a := l.applying
-	l.applying = applying{}
+	l.applying = applyCall{}
 	defer a.op.End()
 	outcome := a.op.Wait(a.took, l.dead)
 	if outcome == fault.Ended && !l.probe.AwaitsRestore() {

@@ -13,7 +13,9 @@ import (
 )
 
 // raftConfig returns the configuration that a node has now. It may be called from any goroutine.
-func (w *World) raftConfig(n *node) raft.Config { return n.config(w.settings.Load(), n.factor()) }
+func (w *World) raftConfig(n *node) raft.Config {
+	return n.config(w.settings.Load(), n.timeoutFactor())
+}
 
 // config returns the node's configuration with scaled timeouts. Raft requires that the leader's lease
 // is not longer than the heartbeat timeout, so the lease can get shorter as well.
@@ -26,8 +28,8 @@ func (n *node) config(s *grammar.Settings, scale float64) raft.Config {
 	return c
 }
 
-// factor returns the factor of the node's timeouts, or zero. It may be called from any goroutine.
-func (n *node) factor() float64 {
+// timeoutFactor returns the factor of the node's timeouts, or zero. It may be called from any goroutine.
+func (n *node) timeoutFactor() float64 {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.scale
@@ -56,7 +58,7 @@ func (n *node) showChanges(p *probe.Probe) {
 		}
 		n.forged = nil
 	}
-	if scale := n.factor(); scale != 0 {
+	if scale := n.timeoutFactor(); scale != 0 {
 		p.Machine().AttrText(catalog.AttrTimeouts, catalog.Factor(scale).String())
 	}
 }
@@ -71,7 +73,7 @@ func (w *World) scaleTimeouts(c grammar.Timeouts) error {
 	if err := n.checkLease(n.config(w.settings.Load(), c.Factor)); err != nil {
 		return err
 	}
-	before := n.factor()
+	before := n.timeoutFactor()
 	n.setFactor(c.Factor)
 	l := n.up()
 	if l == nil {

@@ -93,8 +93,8 @@ func (w *World) runPlan(p truncation.Plan) (stopped bool, err error) {
 		if err := w.Do(line); err != nil {
 			return false, fmt.Errorf("line %d of the plan, %s: %w", i+1, line, err)
 		}
-		if rest := slices.Concat(p.Commands[i+1:], p.Later); w.watch.atBreak() && len(rest) > 0 {
-			return true, w.leave(rest)
+		if rest := slices.Concat(p.Commands[i+1:], p.Later); w.breakWatcher.atBreak() && len(rest) > 0 {
+			return true, w.noteRemainingPlan(rest)
 		}
 	}
 	return false, nil
@@ -104,7 +104,7 @@ func (w *World) runPlan(p truncation.Plan) (stopped bool, err error) {
 // unforeseen node has won, or a snapshot has replaced it.
 func (w *World) salvage(p truncation.Plan, timeout error) error {
 	if p.Goal.Node != "" {
-		w.past.name(append(w.named(), p.Goal.Ref()))
+		w.timeline.requireMachines(append(w.watchedMachines(), p.Goal.Ref()))
 	}
 	v := w.Timeline().View()
 
@@ -127,16 +127,16 @@ func (w *World) note(text string) {
 	w.buffer.Note(text)
 }
 
-// leave records which commands remain of a plan that a breakpoint stopped. The note itself
+// noteRemainingPlan records which commands remain of a plan that a breakpoint stopped. The note itself
 // would reset the reason of the stop.
-func (w *World) leave(rest []grammar.Command) error {
-	stop := w.watch.stop
+func (w *World) noteRemainingPlan(rest []grammar.Command) error {
+	stop := w.breakWatcher.stop
 	left := catalog.Plan{Stopped: true}
 	for _, line := range rest {
 		left.Lines = append(left.Lines, line.String())
 	}
 	err := w.Do(grammar.Note{Text: left.String()})
-	w.watch.stop = stop
+	w.breakWatcher.stop = stop
 	return err
 }
 
@@ -155,7 +155,7 @@ func (w *World) plan(cmd grammar.Truncate) (truncation.Plan, error) {
 	t.OnlyReadLogs(false)
 	defer t.OnlyReadLogs(true)
 
-	p, err := truncation.PlanFor(truncation.Cluster{
+	p, err := truncation.PlanFor(truncation.ClusterState{
 		View: t.View(), Nodes: w.names, IsCut: w.net.IsCut, IsFrozen: w.faults.Frozen, IsFull: w.faults.Full,
 		PreVote: !w.cfg.PreVoteDisabled, Rules: w.faults.Made(),
 	}, cmd)

@@ -17,14 +17,14 @@ import (
 // forever is how long a fault lasts that has no for=.
 const forever = 200 * 365 * 24 * time.Hour
 
-// ending is a command that ends by itself. All its expiries share it.
-type ending struct {
+// timedCommand is a command that ends by itself. All its expiries share it.
+type timedCommand struct {
 	grammar.Timed
 	checked int  // the number of events when Until was last asked; 0: never
 	met     bool // Until has held
 }
 
-func (e *ending) mark() string {
+func (e *timedCommand) mark() string {
 	if e.met {
 		return grammar.ConditionMark
 	}
@@ -39,9 +39,9 @@ func (w *World) checkEndings() {
 
 	now := time.Now()
 	for i, e := range w.expiries {
-		if end := e.of; end.Until != nil && !end.met && end.checked < w.past.events {
+		if end := e.of; end.Until != nil && !end.met && end.checked < w.timeline.events {
 			end.met = w.hasHeld(end)
-			end.checked = w.past.events
+			end.checked = w.timeline.events
 		}
 		if e.of.met && e.due.After(now) {
 			w.expiries[i].due = now
@@ -51,7 +51,7 @@ func (w *World) checkEndings() {
 
 // hasHeld asks a condition after each new event, like run until. The first time, the newest events are the command's own, so only
 // the state of the cluster counts.
-func (w *World) hasHeld(end *ending) bool {
+func (w *World) hasHeld(end *timedCommand) bool {
 	// A truncation waits for this one. Catching up with the timeline would stall a loaded cluster for seconds.
 	if c, ok := end.Until.(cond.CommitTerm); ok {
 		return cond.Compare(w.commitTerm(), c.Op, c.N)
@@ -72,7 +72,7 @@ func (w *World) hasHeld(end *ending) bool {
 
 // isRestatedBy reports whether an event is a command with the same condition about events. One line can give several of these,
 // like "freeze followers until=...", and each has the text that the others wait for.
-func (e *ending) isRestatedBy(event sm.Event) bool {
+func (e *timedCommand) isRestatedBy(event sm.Event) bool {
 	if event.Type != sm.Command || !cond.AboutEvent(e.Until) {
 		return false
 	}
@@ -113,14 +113,14 @@ func (w *World) commitTerm() (term uint64) {
 
 // expireMet ends the faults whose condition a command has met without letting time pass.
 func (w *World) expireMet() {
-	if slices.ContainsFunc(w.expiries, func(e expiry) bool { return e.of.met }) {
+	if slices.ContainsFunc(w.expiries, func(e faultExpiry) bool { return e.of.met }) {
 		w.expire()
 	}
 }
 
-// named returns the machines that breakpoints and the conditions of faults ask about.
-func (w *World) named() []cond.Ref {
-	all := w.watch.named()
+// watchedMachines returns the machines that breakpoints and the conditions of faults ask about.
+func (w *World) watchedMachines() []cond.Ref {
+	all := w.breakWatcher.namedMachines()
 	for _, e := range w.expiries {
 		all = append(all, window.NamedIn(e.of.Until)...)
 	}

@@ -18,8 +18,8 @@ import (
 // waitingMax is how many bytes of events may wait in memory.
 const waitingMax = 4 << 20
 
-// waiting is a queue of encoded events. The older ones are compressed, on disk.
-type waiting struct {
+// eventQueue is a queue of encoded events. The older ones are compressed, on disk.
+type eventQueue struct {
 	enc    *recorder.Encoder // writes to the queue
 	limit  int               // see waitingMax
 	frames [][]byte          // after those on disk
@@ -30,7 +30,7 @@ type waiting struct {
 	stored int64
 	starts []frameStart // of those on disk
 
-	outline outline
+	instants instantIndex
 }
 
 // frameStart is where a frame begins, in the run and on the disk.
@@ -39,13 +39,13 @@ type frameStart struct {
 	offset int64
 }
 
-func newWaiting() *waiting {
-	w := &waiting{limit: waitingMax}
+func newEventQueue() *eventQueue {
+	w := &eventQueue{limit: waitingMax}
 	w.enc = recorder.NewEncoder(w)
 	return w
 }
 
-func (w *waiting) add(events []sm.Event) error {
+func (w *eventQueue) add(events []sm.Event) error {
 	for i := range events {
 		if err := w.enc.Add(&events[i]); err != nil {
 			return err
@@ -55,7 +55,7 @@ func (w *waiting) add(events []sm.Event) error {
 }
 
 // Write implements io.Writer for one whole frame.
-func (w *waiting) Write(frame []byte) (int, error) {
+func (w *eventQueue) Write(frame []byte) (int, error) {
 	w.frames = append(w.frames, bytes.Clone(frame))
 	if w.bytes += len(frame); w.bytes >= w.limit {
 		w.store()
@@ -64,7 +64,7 @@ func (w *waiting) Write(frame []byte) (int, error) {
 }
 
 // store moves the frames to the disk. If that is full, they stay until the next time.
-func (w *waiting) store() {
+func (w *eventQueue) store() {
 	done := 0
 	for _, frame := range w.frames {
 		header, _ := wire.ParseFrameHeader(frame) // the encoder has just made it
@@ -82,7 +82,7 @@ func (w *waiting) store() {
 }
 
 // each calls do with the events from a position on, frame by frame, until it fails.
-func (w *waiting) each(from int, do func([]sm.Event) error) error {
+func (w *eventQueue) each(from int, do func([]sm.Event) error) error {
 	var offset int64
 	if next := sort.Search(len(w.starts), func(i int) bool { return w.starts[i].events > from }); next > 0 {
 		offset = w.starts[next-1].offset

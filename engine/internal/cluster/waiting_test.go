@@ -11,7 +11,7 @@ import (
 func TestEventsWaitOnDisk(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	const events = 5*recorder.FrameEvents + 7
-	w := newWaiting()
+	w := newEventQueue()
 	for seq := range uint64(events) {
 		if w.limit = 1; seq > events/2 {
 			w.limit = waitingMax

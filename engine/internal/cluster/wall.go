@@ -26,7 +26,7 @@ const (
 // Idle passes on the events of a cluster on the wall clock between commands. It returns after
 // wallTick, or when stop is ready. After an error, the cluster cannot continue.
 func (w *World) Idle(stop <-chan struct{}) error {
-	w.past.begin(w.named())
+	w.timeline.begin(w.watchedMachines())
 	for end := time.Now().Add(wallTick); w.err == nil && time.Now().Before(end); {
 		if !w.gather(w.nextExpiry(end), stop) {
 			break
@@ -51,23 +51,23 @@ func (w *World) gather(end time.Time, stop <-chan struct{}) bool {
 	return true
 }
 
-// unread reports whether the root has stopped collecting events. It may be called from any goroutine.
-func (w *World) unread() bool {
+// stoppedCollecting reports whether the root has stopped collecting events. It may be called from any goroutine.
+func (w *World) stoppedCollecting() bool {
 	return w.cfg.Wall && time.Duration(int64(w.Now())-w.gathered.Load()) > unreadMax
 }
 
-// turn makes goroutines pass calls to raft in the order in which the probe has heard of them. A nil turn
+// callOrder makes goroutines pass calls to raft in the order in which the probe has heard of them. A nil turn
 // does nothing: in virtual time, no other goroutine runs in between, and waiting for a lock would stop
 // the clock.
-type turn struct{ mu sync.Mutex }
+type callOrder struct{ mu sync.Mutex }
 
-func (t *turn) take() {
+func (t *callOrder) take() {
 	if t != nil {
 		t.mu.Lock()
 	}
 }
 
-func (t *turn) pass() {
+func (t *callOrder) pass() {
 	if t != nil {
 		t.mu.Unlock()
 	}

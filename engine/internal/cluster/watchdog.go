@@ -26,58 +26,58 @@ const (
 	workersMax = 20_000
 )
 
-// watchdog finds the goroutines of App.Serve that hang or leak. It compares censuses, and takes them only while something happens.
-type watchdog struct {
+// serveWatchdog finds the goroutines of App.Serve that hang or leak. It compares censuses, and takes them only while something happens.
+type serveWatchdog struct {
 	world *World
 
 	mu      sync.Mutex
 	timer   *time.Timer // nil while it rests
 	left    int         // censuses until it rests
 	stopped bool
-	servers []*server  // whose ctx has not ended
-	seen    []sighting // in the last census, by ID
+	servers []*server          // whose ctx has not ended
+	seen    []watchedGoroutine // in the last census, by ID
 }
 
-// sighting is a goroutine with what earlier censuses have shown.
-type sighting struct {
-	peek.Worker
-	situation
+// watchedGoroutine is a goroutine with what earlier censuses have shown.
+type watchedGoroutine struct {
+	peek.AppGoroutine
+	serverCondition
 	age   int // censuses since the first one in this situation
 	wakes int // how many of them have found it with a new timer
 }
 
-// situation is what a goroutine's server was like at a census.
-type situation struct {
+// serverCondition is what a goroutine's server was like at a census.
+type serverCondition struct {
 	server  *server // nil if it has ended
-	reign   reign
+	reign   leaderTerm
 	returns int64 // of its handler so far. While these go on, a call may just be in a long queue
 }
 
 // isOverdue reports whether the goroutine has had its time without an excuse.
-func (s sighting) isOverdue() bool {
-	return s.age >= censusesPerGrace && (s.server == nil || s.reign != reign{})
+func (s watchedGoroutine) isOverdue() bool {
+	return s.age >= censusesPerGrace && (s.server == nil || s.reign != leaderTerm{})
 }
 
 // loops reports whether the goroutine keeps waking up. One that only sleeps for long may end after that.
-func (s sighting) loops() bool { return s.wakes >= censusesPerGrace }
+func (s watchedGoroutine) loops() bool { return s.wakes >= censusesPerGrace }
 
 // begins notes that a server's ctx is made.
-func (d *watchdog) begins(s *server) {
+func (d *serveWatchdog) begins(s *server) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.servers = append(d.servers, s)
 }
 
 // ends notes that it has ended.
-func (d *watchdog) ends(s *server) {
-	d.stir()
+func (d *serveWatchdog) ends(s *server) {
+	d.noteActivity()
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.servers = slices.DeleteFunc(d.servers, func(other *server) bool { return other == s })
 }
 
-// stir notes that the app's code runs, or is told to end.
-func (d *watchdog) stir() {
+// noteActivity notes that the app's code runs, or is told to end.
+func (d *serveWatchdog) noteActivity() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.left = 1 + censusesPerGrace; d.timer == nil && !d.stopped {
@@ -87,7 +87,7 @@ func (d *watchdog) stir() {
 	}
 }
 
-func (d *watchdog) look() {
+func (d *serveWatchdog) look() {
 	d.world.alive()
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -96,7 +96,7 @@ func (d *watchdog) look() {
 		d.stopped = true
 	}
 	// The fault for which a handler waits may end at any time.
-	waits := slices.ContainsFunc(d.seen, func(s sighting) bool { return s.Handles && s.server != nil })
+	waits := slices.ContainsFunc(d.seen, func(s watchedGoroutine) bool { return s.Handles && s.server != nil })
 	if d.left--; d.stopped || d.left <= 0 && !waits {
 		d.timer = nil
 		return
@@ -105,21 +105,21 @@ func (d *watchdog) look() {
 }
 
 // compare returns the sightings of a new census.
-func (d *watchdog) compare(workers []peek.Worker) (all []sighting) {
-	situations := make([]situation, len(d.servers))
+func (d *serveWatchdog) compare(workers []peek.AppGoroutine) (all []watchedGoroutine) {
+	situations := make([]serverCondition, len(d.servers))
 	for i, s := range d.servers {
-		situations[i] = situation{s, s.calmReign(), s.returns.Load()}
+		situations[i] = serverCondition{s, s.calmReign(), s.returns.Load()}
 	}
-	slices.SortFunc(workers, func(a, b peek.Worker) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(workers, func(a, b peek.AppGoroutine) int { return cmp.Compare(a.ID, b.ID) })
 	for _, w := range workers {
-		now := sighting{Worker: w}
+		now := watchedGoroutine{AppGoroutine: w}
 		if i := slices.IndexFunc(d.servers, func(s *server) bool { return s.life.labels.Owns(w) }); i >= 0 {
-			if now.situation = situations[i]; !w.Handles {
+			if now.serverCondition = situations[i]; !w.Handles {
 				now.returns = 0
 			}
 		}
-		i, found := slices.BinarySearchFunc(d.seen, w.ID, func(s sighting, id uint64) int { return cmp.Compare(s.ID, id) })
-		if found && d.seen[i].situation == now.situation {
+		i, found := slices.BinarySearchFunc(d.seen, w.ID, func(s watchedGoroutine, id uint64) int { return cmp.Compare(s.ID, id) })
+		if found && d.seen[i].serverCondition == now.serverCondition {
 			before := d.seen[i]
 			if now.age, now.wakes = before.age+1, before.wakes; !w.Wakes.Equal(before.Wakes) {
 				now.wakes++
@@ -131,13 +131,13 @@ func (d *watchdog) compare(workers []peek.Worker) (all []sighting) {
 }
 
 // report records the first hang or leak, and says whether there is one.
-func (d *watchdog) report() bool {
-	survivor := survivorOf(d.of(nil)) // a server that has ended has no events, so another one reports it
+func (d *serveWatchdog) report() bool {
+	survivor := survivorOf(d.goroutinesOf(nil)) // a server that has ended has no events, so another one reports it
 	for _, s := range d.servers {
 		if s.life.isDead() {
 			continue
 		}
-		own := d.of(s)
+		own := d.goroutinesOf(s)
 		if sentence := hangOf(own); sentence != "" {
 			s.life.blameApp(catalog.RuleHandlerReturns, human.Clean(sentence))
 			return true
@@ -150,10 +150,10 @@ func (d *watchdog) report() bool {
 	return false
 }
 
-// of returns the goroutines of a server, ordered by their code. With nil, they are those of all servers that have ended.
-func (d *watchdog) of(s *server) []sighting {
-	own := slices.DeleteFunc(slices.Clone(d.seen), func(g sighting) bool { return g.server != s })
-	slices.SortStableFunc(own, func(a, b sighting) int { return cmp.Or(byPlace(a.Start, b.Start), byPlace(a.At, b.At)) })
+// goroutinesOf returns the goroutines of a server, ordered by their code. With nil, they are those of all servers that have ended.
+func (d *serveWatchdog) goroutinesOf(s *server) []watchedGoroutine {
+	own := slices.DeleteFunc(slices.Clone(d.seen), func(g watchedGoroutine) bool { return g.server != s })
+	slices.SortStableFunc(own, func(a, b watchedGoroutine) int { return cmp.Or(byPlace(a.Start, b.Start), byPlace(a.At, b.At)) })
 	return own
 }
 
@@ -161,20 +161,20 @@ func byPlace(a, b source.Frame) int { return cmp.Or(strings.Compare(a.File, b.Fi
 
 // hangOf describes a handler that will not return, or returns "". Nothing shows whom a goroutine waits for, so any one of its
 // node can excuse it: by waiting for raft, or for a call's timer that has not fired yet.
-func hangOf(own []sighting) string {
-	excuses := func(g sighting) bool {
+func hangOf(own []watchedGoroutine) string {
+	excuses := func(g watchedGoroutine) bool {
 		forCall := g.Handles || g.Actor != "" && g.Actor != app.ActorNode
 		return g.Blocked || forCall && !g.loops() && !g.Wakes.IsZero() && time.Until(g.Wakes) < sleepMax
 	}
 	if slices.ContainsFunc(own, excuses) {
 		return ""
 	}
-	hung := slices.DeleteFunc(slices.Clone(own), func(g sighting) bool { return !g.Handles || !g.isOverdue() || g.At.File == "" })
+	hung := slices.DeleteFunc(slices.Clone(own), func(g watchedGoroutine) bool { return !g.Handles || !g.isOverdue() || g.At.File == "" })
 	if len(hung) == 0 {
 		return ""
 	}
 	// The others may only queue behind one that does not wait for a lock.
-	g := hung[max(0, slices.IndexFunc(hung, func(g sighting) bool { return !g.Locks }))]
+	g := hung[max(0, slices.IndexFunc(hung, func(g watchedGoroutine) bool { return !g.Locks }))]
 	who := "the handler"
 	if !isClosed(g.server.ready) {
 		who = "App.Serve"
@@ -184,11 +184,11 @@ func hangOf(own []sighting) string {
 }
 
 // pileOf describes goroutines that the calls of a running server leave behind, or returns "".
-func pileOf(own []sighting) string {
-	if slices.ContainsFunc(own, func(g sighting) bool { return g.Blocked || g.Handles }) {
+func pileOf(own []watchedGoroutine) string {
+	if slices.ContainsFunc(own, func(g watchedGoroutine) bool { return g.Blocked || g.Handles }) {
 		return ""
 	}
-	stays := func(g sighting) bool { return g.Actor != app.ActorNode && (g.Wakes.IsZero() || g.loops()) }
+	stays := func(g watchedGoroutine) bool { return g.Actor != app.ActorNode && (g.Wakes.IsZero() || g.loops()) }
 	for _, pile := range leaks(own, stays) {
 		var calls []string
 		for _, g := range pile {
@@ -205,8 +205,8 @@ func pileOf(own []sighting) string {
 
 // survivorOf describes a goroutine that keeps running after its server has ended, or returns "". One that stays blocked, as on
 // a channel of its dead raft, costs nothing. A single one may belong to the whole process.
-func survivorOf(ended []sighting) string {
-	for _, pile := range leaks(ended, sighting.loops) {
+func survivorOf(ended []watchedGoroutine) string {
+	for _, pile := range leaks(ended, watchedGoroutine.loops) {
 		if g := pile[0]; len(pile) > 1 {
 			return fmt.Sprintf(catalog.SaysSurvives+" %s after the ctx of App.Serve has ended. It is started at %s, and %s at %s",
 				app.Grace, g.Start.Position(), g.does(), g.At.Position())
@@ -216,20 +216,20 @@ func survivorOf(ended []sighting) string {
 }
 
 // leaks returns the overdue goroutines of App.Serve for which stays holds, grouped by their go statement.
-func leaks(sorted []sighting, stays func(sighting) bool) (piles [][]sighting) {
+func leaks(sorted []watchedGoroutine, stays func(watchedGoroutine) bool) (piles [][]watchedGoroutine) {
 	for _, g := range sorted {
 		switch last := len(piles) - 1; {
 		case g.Actor == "" || g.Start.File == "" || g.At.File == "" || !g.isOverdue() || !stays(g):
 		case last >= 0 && byPlace(piles[last][0].Start, g.Start) == 0:
 			piles[last] = append(piles[last], g)
 		default:
-			piles = append(piles, []sighting{g})
+			piles = append(piles, []watchedGoroutine{g})
 		}
 	}
 	return piles
 }
 
-func (s sighting) does() string {
+func (s watchedGoroutine) does() string {
 	switch {
 	case s.loops():
 		return "waits in a loop"

@@ -18,8 +18,8 @@ const (
 	workPerNodeSecond = 300 * time.Microsecond // of virtual time, for heartbeats
 )
 
-// copier is the part of a debuggee that leaves checkpoints.
-type copier struct {
+// checkpointer is the part of a debuggee that leaves checkpoints.
+type checkpointer struct {
 	orders forkproc.Orders
 	every  time.Duration // the least work between two checkpoints; zero turns them off
 	pause  time.Duration // the work from the last checkpoint to the next, if the debuggee is never idle
@@ -29,24 +29,24 @@ type copier struct {
 	isCopy bool
 }
 
-func newCopier() *copier {
-	c := new(copier)
+func newCheckpointer() *checkpointer {
+	c := new(checkpointer)
 	c.every, _ = time.ParseDuration(os.Getenv(protocol.CheckpointsEnv))
 	c.plan(forkproc.Size{}, nil)
 	return c
 }
 
-// occasion is a kind of moment at which a checkpoint can be left.
-type occasion uint8
+// checkpointOccasion is a kind of moment at which a checkpoint can be left.
+type checkpointOccasion uint8
 
 const (
-	inCommand occasion = iota
+	inCommand checkpointOccasion = iota
 	beforeCommand
 	beforeAction // a command that the user may well undo
 )
 
 // occasionOf returns the occasion before a line.
-func occasionOf(line string) occasion {
+func occasionOf(line string) checkpointOccasion {
 	// An injected truncation begins with a note. The lines of a repetition have no class.
 	class := grammar.ClassOf(line)
 	if class == grammar.NoteClass || class != grammar.UnknownClass && !class.Passive() {
@@ -62,7 +62,7 @@ const pausePerCopy = 16
 // then copies every page that it writes. Only a busy cluster notices that, so idle time counts too.
 //
 // An action gets the next checkpoint early, so that undoing it repeats nothing. The one after that keeps its time.
-func (c *copier) due(work time.Duration, at occasion) bool {
+func (c *checkpointer) due(work time.Duration, at checkpointOccasion) bool {
 	since := work - c.last
 	switch {
 	case c.every == 0 || since < c.every:
@@ -74,7 +74,7 @@ func (c *copier) due(work time.Duration, at occasion) bool {
 }
 
 // begin notes that a checkpoint is being made.
-func (c *copier) begin(work time.Duration) {
+func (c *checkpointer) begin(work time.Duration) {
 	c.owed = max(0, c.owed+c.pause-(work-c.last)-c.idle)
 	c.last = work
 	c.idle = 0
@@ -82,7 +82,7 @@ func (c *copier) begin(work time.Duration) {
 
 // plan sets the pause after a checkpoint. It begins short, because users expect more of a short run.
 // It is longer if the process is large, or could not be copied.
-func (c *copier) plan(size forkproc.Size, failed error) {
+func (c *checkpointer) plan(size forkproc.Size, failed error) {
 	const shortest, longest, afterFailures = 2, 8, 1024 // times every
 	const large = 64 << 20
 	const folderWeight = 8 // files are copied in full, but of memory only the pages that change
@@ -102,8 +102,8 @@ func (s *server) work() time.Duration {
 
 // checkpoint leaves a checkpoint if one is due. It must be called between two instants. It returns
 // once in this process, and with resumed in each copy that a later session makes of the checkpoint.
-func (s *server) checkpoint(at occasion) (resumed bool, err error) {
-	c := s.copier
+func (s *server) checkpoint(at checkpointOccasion) (resumed bool, err error) {
+	c := s.checkpointer
 	if !c.due(s.work(), at) {
 		return false, nil
 	}
@@ -121,7 +121,7 @@ func (s *server) checkpoint(at occasion) (resumed bool, err error) {
 		return true, s.park()
 	}
 	st := s.status(protocol.Running, nil)
-	st.Copy = &protocol.Copy{
+	st.Copy = &protocol.NewCheckpoint{
 		Failed: err != nil, Events: s.taken, Work: c.last, Inside: at == inCommand, BeforeAction: at == beforeAction,
 		Bytes: size.Memory + size.Folder,
 	}
@@ -132,7 +132,7 @@ func (s *server) checkpoint(at occasion) (resumed bool, err error) {
 // from park, and continues the run for a new session.
 func (s *server) park() error {
 	for {
-		order, err := s.copier.orders.Next(true)
+		order, err := s.checkpointer.orders.Next(true)
 		if err != nil {
 			return errInputEnded
 		}
@@ -158,7 +158,7 @@ func (s *server) park() error {
 
 // follow tells a new copy how far its command runs. The note is a course or a limit.
 func (s *server) follow(note string) error {
-	s.look = looking{} // the checkpoint may be that of a rerun
+	s.look = stackServer{} // the checkpoint may be that of a rerun
 	if ok, err := s.lookAt(note); ok {
 		return err
 	}
@@ -172,7 +172,7 @@ func (s *server) fork(order *forkproc.Order) (isCopy bool, size forkproc.Size, e
 	runtimeseed.Quiet()
 	defer runtimeseed.Quiet()
 	if isCopy, size, err = order.Fork(); isCopy {
-		s.dir, s.copier.isCopy = order.Dir(), true
+		s.dir, s.checkpointer.isCopy = order.Dir(), true
 	}
 	return isCopy, size, err
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestCheckpointsNeverEnd(t *testing.T) {
-	c := &copier{every: time.Millisecond}
+	c := &checkpointer{every: time.Millisecond}
 	c.plan(forkproc.Size{Memory: 4 << 30, Folder: 1 << 30}, nil)
 	if !c.due(2*time.Second, inCommand) {
 		t.Error("a large process leaves no checkpoint")
@@ -33,7 +33,7 @@ func TestActionsMoveCheckpointsButAddNone(t *testing.T) {
 	const pause, pauses = 160, 100
 	for seed := range uint64(20) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		c := &copier{every: 1, pause: pause}
+		c := &checkpointer{every: 1, pause: pause}
 		made := 0
 		var lastAction time.Duration
 

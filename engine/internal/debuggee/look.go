@@ -10,10 +10,10 @@ import (
 	"raftscope/internal/source"
 )
 
-// looking is the part of a debuggee that serves a StackReader.
-type looking struct {
-	course *protocol.Course // nil in an ordinary run
-	tracer *peek.Tracer     // nil until stacks are wanted
+// stackServer is the part of a debuggee that serves a StackReader.
+type stackServer struct {
+	course *protocol.RerunCourse // nil in an ordinary run
+	tracer *peek.Tracer          // nil until stacks are wanted
 	nodes  []source.Node
 }
 
@@ -44,7 +44,7 @@ func (s *server) lookAt(line string) (ok bool, err error) {
 func (s *server) trace() {
 	if c := s.look.course; c != nil && s.taken >= c.TraceFrom {
 		s.look.tracer = s.world.Trace()
-		s.copier.every = 0 // no branch may continue from a process that was looked into
+		s.checkpointer.every = 0 // no branch may continue from a process that was looked into
 	}
 }
 
@@ -69,11 +69,11 @@ func (s *server) atLimit(limit cluster.Moment) error {
 }
 
 // sight returns what is new, or nil.
-func (l *looking) sight() *protocol.Sight {
+func (l *stackServer) sight() *protocol.Inspection {
 	if l.tracer == nil && l.nodes == nil {
 		return nil
 	}
-	s := &protocol.Sight{Nodes: l.nodes}
+	s := &protocol.Inspection{Nodes: l.nodes}
 	if l.nodes = nil; l.tracer != nil {
 		s.Trace = l.tracer.Trace()
 	}

@@ -58,12 +58,12 @@ func (r *lineReader) fill() error {
 	return nil
 }
 
-// output writes to the session, with a function that may write only a part. Its
+// sessionWriter writes to the session, with a function that may write only a part. Its
 // errors wrap errOutput.
-type output func([]byte) (int, error)
+type sessionWriter func([]byte) (int, error)
 
 // Write implements io.Writer.
-func (write output) Write(b []byte) (int, error) {
+func (write sessionWriter) Write(b []byte) (int, error) {
 	for done := 0; done < len(b); {
 		n, err := write(b[done:])
 		if err != nil {

@@ -26,7 +26,7 @@ func (s *server) pulse() func() {
 			return
 		}
 		last.Store(now)
-		if s.copier.isCopy {
+		if s.checkpointer.isCopy {
 			forkproc.DieAfter(2 * protocol.StuckAfter)
 		}
 		s.out(frame.Bytes()) // a pipe takes so few bytes at once. If it is closed, the next report fails.

@@ -43,7 +43,7 @@ func (s *server) status(phase string, failed error) protocol.Report {
 }
 
 func (s *server) send(st protocol.Report) error {
-	if s.copier.isCopy {
+	if s.checkpointer.isCopy {
 		forkproc.DieAfter(2 * protocol.StuckAfter) // a session that is still there ends it sooner
 	}
 	s.wrote = rawio.Now()
@@ -70,7 +70,7 @@ func (s *server) stats() protocol.Stats {
 	heap := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	metrics.Read(heap)
 	return protocol.Stats{
-		Counts: s.world.Counts(), Real: time.Duration(rawio.Now() - s.began),
+		RunCounts: s.world.Counts(), Real: time.Duration(rawio.Now() - s.began),
 		Goroutines: runtime.NumGoroutine(), Files: openFiles(), Heap: heap[0].Value.Uint64(),
 	}
 }

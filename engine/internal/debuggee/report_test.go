@@ -17,7 +17,7 @@ func TestPulseIsAFrame(t *testing.T) {
 	if err := recorder.NewEncoder(&pipe).WriteHeader(recorder.Header{}); err != nil {
 		t.Fatal(err)
 	}
-	(&server{out: pipe.Write, copier: new(copier)}).pulse()()
+	(&server{out: pipe.Write, checkpointer: new(checkpointer)}).pulse()()
 
 	f, err := frames.NewReader(&pipe).Next()
 	if err != nil || string(f.Status) != protocol.Pulse {

@@ -37,7 +37,7 @@ func (s *server) run() int {
 type server struct {
 	dir    string
 	in     *lineReader
-	out    output
+	out    sessionWriter
 	enc    *recorder.Encoder
 	world  *cluster.World
 	events []sm.Event    // not written yet
@@ -50,13 +50,13 @@ type server struct {
 	arrived  <-chan struct{} // ready after input; nil in virtual time
 	listened int64           // the real time of the last look for an interrupt
 
-	look     looking
-	trap     *peek.Point // see protocol.TrapEnv
-	copier   *copier
-	nodes    int
-	taken    int // events so far
-	commands int // so far
-	copyFrom int // the running command can be copied once there are this many events
+	look         stackServer
+	trap         *peek.ExecutionPoint // see protocol.TrapEnv
+	checkpointer *checkpointer
+	nodes        int
+	taken        int // events so far
+	commands     int // so far
+	copyFrom     int // the running command can be copied once there are this many events
 
 	drawn []byte // a command of the app, until the next status
 }
@@ -107,7 +107,7 @@ func (s *server) serve() error {
 				return err
 			}
 		}
-		s.copier.idle += time.Duration(rawio.Now() - idleSince)
+		s.checkpointer.idle += time.Duration(rawio.Now() - idleSince)
 		// A checkpoint just before a command is the best one for undoing it.
 		resumed, err := s.checkpoint(occasionOf(line))
 		if err == nil && !resumed { // the line is not for a copy
@@ -174,7 +174,7 @@ func (s *server) do(cmd grammar.Command, limit cluster.Moment) error {
 	}
 	err := s.world.DoUntil(cmd, limit)
 	if err != nil && (class(err) == protocol.ClassHost || class(err) == protocol.ClassBroken) {
-		s.copier.every = 0 // its copies could not continue either
+		s.checkpointer.every = 0 // its copies could not continue either
 	}
 	return err
 }

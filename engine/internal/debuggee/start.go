@@ -81,7 +81,7 @@ func runCluster(wall bool) int {
 		return newWallServer(dir).run()
 	}
 	cluster.Bubble(func() {
-		d := &server{dir: dir, in: &lineReader{in: rawio.Stdin{}}, out: rawio.Write, copier: newCopier()}
+		d := &server{dir: dir, in: &lineReader{in: rawio.Stdin{}}, out: rawio.Write, checkpointer: newCheckpointer()}
 		d.pause, _ = time.ParseDuration(os.Getenv(protocol.PauseEnv)) // the session has formatted it
 		os.Exit(d.run())
 	})

@@ -24,7 +24,7 @@ func (s *server) armTrap() bool {
 	allowAttach()
 	var frame bytes.Buffer
 	recorder.NewEncoder(&frame).WriteStatus([]byte(protocol.Trapped)) // a Buffer never fails
-	s.world.Trace().Reached = func(p peek.Point) {
+	s.world.Trace().Reached = func(p peek.ExecutionPoint) {
 		if p == *s.trap {
 			s.out(frame.Bytes())
 			awaitDelve(s.doze)

@@ -13,7 +13,7 @@ import (
 func newWallServer(dir string) *server {
 	signal.Ignore(syscall.SIGPIPE) // the server removes its folder if a write fails
 	in := rawio.QueueStdin()
-	return &server{dir: dir, in: &lineReader{in: in}, arrived: in.Arrived(), out: rawio.Output().Write, copier: new(copier)}
+	return &server{dir: dir, in: &lineReader{in: in}, arrived: in.Arrived(), out: rawio.Output().Write, checkpointer: new(checkpointer)}
 }
 
 // onWallClock reports whether the server's cluster also runs between commands.

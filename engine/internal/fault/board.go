@@ -33,19 +33,19 @@ type Board struct {
 	once   sync.Once
 
 	mu     sync.Mutex
-	rules  []*rule // by number
-	made   int     // rules so far, including cleared ones
+	rules  []*activeRule // by number
+	made   int           // rules so far, including cleared ones
 	frozen map[string]bool
-	space  map[string]Space    // by node
-	unread map[string][]uint64 // by node: the entries that its disk cannot read
-	ops    map[uint64]*Op      // in flight, by number
+	space  map[string]DiskSpace // by node
+	unread map[string][]uint64  // by node: the entries that its disk cannot read
+	ops    map[uint64]*Op       // in flight, by number
 	newest uint64
 	late   int // operations that wait to be overtaken
 }
 
 // NewBoard returns a board without rules.
 func NewBoard(opt Options) *Board {
-	return &Board{opt: opt, closed: make(chan struct{}), frozen: map[string]bool{}, space: map[string]Space{}, unread: map[string][]uint64{}, ops: map[uint64]*Op{}}
+	return &Board{opt: opt, closed: make(chan struct{}), frozen: map[string]bool{}, space: map[string]DiskSpace{}, unread: map[string][]uint64{}, ops: map[uint64]*Op{}}
 }
 
 // Close ends all waits, now and in the future, as if the life of each node had ended.
@@ -66,7 +66,7 @@ func (b *Board) Add(r Rule) (n int, err error) {
 		return 0, fmt.Errorf("there are already %d fault rules, the maximum: clear one first", RulesMax)
 	}
 	b.made++
-	b.rules = append(b.rules, &rule{Rule: r, n: b.made, draws: map[string]*rand.Rand{}})
+	b.rules = append(b.rules, &activeRule{Rule: r, n: b.made, draws: map[string]*rand.Rand{}})
 	return b.made, nil
 }
 
@@ -81,7 +81,7 @@ func (b *Board) Made() int {
 func (b *Board) Clear(n int) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	i := slices.IndexFunc(b.rules, func(r *rule) bool { return r.n == n })
+	i := slices.IndexFunc(b.rules, func(r *activeRule) bool { return r.n == n })
 	if i < 0 {
 		return fmt.Errorf("there is no rule %d", n)
 	}
@@ -115,15 +115,15 @@ func (b *Board) Rules() []grammar.RuleState {
 }
 
 // HasRuleFor reports whether a rule can still apply to an operation.
-func (b *Board) HasRuleFor(w What) bool {
+func (b *Board) HasRuleFor(w OpInfo) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return slices.ContainsFunc(b.rules, func(r *rule) bool { return !r.spent() && r.For.matches(w) })
+	return slices.ContainsFunc(b.rules, func(r *activeRule) bool { return !r.spent() && r.For.matches(w) })
 }
 
 // Holding returns the oldest operation that a rule or a user holds and that match accepts. A nil
 // match accepts all.
-func (b *Board) Holding(match func(What) bool) *Op {
+func (b *Board) Holding(match func(OpInfo) bool) *Op {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, o := range b.inOrder() {
@@ -251,7 +251,7 @@ func (b *Board) Overtook(by *Op) {
 func isBeat(kind string) bool { return kind == catalog.Heartbeat.Name() }
 
 // Begin registers an operation and applies the rules to it. The caller must call End when the operation is over.
-func (b *Board) Begin(w What) *Op {
+func (b *Board) Begin(w OpInfo) *Op {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	o := b.begin(w)
@@ -269,7 +269,7 @@ func (b *Board) Begin(w What) *Op {
 
 // BeginCopy is Begin for the second copy of a message. The rules have already been applied to the
 // first.
-func (b *Board) BeginCopy(w What) *Op {
+func (b *Board) BeginCopy(w OpInfo) *Op {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	o := b.begin(w)
@@ -277,7 +277,7 @@ func (b *Board) BeginCopy(w What) *Op {
 	return o
 }
 
-func (b *Board) begin(w What) *Op {
+func (b *Board) begin(w OpInfo) *Op {
 	b.newest++
 	o := &Op{board: b, n: b.newest, what: w}
 	b.ops[o.n] = o

@@ -98,7 +98,7 @@ func (o *Op) resume(left time.Duration) {
 }
 
 // between draws from a range. b.mu is held.
-func (o *Op) between(r Range) time.Duration {
+func (o *Op) between(r DurationRange) time.Duration {
 	if r.Hi <= r.Lo {
 		return r.Lo
 	}
@@ -139,9 +139,9 @@ func (o *Op) delay(by time.Duration) {
 var errNoResult = errors.New("it is a configuration, and only the apply of a command has a result")
 
 // fail ends the operation with an error. Nothing can be done of one that still waits in the disk's queue. b.mu is held.
-func (o *Op) fail(err error, how How) error {
+func (o *Op) fail(err error, how FailMode) error {
 	switch {
-	case how != How{} && o.what.Class != Disk:
+	case how != FailMode{} && o.what.Class != Disk:
 		return errors.New("after, before and wrote= only work on disk operations")
 	case o.what.Configuration:
 		return errNoResult
@@ -153,7 +153,7 @@ func (o *Op) fail(err error, how How) error {
 }
 
 // decide ends the operation before its time has passed. b.mu is held.
-func (o *Op) decide(outcome Outcome, err error, how How, f catalog.Fault) {
+func (o *Op) decide(outcome Outcome, err error, how FailMode, f catalog.Fault) {
 	o.outcome, o.err, o.how, o.now = outcome, err, how, true
 	o.show(f)
 	o.endHold()

@@ -38,14 +38,14 @@
 //     For a response, see Endpoint.answered in engine/internal/simnet/deliver.go.
 //     For a disk, see disk.carry in engine/internal/cluster/disk.go.
 //  6. Let the search inject it: netFamily in internal/sidejobs/explore/random/net.go. To count it, give it a constant and a word:
-//     fault.String in internal/sidejobs/explore/random/fault.go.
+//     faultKind.String in internal/sidejobs/explore/random/fault.go.
 //
 // If it takes by=, let the short forms accept a bare duration: faultRule in replay/grammar/synonym/nodes.go.
 //
 // If it makes an operation wait for something else, like reorder, treat it like that verb in these places:
 //
 //   - the reason: HoldCause in sm/catalog/reasons.go
-//   - rule.fires in engine/internal/fault/rule.go
+//   - activeRule.fires in engine/internal/fault/rule.go
 //   - mayHitForwards in internal/explain/facts/matches_unseen.go
 //   - Fault.followOperations in internal/explain/injected/ends.go
 //   - the words for a held operation, in internal/explain/latency/bars.go and internal/explain/narrate/instant_faults.go,
@@ -55,11 +55,11 @@
 //
 //   - CauseOfLoss in internal/explain/facts/lack_requests.go
 //   - unseenCount.mustMatch in internal/explain/facts/matches_unseen.go
-//   - tracer.loss in internal/explain/latency/replication_request.go
+//   - pathTracer.loss in internal/explain/latency/replication_request.go
 //   - withWait in internal/explain/narrate/headline_causes.go
 //   - lostWords in internal/explain/narrate/headline_messages.go
-//   - scene.whyMissing in internal/explain/narrate/instant_messages.go
-//   - scene.blockedOnPipeline in internal/explain/narrate/instant_messages.go
+//   - stepEvents.whyMissing in internal/explain/narrate/instant_messages.go
+//   - stepEvents.blockedOnPipeline in internal/explain/narrate/instant_messages.go
 //   - hasMoreToTell in internal/explain/narrate/reason_waiting.go
 //   - messageFaultWords in internal/explain/narrate/words_votes.go
 //   - ByUser in internal/explain/stuck/operation.go
@@ -76,9 +76,9 @@
 //  4. Word the attribute for the list of events: attributeLine in internal/explain/narrate/line.go. Give it a sentence, in one of
 //     these: passes in internal/explain/narrate/instant.go. Show it in the details, in internal/explain/inspect/machine.go,
 //     internal/explain/inspect/node.go.
-//  5. Offer it in the menu of the key x: builder.nodeItems in tui/internal/dialog/faults_node.go.
+//  5. Offer it in the menu of the key x: menuBuilder.nodeItems in tui/internal/dialog/faults_node.go.
 //  6. Let the search inject it: crashFamily in internal/sidejobs/explore/random/crash.go. To count it, give it a constant and a word:
-//     fault.String in internal/sidejobs/explore/random/fault.go.
+//     faultKind.String in internal/sidejobs/explore/random/fault.go.
 //  7. Derive its effect once: IsForcedTimeout in internal/explain/facts/tampering.go.
 //  8. Link it to its harm, or no outcome quotes it: forcedCampaign in internal/explain/blame/leadership.go.
 //
@@ -96,22 +96,22 @@
 //     World.endLife in engine/internal/cluster/do.go, and World.cutPower in engine/internal/cluster/power.go.
 //  4. Give it a field: NodeState in replay/node.go. Record the changes, and read them: Timeline.attribute in replay/node.go, and
 //     View.Node in replay/node.go. If long runs need more than the command and the node's newest attributes, see replay/selection.go.
-//  5. To refuse the command while the fault lasts, give it another field: Node in replay/grammar/node.go. Three places fill that, and
-//     must agree: World.now in engine/internal/cluster/do.go, View.refuses in replay/refused.go, and this: Node in replay/resolve/node.go.
+//  5. To refuse the command while the fault lasts, give it another field: NodeStatus in replay/grammar/node.go. Three places fill that, and
+//     must agree: World.nodeState in engine/internal/cluster/do.go, View.refuses in replay/refused.go, and this: Node in replay/resolve/node.go.
 //  6. Show it on the node: FaultOn in internal/explain/narrate/doing.go, View.roleText in replay/nodes_text.go, and
 //     Logs.readGraveFaults in internal/explain/logdiff/faults.go.
-//  7. Make its start notable: Timeline.note in replay/notable.go, and faultClause in internal/sidejobs/explore/shrink/story.go.
+//  7. Make its start notable: Timeline.addIfNotable in replay/notable.go, and faultClause in internal/sidejobs/explore/shrink/story.go.
 //     The list of events then need not repeat the command: restatesCommand in tui/internal/pane/words/digest.go.
-//  8. Let the search end it: trial.repairs in internal/sidejobs/explore/random/repair.go. Let the shrinker tell such nodes apart:
-//     sceneOf in internal/sidejobs/explore/shrink/scene.go.
+//  8. Let the search end it: trialRunner.repairs in internal/sidejobs/explore/random/repair.go. Let the shrinker tell such nodes apart:
+//     clusterStateOf in internal/sidejobs/explore/shrink/scene.go.
 //
 // If it can keep a node from making progress, nothing may expect progress meanwhile. Otherwise the search reports false bugs:
 //
-//   - calm.health in replay/calm.go
+//   - disturbanceTracker.health in replay/calm.go
 //   - World.soundLife in engine/internal/cluster/servesagain.go
 //   - isUnhindered in internal/explain/knownbugs/healthy.go
 //   - ignoresLease in internal/explain/knownbugs/long_lease.go
-//   - the plans of truncate: Cluster in engine/truncation/cluster.go, which is filled there and by
+//   - the plans of truncate: ClusterState in engine/truncation/cluster.go, which is filled there and by
 //     World.plan in engine/internal/cluster/truncate.go. It is read in engine/truncation/obstacle.go, engine/truncation/plan_members.go,
 //     engine/truncation/planner.go, engine/truncation/progress.go
 //
@@ -121,8 +121,8 @@
 //   - AbsenceOf in internal/explain/facts/reach.go
 //   - LinkLack in internal/explain/facts/lack.go, and HolderOf in internal/explain/facts/lack_requests.go
 //   - whyNotHandled in internal/explain/facts/votereason.go, and WhyOut in internal/explain/facts/stalemate.go
-//   - contender.unable in internal/explain/facts/takeover.go
-//   - tracer.absent in internal/explain/latency/replication_absent.go. A write's wait needs a cause: see internal/explain/latency/doc.go
+//   - takeoverNode.unable in internal/explain/facts/takeover.go
+//   - pathTracer.absent in internal/explain/latency/replication_absent.go. A write's wait needs a cause: see internal/explain/latency/doc.go
 //
 // The remaining readers ask whether a node is frozen, or whether a freeze holds an operation. No lint finds a condition, so decide in
 // each file whether your fault counts too:

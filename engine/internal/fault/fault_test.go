@@ -19,14 +19,14 @@ const ms = time.Millisecond
 
 var (
 	errDisk  = errors.New("input/output error")
-	message  = fault.What{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n2"}
-	answer   = fault.What{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n2", Answer: true}
-	write    = fault.What{Class: fault.Disk, Kind: "append", Node: "n2"}
-	voteTerm = fault.What{Class: fault.Disk, Kind: "meta", Part: "last-vote-term", Node: "n2"}
-	apply    = fault.What{Class: fault.FSM, Kind: "fsm", Node: "n2"}
+	message  = fault.OpInfo{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n2"}
+	answer   = fault.OpInfo{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n2", Answer: true}
+	write    = fault.OpInfo{Class: fault.Disk, Kind: "append", Node: "n2"}
+	voteTerm = fault.OpInfo{Class: fault.Disk, Kind: "meta", Part: "last-vote-term", Node: "n2"}
+	apply    = fault.OpInfo{Class: fault.FSM, Kind: "fsm", Node: "n2"}
 )
 
-func exactly(d time.Duration) fault.Range { return fault.Range{Lo: d, Hi: d} }
+func exactly(d time.Duration) fault.DurationRange { return fault.DurationRange{Lo: d, Hi: d} }
 
 // told is a machine that records its attributes.
 type told struct {
@@ -79,7 +79,7 @@ func TestRules(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		rule fault.Rule
-		what fault.What
+		what fault.OpInfo
 		want ended
 		said []string
 	}{
@@ -88,11 +88,11 @@ func TestRules(t *testing.T) {
 		{"not answers", fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message}}, answer, ended{fault.Arrived, 10 * ms}, nil},
 		{"drop", fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message}}, message, ended{fault.Dropped, 0}, []string{"fault=dropped by rule 1"}},
 		{"drop answers", fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message, Answers: true}}, answer, ended{fault.Dropped, 0}, []string{"fault=dropped by rule 1"}},
-		{"delay", fault.Rule{Verb: grammar.Delay, For: fault.Pattern{Class: fault.Disk, Node: "n2"}, By: fault.Range{Lo: 5 * ms, Hi: 5 * ms}}, write,
+		{"delay", fault.Rule{Verb: grammar.Delay, For: fault.Pattern{Class: fault.Disk, Node: "n2"}, By: fault.DurationRange{Lo: 5 * ms, Hi: 5 * ms}}, write,
 			ended{fault.Arrived, 15 * ms}, []string{"fault=delayed by rule 1, 5ms"}},
 		{"fail", fault.Rule{Verb: grammar.Fail, For: fault.Pattern{Class: fault.Disk}, Err: errDisk}, write, ended{fault.Failed, 10 * ms},
 			[]string{"fault=fails by rule 1: input/output error"}},
-		{"fail after", fault.Rule{Verb: grammar.Fail, For: fault.Pattern{Class: fault.Disk}, Err: errDisk, How: fault.How{After: true}}, write, ended{fault.Failed, 10 * ms},
+		{"fail after", fault.Rule{Verb: grammar.Fail, For: fault.Pattern{Class: fault.Disk}, Err: errDisk, How: fault.FailMode{After: true}}, write, ended{fault.Failed, 10 * ms},
 			[]string{"fault=fails by rule 1, when it is done: input/output error"}},
 		{"crash", fault.Rule{Verb: grammar.CrashAt, For: fault.Pattern{Class: fault.Disk}}, write, ended{fault.Failed, 10 * ms},
 			[]string{"fault=crashes by rule 1, before it is done"}},
@@ -170,7 +170,7 @@ func TestDrawsByLink(t *testing.T) {
 			b.Add(fault.Rule{Verb: grammar.Drop, For: fault.Pattern{Class: fault.Message}, Chance: 0.5})
 			for range 30 {
 				for range others {
-					b.Begin(fault.What{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n3"}).End()
+					b.Begin(fault.OpInfo{Class: fault.Message, Kind: "append-rpc", Node: "n1", Peer: "n3"}).End()
 				}
 				o := b.Begin(message)
 				fired = append(fired, o.Affected())
@@ -188,7 +188,7 @@ func TestDrawsByLink(t *testing.T) {
 func TestByHand(t *testing.T) {
 	for _, c := range []struct {
 		name string
-		what fault.What
+		what fault.OpInfo
 		do   func(b *fault.Board, o *fault.Op) error
 		want ended
 	}{
@@ -228,7 +228,7 @@ func TestByHand(t *testing.T) {
 		}, ended{fault.Arrived, 30 * ms}},
 		{"reorder", message, func(b *fault.Board, o *fault.Op) error {
 			err := o.Do(fault.Rule{Verb: grammar.Reorder})
-			beat := b.Begin(fault.What{Class: fault.Message, Kind: "heartbeat", Node: "n1", Peer: "n2"})
+			beat := b.Begin(fault.OpInfo{Class: fault.Message, Kind: "heartbeat", Node: "n1", Peer: "n2"})
 			b.Overtook(beat) // a heartbeat does not overtake
 			time.Sleep(20 * ms)
 			later := b.Begin(message)
@@ -410,7 +410,7 @@ func TestDrawnByHand(t *testing.T) {
 		tell := &told{id: 1}
 		o.SetMachine(tell, nil)
 		for range 2 {
-			o.Do(fault.Rule{Verb: grammar.Delay, By: fault.Range{Lo: ms, Hi: time.Hour}})
+			o.Do(fault.Rule{Verb: grammar.Delay, By: fault.DurationRange{Lo: ms, Hi: time.Hour}})
 		}
 		if len(tell.said) != 2 || tell.said[0] == tell.said[1] {
 			t.Errorf("two delays: %q", tell.said)

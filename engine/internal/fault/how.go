@@ -7,15 +7,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// How says how much of a failing disk operation is done. The zero value means nothing.
-type How struct {
+// FailMode says how much of a failing disk operation is done. The zero value means nothing.
+type FailMode struct {
 	After bool // all of it is done
 	Wrote int  // so many of its entries are written; zero unless only some are
 	Crash bool // the node crashes
 }
 
-// of limits How to an operation that writes so many entries.
-func (h How) of(entries int) How {
+// of limits FailMode to an operation that writes so many entries.
+func (h FailMode) of(entries int) FailMode {
 	if entries > 0 {
 		h.Wrote = min(h.Wrote, entries)
 	}
@@ -23,7 +23,7 @@ func (h How) of(entries int) How {
 }
 
 // fault describes the failure. An empty rule name means a user's command.
-func (h How) fault(by string, err error) catalog.Fault {
+func (h FailMode) fault(by string, err error) catalog.Fault {
 	f := catalog.Fault{Verb: catalog.FaultFails, By: by}
 	switch {
 	case h.Crash && by == "":
@@ -50,7 +50,7 @@ func (h How) fault(by string, err error) catalog.Fault {
 }
 
 // How returns how much of a Failed operation is done.
-func (o *Op) How() How {
+func (o *Op) How() FailMode {
 	o.board.mu.Lock()
 	defer o.board.mu.Unlock()
 	return o.how

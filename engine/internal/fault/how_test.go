@@ -22,14 +22,14 @@ func TestFailHow(t *testing.T) {
 			got <- <-carry(o, 10*ms, nil, start)
 		}()
 		time.Sleep(ms)
-		for _, how := range []fault.How{{After: true}, {Wrote: 2}, {After: true, Crash: true}} {
+		for _, how := range []fault.FailMode{{After: true}, {Wrote: 2}, {After: true, Crash: true}} {
 			if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: how}); err == nil {
 				t.Errorf("%+v of what waits in the queue: %v", how, err)
 			}
 		}
 		close(turn)
 		time.Sleep(ms)
-		if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.How{Wrote: 2}}); err != nil {
+		if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.FailMode{Wrote: 2}}); err != nil {
 			t.Fatal(err)
 		}
 		if e := <-got; e.fate != fault.Failed || e.at != 2*ms {
@@ -39,7 +39,7 @@ func TestFailHow(t *testing.T) {
 			t.Errorf("%+v, %v, told %q", o.How(), o.Err(), tell.said)
 		}
 		m := b.Begin(message)
-		if err := m.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.How{Crash: true}}); err == nil {
+		if err := m.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.FailMode{Crash: true}}); err == nil {
 			t.Errorf("a crash at a message: %v", err)
 		}
 	})
@@ -80,7 +80,7 @@ func TestWroteMoreThanThereIs(t *testing.T) {
 			o := b.Begin(what)
 			tell := &told{id: 1}
 			o.SetMachine(tell, nil)
-			if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.How{Wrote: 3}}); err != nil {
+			if err := o.Do(fault.Rule{Verb: grammar.Fail, Err: errDisk, How: fault.FailMode{Wrote: 3}}); err != nil {
 				t.Fatal(err)
 			}
 			if got := tell.said[0]; got != "fault=failed, with "+want+" written: input/output error" {
@@ -97,7 +97,7 @@ func TestOnlyGrowthFails(t *testing.T) {
 			"append": fault.Failed, "snapshot": fault.Failed,
 			"meta": fault.Arrived, "truncate": fault.Arrived, "compact": fault.Arrived,
 		} {
-			op := b.Begin(fault.What{Class: fault.Disk, Kind: kind, Node: "n2"})
+			op := b.Begin(fault.OpInfo{Class: fault.Disk, Kind: kind, Node: "n2"})
 			if got := (<-carry(op, ms, nil, start)).fate; got != want {
 				t.Errorf("%s: got %v, want %v", kind, got, want)
 			}

@@ -16,21 +16,21 @@ type Machine interface {
 	AttrText(key, v string)
 }
 
-// Batch shows one operation in several machines: the entries that a state machine applies together.
-type Batch []*sm.Machine
+// MachineBatch shows one operation in several machines: the entries that a state machine applies together.
+type MachineBatch []*sm.Machine
 
 // ID implements Machine.
-func (b Batch) ID() sm.ID { return b[0].ID() }
+func (b MachineBatch) ID() sm.ID { return b[0].ID() }
 
 // Attr implements Machine.
-func (b Batch) Attr(key string, v int64) {
+func (b MachineBatch) Attr(key string, v int64) {
 	for _, m := range b {
 		m.Attr(key, v)
 	}
 }
 
 // AttrText implements Machine.
-func (b Batch) AttrText(key, v string) {
+func (b MachineBatch) AttrText(key, v string) {
 	for _, m := range b {
 		m.AttrText(key, v)
 	}
@@ -38,7 +38,7 @@ func (b Batch) AttrText(key, v string) {
 
 // isShownBy reports whether a machine shows the operation. b.mu is held.
 func (o *Op) isShownBy(id sm.ID) bool {
-	if batch, ok := o.machine.(Batch); ok {
+	if batch, ok := o.machine.(MachineBatch); ok {
 		return slices.ContainsFunc(batch, func(m *sm.Machine) bool { return m.ID() == id })
 	}
 	return o.machine != nil && o.machine.ID() == id
@@ -62,7 +62,7 @@ func isOvertaking(h catalog.Hold) bool { return h.Cause == catalog.HoldOvertakin
 type Op struct {
 	board   *Board
 	n       uint64
-	what    What
+	what    OpInfo
 	machine Machine
 	early   []string // faults from before the machine was set
 	wake    chan struct{}
@@ -83,7 +83,7 @@ type Op struct {
 	copies  []time.Duration
 	outcome Outcome // Dropped, Failed or Corrupted if that is decided
 	err     error
-	how     How                       // how much of a Failed disk operation is done
+	how     FailMode                  // how much of a Failed disk operation is done
 	queued  bool                      // it waits in the disk's queue
 	resend  func(after time.Duration) // sends the request again; nil if it is not a request
 
@@ -142,8 +142,8 @@ func (o *Op) Ended() <-chan struct{} {
 	return o.ended
 }
 
-// What describes the operation.
-func (o *Op) What() What { return o.what }
+// Info describes the operation.
+func (o *Op) Info() OpInfo { return o.what }
 
 // ID returns the number of the operation's machine, or zero.
 func (o *Op) ID() sm.ID {

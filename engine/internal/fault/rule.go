@@ -14,17 +14,17 @@ import (
 type Rule struct {
 	Verb   grammar.FaultVerb
 	For    Pattern
-	Skip   uint64  // matching operations to leave alone first
-	Count  uint64  // maximum number of operations; zero means no limit
-	Chance float64 // probability for each matching operation, above 0 and at most 1
-	By     Range   // Delay: by how much. Duplicate: when the copy arrives, counted from the original
-	Err    error   // for Fail
-	How    How     // Fail, Crash: how much of the operation is done
-	Text   string  // the command that made the rule
+	Skip   uint64        // matching operations to leave alone first
+	Count  uint64        // maximum number of operations; zero means no limit
+	Chance float64       // probability for each matching operation, above 0 and at most 1
+	By     DurationRange // Delay: by how much. Duplicate: when the copy arrives, counted from the original
+	Err    error         // for Fail
+	How    FailMode      // Fail, Crash: how much of the operation is done
+	Text   string        // the command that made the rule
 }
 
-// rule is a rule on a board. The board's lock guards it.
-type rule struct {
+// activeRule is a rule on a board. The board's lock guards it.
+type activeRule struct {
 	Rule
 	n       int
 	matched uint64
@@ -33,16 +33,16 @@ type rule struct {
 }
 
 // holds reports whether a reason to hold comes from this rule.
-func (r *rule) holds(reason catalog.Hold) bool { return reason.Rule == r.n }
+func (r *activeRule) holds(reason catalog.Hold) bool { return reason.Rule == r.n }
 
-func (r *rule) state() grammar.RuleState {
+func (r *activeRule) state() grammar.RuleState {
 	return grammar.RuleState{N: r.n, Text: r.Text, Fired: r.fired, Spent: r.spent()}
 }
 
-func (r *rule) spent() bool { return r.Count > 0 && r.fired >= r.Count }
+func (r *activeRule) spent() bool { return r.Count > 0 && r.fired >= r.Count }
 
 // fires reports whether the rule applies to an operation that begins now.
-func (r *rule) fires(w What, seed uint64) bool {
+func (r *activeRule) fires(w OpInfo, seed uint64) bool {
 	if r.spent() || !r.For.matches(w) || w.Hidden && (r.Verb == grammar.Hold || r.Verb == grammar.Reorder) {
 		return false
 	}
@@ -60,14 +60,14 @@ func (r *rule) fires(w What, seed uint64) bool {
 }
 
 // by draws a duration from By.
-func (r *rule) by(w What, seed uint64) time.Duration {
+func (r *activeRule) by(w OpInfo, seed uint64) time.Duration {
 	if r.By.Hi <= r.By.Lo {
 		return r.By.Lo
 	}
 	return r.By.Lo + time.Duration(r.draw(w, seed).Int64N(int64(r.By.Hi-r.By.Lo)+1))
 }
 
-func (r *rule) draw(w What, seed uint64) *rand.Rand {
+func (r *activeRule) draw(w OpInfo, seed uint64) *rand.Rand {
 	lane := w.lane()
 	rng := r.draws[lane]
 	if rng == nil {

@@ -9,24 +9,24 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// Range is a range of durations, including both ends.
-type Range = grammar.Range
+// DurationRange is a range of durations, including both ends.
+type DurationRange = grammar.DelayRange
 
-// Stream is a random stream of durations. It may be used from any goroutine.
-type Stream struct {
+// RandomStream is a random stream of durations. It may be used from any goroutine.
+type RandomStream struct {
 	mu  sync.Mutex
 	rng *rand.Rand
 }
 
 // NewStream returns the stream called name of the run with the given seed.
-func NewStream(seed uint64, name string) *Stream {
+func NewStream(seed uint64, name string) *RandomStream {
 	h := fnv.New64a()
 	h.Write([]byte(name))
-	return &Stream{rng: rand.New(rand.NewPCG(seed, h.Sum64()))}
+	return &RandomStream{rng: rand.New(rand.NewPCG(seed, h.Sum64()))}
 }
 
 // Draw returns a duration that is evenly distributed over r.
-func (s *Stream) Draw(r Range) time.Duration {
+func (s *RandomStream) Draw(r DurationRange) time.Duration {
 	if r.Hi <= r.Lo {
 		return r.Lo
 	}
@@ -39,14 +39,14 @@ func (s *Stream) Draw(r Range) time.Duration {
 const exponentialMax = 50
 
 // Exponential returns the time until the next event of a Poisson process.
-func (s *Stream) Exponential(mean time.Duration) time.Duration {
+func (s *RandomStream) Exponential(mean time.Duration) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return time.Duration(min(s.rng.ExpFloat64(), exponentialMax) * float64(mean))
 }
 
 // IntN returns a number from 0 to n-1. It panics if n is not above zero.
-func (s *Stream) IntN(n int) int {
+func (s *RandomStream) IntN(n int) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.rng.IntN(n)

@@ -11,7 +11,7 @@ import (
 )
 
 // draw waits n times and returns how long that took.
-func draw(s *fault.Stream, r fault.Range, n int) []time.Duration {
+func draw(s *fault.RandomStream, r fault.DurationRange, n int) []time.Duration {
 	all := make([]time.Duration, n)
 	for i := range all {
 		all[i] = s.Draw(r)
@@ -21,12 +21,12 @@ func draw(s *fault.Stream, r fault.Range, n int) []time.Duration {
 }
 
 // drawn returns what a new stream draws.
-func drawn(t *testing.T, seed uint64, name string, r fault.Range, n int) (all []time.Duration) {
+func drawn(t *testing.T, seed uint64, name string, r fault.DurationRange, n int) (all []time.Duration) {
 	synctest.Test(t, func(*testing.T) { all = draw(fault.NewStream(seed, name), r, n) })
 	return all
 }
 
-var wide = fault.Range{Lo: time.Millisecond, Hi: 3 * time.Millisecond}
+var wide = fault.DurationRange{Lo: time.Millisecond, Hi: 3 * time.Millisecond}
 
 func TestStreamIsItsOwn(t *testing.T) {
 	want := drawn(t, 7, "disk n1", wide, 100)
@@ -60,7 +60,7 @@ func TestStreamIsFixed(t *testing.T) {
 }
 
 func TestDrawWithinRange(t *testing.T) {
-	for _, r := range []fault.Range{{Lo: 0, Hi: 3}, {Lo: 5, Hi: 5}, {Lo: 0, Hi: 0}, {Lo: 900, Hi: 1}, wide} {
+	for _, r := range []fault.DurationRange{{Lo: 0, Hi: 3}, {Lo: 5, Hi: 5}, {Lo: 0, Hi: 0}, {Lo: 900, Hi: 1}, wide} {
 		all := drawn(t, 1, "x", r, 2000)
 		lo, hi := slices.Min(all), slices.Max(all)
 		if lo < r.Lo || hi > max(r.Hi, r.Lo) {

@@ -27,7 +27,7 @@ func (o *Op) Do(r Rule) error {
 		if o.what.Class != Message {
 			return errors.New("only messages can be dropped. To make a disk operation fail, use fail")
 		}
-		o.decide(Dropped, nil, How{}, catalog.Fault{Verb: catalog.FaultDropped})
+		o.decide(Dropped, nil, FailMode{}, catalog.Fault{Verb: catalog.FaultDropped})
 	case grammar.Delay:
 		o.delay(o.between(r.By))
 	case grammar.Duplicate:
@@ -46,13 +46,13 @@ func (o *Op) Do(r Rule) error {
 		if o.what.Configuration {
 			return errNoResult
 		}
-		o.decide(Corrupted, nil, How{}, catalog.Fault{Verb: catalog.FaultCorrupted})
+		o.decide(Corrupted, nil, FailMode{}, catalog.Fault{Verb: catalog.FaultCorrupted})
 	}
 	return nil
 }
 
 // apply applies a rule to an operation that begins. b.mu is held.
-func (o *Op) apply(r *rule) {
+func (o *Op) apply(r *activeRule) {
 	seed, hold := o.board.opt.Seed, catalog.Hold{Cause: catalog.HoldByRule, Rule: r.n}
 	shown := catalog.Fault{By: hold.String()}
 	//raftscope:covers faultVerb
@@ -64,7 +64,7 @@ func (o *Op) apply(r *rule) {
 		o.outcome, o.err, o.how = Failed, r.Err, r.How.of(o.what.Entries)
 		shown = o.how.fault(shown.By, r.Err)
 	case grammar.CrashAt:
-		o.outcome, o.how = Failed, How{After: r.How.After, Crash: true}
+		o.outcome, o.how = Failed, FailMode{After: r.How.After, Crash: true}
 		shown = o.how.fault(shown.By, nil)
 	case grammar.Corrupt:
 		o.outcome = Corrupted

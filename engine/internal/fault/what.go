@@ -1,17 +1,17 @@
 package fault
 
-type Class uint8
+type OpClass uint8
 
 // The classes of operations.
 const (
-	Message Class = 1 + iota // a request or a response between two nodes
-	Disk                     // an operation of a node's disk
-	FSM                      // applying an entry to a node's state machine
+	Message OpClass = 1 + iota // a request or a response between two nodes
+	Disk                       // an operation of a node's disk
+	FSM                        // applying an entry to a node's state machine
 )
 
-// What describes an operation for rules.
-type What struct {
-	Class  Class
+// OpInfo describes an operation for rules.
+type OpInfo struct {
+	Class  OpClass
 	Kind   string // of a message or a disk operation, as in package catalog
 	Part   string // a narrower name of a disk operation, if there is one
 	Node   string // where it happens; for a message, the sender of the request
@@ -31,7 +31,7 @@ type What struct {
 
 // lane names the random stream of a rule for this link or node. Operations on one lane happen in a
 // fixed order.
-func (w What) lane() string {
+func (w OpInfo) lane() string {
 	if w.Answer {
 		return w.Peer + "<" + w.Node
 	}
@@ -39,18 +39,18 @@ func (w What) lane() string {
 }
 
 // involves reports whether a node takes part in the operation.
-func (w What) involves(node string) bool { return w.Node == node || w.Peer == node }
+func (w OpInfo) involves(node string) bool { return w.Node == node || w.Peer == node }
 
 // Pattern selects operations. Empty fields match everything.
 type Pattern struct {
-	Class   Class // required
+	Class   OpClass // required
 	Kind    string
 	Node    string
 	Peer    string
 	Answers bool // match responses instead of requests
 }
 
-func (p Pattern) matches(w What) bool {
+func (p Pattern) matches(w OpInfo) bool {
 	return p.Class == w.Class && p.Answers == w.Answer &&
 		(p.Kind == "" || p.Kind == w.Kind || p.Kind == w.Part) && (p.Node == "" || p.Node == w.Node) && (p.Peer == "" || p.Peer == w.Peer)
 }

@@ -27,9 +27,9 @@ func (b *Builder) copy(ctx context.Context, f *Files, cmd grammar.Forge) error {
 	}
 	from, err := store.Read(ctx, path)
 	if err != nil {
-		return Refused{err}
+		return RefusedError{err}
 	}
-	c := &copying{files: f, from: from, servers: b.servers.clone()}
+	c := &serverCopy{files: f, from: from, servers: b.servers.clone()}
 	c.server = evidence.New(evidence.Files{Stores: []*evidence.Store{from}}).Servers[0]
 	if err := Check(c.server); err != nil {
 		return refuse("%s: %w", human.Clean(path), err)
@@ -94,16 +94,16 @@ func checkEntries(all []evidence.Entry) error {
 	return nil
 }
 
-// copying is the copy of one server's files.
-type copying struct {
+// serverCopy is the copy of one server's files.
+type serverCopy struct {
 	files   *Files
 	from    *evidence.Store
 	server  *evidence.Server // from, as raft sees it
-	servers *servers
+	servers *serverNames
 }
 
 // configurations returns all configurations in the files, the latest one first.
-func (c *copying) configurations() []evidence.Configuration {
+func (c *serverCopy) configurations() []evidence.Configuration {
 	all := append(slices.Clone(c.from.Configurations), c.server.Snapshot().Configuration, c.server.Latest())
 	slices.Reverse(all)
 	return all
@@ -111,7 +111,7 @@ func (c *copying) configurations() []evidence.Configuration {
 
 // copyTerm copies the term and the vote, and then changes them as the command says. If the files
 // have no term, the node gets that of its last entry.
-func (c *copying) copyTerm(cmd grammar.Forge) error {
+func (c *serverCopy) copyTerm(cmd grammar.Forge) error {
 	db, err := c.files.syncs.Open(c.files.Dir)
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ func (c *copying) copyTerm(cmd grammar.Forge) error {
 
 // logText describes the copied log. The timeline reads the terms from it, to show the log of a node
 // that has never started.
-func (c *copying) logText() string {
+func (c *serverCopy) logText() string {
 	all := c.from.Entries
 	if len(all) == 0 {
 		return "no entries"

@@ -25,26 +25,26 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Refused is an error in the command or in the file to copy. All other errors of this package
+// RefusedError is an error in the command or in the file to copy. All other errors of this package
 // come from this computer's disk.
-type Refused struct{ error }
+type RefusedError struct{ error }
 
 // Unwrap returns the cause.
-func (r Refused) Unwrap() error { return r.error }
+func (r RefusedError) Unwrap() error { return r.error }
 
-func refuse(format string, args ...any) error { return Refused{fmt.Errorf(format, args...)} }
+func refuse(format string, args ...any) error { return RefusedError{fmt.Errorf(format, args...)} }
 
 // Builder builds files for the nodes of one cluster.
 type Builder struct {
 	base    string
 	members raft.Configuration
-	servers *servers
+	servers *serverNames
 }
 
 // New returns a builder for a cluster with the given nodes and first members. Relative paths
 // of files to copy begin at base.
 func New(base string, nodes []string, members raft.Configuration) *Builder {
-	s := &servers{nodes: nodes, byID: map[string]string{}, byAddr: map[string]string{}, taken: map[string]bool{}}
+	s := &serverNames{nodes: nodes, byID: map[string]string{}, byAddr: map[string]string{}, taken: map[string]bool{}}
 	return &Builder{base: base, members: members, servers: s}
 }
 
@@ -63,7 +63,7 @@ type Files struct {
 	Untracked probe.Untracked // its old entries, if it is long
 
 	node  string
-	syncs nodedir.Mode
+	syncs nodedir.SyncMode
 }
 
 // Node is the node that gets new files.
@@ -71,7 +71,7 @@ type Node struct {
 	Name    string
 	Dir     string // its folder
 	Started bool   // it has files already
-	Syncs   nodedir.Mode
+	Syncs   nodedir.SyncMode
 }
 
 // Build makes the files that cmd asks for, in a folder next to the node's. The caller moves them

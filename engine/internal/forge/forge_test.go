@@ -51,7 +51,7 @@ func TestBuild(t *testing.T) {
 func TestBuildRefuses(t *testing.T) {
 	for _, line := range []string{"forge n1 term=4", "forge n1 from=no/such.db"} {
 		dir := t.TempDir()
-		if _, err := build(t, dir, line); !errors.As(err, new(forge.Refused)) {
+		if _, err := build(t, dir, line); !errors.As(err, new(forge.RefusedError)) {
 			t.Errorf("%s: got error %v, want a refusal", line, err)
 		}
 		if left, _ := os.ReadDir(dir); len(left) > 0 {

@@ -22,7 +22,7 @@ import (
 )
 
 // copyLog copies the entries. Only configurations change, because they name servers.
-func (c *copying) copyLog(ctx context.Context) error {
+func (c *serverCopy) copyLog(ctx context.Context) error {
 	all := c.from.Entries
 	if len(all) == 0 {
 		return nil
@@ -64,7 +64,7 @@ func (c *copying) copyLog(ctx context.Context) error {
 }
 
 // renamed returns the data of a configuration entry with our nodes, in the format that it had.
-func (c *copying) renamed(e evidence.Contents) (data []byte, err error) {
+func (c *serverCopy) renamed(e evidence.Contents) (data []byte, err error) {
 	i, ok := slices.BinarySearchFunc(c.from.Configurations, e.Index, func(c evidence.Configuration, index uint64) int {
 		return cmp.Compare(c.Index, index)
 	})
@@ -91,15 +91,15 @@ type logWriter struct {
 	db      *bbolt.DB
 	encoder *codec.Encoder
 	batch   bytes.Buffer // encoded entries
-	entries []batched
+	entries []batchedEntry
 }
 
-type batched struct {
+type batchedEntry struct {
 	index uint64
 	size  int
 }
 
-func newLogWriter(dir string, syncs nodedir.Mode) (*logWriter, error) {
+func newLogWriter(dir string, syncs nodedir.SyncMode) (*logWriter, error) {
 	made, err := syncs.Open(dir) // makes the buckets
 	if err == nil {
 		err = made.Close()
@@ -122,7 +122,7 @@ func (w *logWriter) add(log *raft.Log) error {
 	if err := w.encoder.Encode(log); err != nil {
 		return err
 	}
-	if w.entries = append(w.entries, batched{log.Index, w.batch.Len() - before}); w.batch.Len() < batchBytes {
+	if w.entries = append(w.entries, batchedEntry{log.Index, w.batch.Len() - before}); w.batch.Len() < batchBytes {
 		return nil
 	}
 	return w.flush()

@@ -15,26 +15,26 @@ import (
 	"raftscope/internal/stores/evidence"
 )
 
-// servers gives the servers in copied files our names. A name is both the ID and the address. All
+// serverNames gives the servers in copied files our names. A name is both the ID and the address. All
 // copies of a run share them, so the files of one real cluster give one cluster here.
 //
 // A server that has left the cluster gets a name that no node has. It never answers.
-type servers struct {
+type serverNames struct {
 	nodes  []string          // ours
 	byID   map[string]string // server ID to name
 	byAddr map[string]string // server address to name
 	taken  map[string]bool   // names
 }
 
-func (s *servers) clone() *servers {
-	return &servers{s.nodes, maps.Clone(s.byID), maps.Clone(s.byAddr), maps.Clone(s.taken)}
+func (s *serverNames) clone() *serverNames {
+	return &serverNames{s.nodes, maps.Clone(s.byID), maps.Clone(s.byAddr), maps.Clone(s.taken)}
 }
 
-func (s *servers) set(id, name string) { s.byID[id], s.taken[name] = name, true }
+func (s *serverNames) set(id, name string) { s.byID[id], s.taken[name] = name, true }
 
 // assign gives the nodes to the servers with some IDs, in order. Without IDs, each new member of the
 // latest configuration gets the node of the same name if that is free, otherwise the first free one.
-func (s *servers) assign(ids []string, latest evidence.Configuration) error {
+func (s *serverNames) assign(ids []string, latest evidence.Configuration) error {
 	if len(ids) > len(s.nodes) {
 		return refuse("servers= names %d servers, but there are only %d nodes", len(ids), len(s.nodes))
 	}
@@ -69,7 +69,7 @@ func (s *servers) assign(ids []string, latest evidence.Configuration) error {
 }
 
 // keepName gives a new server the node of the same name, if that is free.
-func (s *servers) keepName(id string) {
+func (s *serverNames) keepName(id string) {
 	if s.byID[id] == "" && slices.Contains(s.nodes, id) && !s.taken[id] {
 		s.set(id, id)
 	}
@@ -77,7 +77,7 @@ func (s *servers) keepName(id string) {
 
 // find returns the name of a member, or "". Before raft protocol 3, the ID of a server was its
 // address. So such a member is the server that has this address later.
-func (s *servers) find(m evidence.Member) string {
+func (s *serverNames) find(m evidence.Member) string {
 	if name := s.byID[m.ID]; name != "" || m.ID != m.Address {
 		return name
 	}
@@ -85,7 +85,7 @@ func (s *servers) find(m evidence.Member) string {
 }
 
 // meet names all members of some configurations. The latest one must come first.
-func (s *servers) meet(all []evidence.Configuration) {
+func (s *serverNames) meet(all []evidence.Configuration) {
 	for _, c := range all {
 		for _, m := range c.Members {
 			s.keepName(m.ID)
@@ -102,7 +102,7 @@ func (s *servers) meet(all []evidence.Configuration) {
 }
 
 // unused returns a name for a server without a node.
-func (s *servers) unused(id string) string {
+func (s *serverNames) unused(id string) string {
 	name := nodename.Make(id, s.nodes)
 	for n := len(s.taken); s.taken[name]; n++ {
 		name = nodename.Make("gone-"+strconv.Itoa(n), s.nodes)
@@ -111,7 +111,7 @@ func (s *servers) unused(id string) string {
 }
 
 // rename returns a configuration with our names.
-func (s *servers) rename(from evidence.Configuration) (c raft.Configuration) {
+func (s *serverNames) rename(from evidence.Configuration) (c raft.Configuration) {
 	seen := map[string]bool{}
 	for _, m := range from.Members {
 		name := s.byID[m.ID]
@@ -131,7 +131,7 @@ func (s *servers) rename(from evidence.Configuration) (c raft.Configuration) {
 // candidate returns the name of the server that a vote was for. Raft stores its address. Servers can
 // swap addresses, so the voter's own configurations come first. The vote for an unknown server still
 // counts as given.
-func (s *servers) candidate(address string, own []evidence.Configuration) string {
+func (s *serverNames) candidate(address string, own []evidence.Configuration) string {
 	for _, c := range own {
 		if i := slices.IndexFunc(c.Members, func(m evidence.Member) bool { return m.Address == address }); i >= 0 {
 			return s.byID[c.Members[i].ID]
@@ -144,7 +144,7 @@ func (s *servers) candidate(address string, own []evidence.Configuration) string
 }
 
 // since says which servers have got a node of another name since an earlier state.
-func (s *servers) since(before *servers) []string {
+func (s *serverNames) since(before *serverNames) []string {
 	var all []string
 	ids := slices.Sorted(maps.Keys(s.byID))
 	for _, node := range s.nodes {

@@ -15,7 +15,7 @@ import (
 
 // copySnapshot copies the snapshot that raft would restore, if there is one. Our state machine
 // cannot restore the data of another application, so it starts empty.
-func (c *copying) copySnapshot(first raft.Configuration) error {
+func (c *serverCopy) copySnapshot(first raft.Configuration) error {
 	if c.server.SnapshotMissing {
 		return c.inventSnapshot(first)
 	}
@@ -37,7 +37,7 @@ func (c *copying) copySnapshot(first raft.Configuration) error {
 // inventSnapshot replaces the snapshot that was not copied with the log. Nothing says who the members
 // were and which term its last entry had. It takes the first members of our cluster, and the term of
 // the next entry.
-func (c *copying) inventSnapshot(members raft.Configuration) error {
+func (c *serverCopy) inventSnapshot(members raft.Configuration) error {
 	all := c.from.Entries
 	at := len(all) - 1
 	for at > 0 && all[at-1].Index+1 == all[at].Index {

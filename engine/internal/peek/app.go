@@ -31,12 +31,12 @@ func (a *App) set(field *reflect.Value, to any) {
 }
 
 // recordsCall reports whether a stack records an event of a client's call, before or after its handler runs.
-func recordsCall(all frames) bool {
+func recordsCall(all callStack) bool {
 	return all.has("cluster.(*World).write") || all.has("cluster.(*call).serve") && !all.has("cluster.(*server).settle")
 }
 
 // shown returns the frames that users see. If raft is in our wrapper of an app's method, its declaration comes first.
-func (a *App) shown(all frames) source.Stack {
+func (a *App) shown(all callStack) source.Stack {
 	stack := all.shown()
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -30,8 +30,8 @@ func DieIfHung() {
 	}
 }
 
-// Crash is what a process wrote before it ended.
-type Crash struct {
+// CrashReport is what a process wrote before it ended.
+type CrashReport struct {
 	Reason   string // the first line of Go's report; empty if there is none
 	Report   string // from that line on
 	LastLine string // before the report
@@ -46,7 +46,7 @@ var reportStart = sync.OnceValue(func() *regexp.Regexp {
 var labeledHeader = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^goroutine \d+ .*\] \{`) })
 
 // ParseCrash finds Go's report at the end of an output in which an app may have written anything.
-func ParseCrash(output string, exitStatus int) (c Crash) {
+func ParseCrash(output string, exitStatus int) (c CrashReport) {
 	const crashed = 2
 	stacks := max(0, strings.LastIndex(output, "\n\ngoroutine "))
 	inLabels := func(match []int) bool { return labeledHeader().MatchString(output[match[0]:match[2]]) }
@@ -60,7 +60,7 @@ func ParseCrash(output string, exitStatus int) (c Crash) {
 }
 
 // LastWords returns a sentence about the last line, to be appended to another one. It is empty without any output.
-func (c Crash) LastWords() string {
+func (c CrashReport) LastWords() string {
 	if c.LastLine == "" {
 		return ""
 	}
@@ -69,7 +69,7 @@ func (c Crash) LastWords() string {
 
 // Blame returns what the app has done to cause the crash, or nil if the stacks do not show that it is at fault. silent is how
 // long the process was silent, if it was asked for its stacks.
-func (c Crash) Blame(silent time.Duration) *source.Blame {
+func (c CrashReport) Blame(silent time.Duration) *source.Blame {
 	report := c.Report
 	if strings.HasPrefix(report, "Exception ") { // on Windows, the goroutine that has raised it has no header
 		report = strings.Replace(report, "\n\n", "\n\ngoroutine 1 [running]:\n", 1)

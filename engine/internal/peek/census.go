@@ -11,8 +11,8 @@ import (
 	"raftscope/internal/source"
 )
 
-// Worker is a goroutine with code of the app on its stack.
-type Worker struct {
+// AppGoroutine is a goroutine with code of the app on its stack.
+type AppGoroutine struct {
 	ID    uint64
 	Actor string // see app.ActorKey; empty for the state machine's
 
@@ -25,22 +25,22 @@ type Worker struct {
 	State   string    // the runtime's, like "chan send"
 	Wakes   time.Time // when its next timer fires; zero without one
 
-	owner owner
+	owner goroutineOwner
 }
 
 // Owns reports whether a worker belongs to the life.
-func (l *Labels) Owns(w Worker) bool { return w.owner == l.owner }
+func (l *Labels) Owns(w AppGoroutine) bool { return w.owner == l.goroutineOwner }
 
 // Census returns the workers of the caller's bubble. It stops the world, and takes about a millisecond.
-func Census() (workers []Worker) {
-	parked := selects{}
+func Census() (workers []AppGoroutine) {
+	parked := parkedSelects{}
 	parked.addTimers()
 	parked.addSleeps()
 	for _, g := range parseTraceback(traceback()) {
 		if !g.bubbled || !slices.ContainsFunc(g.frames, source.Frame.InApp) {
 			continue
 		}
-		w := Worker{
+		w := AppGoroutine{
 			ID: g.id, Actor: g.actor, Start: g.start(), Handles: g.handles(), State: g.state, Locks: g.waitsForLock(), owner: g.owner,
 			Blocked: g.waitsForSimulation() || slices.ContainsFunc(g.frames, source.Frame.InRaft),
 		}
@@ -78,14 +78,14 @@ func (g goroutine) handles() bool {
 func (g goroutine) serves() bool { return g.handles() || g.actor != "" && !g.isGuarded() }
 
 // addSleeps adds the goroutines of the caller's bubble that are in time.Sleep.
-func (all selects) addSleeps() {
+func (all parkedSelects) addSleeps() {
 	for timer, left := range timers {
 		arg := field(timer, "arg")
 		if arg.Kind() == reflect.Pointer { // field has only opened the interface
 			arg = arg.Elem()
 		}
 		if id := field(arg, "goid"); id.CanUint() {
-			all[id.Uint()] = cases{timer: left}
+			all[id.Uint()] = selectCases{timer: left}
 		}
 	}
 }

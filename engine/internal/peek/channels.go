@@ -8,18 +8,18 @@ import (
 	"raftscope/engine/internal/runtimeseed"
 )
 
-// cases are the cases of the select in which a goroutine is parked, as far as they have names.
-type cases struct {
+// selectCases has the cases of the select in which a goroutine is parked, as far as they have names.
+type selectCases struct {
 	receives, sends []string
 	timer           time.Duration // until the first one fires; zero without one
 }
 
-// selects has the cases of goroutines, by their IDs. A traceback only says "select". But the runtime queues the goroutine
+// parkedSelects has the cases of goroutines, by their IDs. A traceback only says "select". But the runtime queues the goroutine
 // at each of its channels (runtime/chan.go), and these queues are at rest while all goroutines are parked.
-type selects map[uint64]cases
+type parkedSelects map[uint64]selectCases
 
 // addChannels adds the goroutines that wait for a channel among the fields of a struct.
-func (all selects) addChannels(in reflect.Value) {
+func (all parkedSelects) addChannels(in reflect.Value) {
 	if in.Kind() != reflect.Struct {
 		return
 	}
@@ -38,7 +38,7 @@ func (all selects) addChannels(in reflect.Value) {
 }
 
 // addTimers adds the goroutines that wait for a timer of the caller's bubble.
-func (all selects) addTimers() {
+func (all parkedSelects) addTimers() {
 	for timer, left := range timers {
 		for _, id := range queued(hchan(field(timer, "arg")), "recvq") {
 			if s := all[id]; s.timer == 0 || left < s.timer {

@@ -3,7 +3,7 @@
 //   - A [Tracer] takes the stack of each event.
 //   - [Nodes] lists goroutines and private fields, while all goroutines are parked.
 //   - [Labels] say which node a goroutine belongs to.
-//   - A [Crash] has the last stacks of a process, in which the main process looks for the fault of an app.
+//   - A [CrashReport] has the last stacks of a process, in which the main process looks for the fault of an app.
 //
 // Ordinary runs only set the labels, and read a few fields through [Inside]. The rest runs in a throwaway process: see engine.StackReader.
 // Only [Set] and [Expire] change raft, in the run itself, when a user asks for that.

@@ -8,10 +8,10 @@ import (
 	"raftscope/internal/source"
 )
 
-// frames is a complete stack, the innermost call first.
-type frames []source.Frame
+// callStack is a complete stack, the innermost call first.
+type callStack []source.Frame
 
-func framesOf(pcs []uintptr) (all frames) {
+func framesOf(pcs []uintptr) (all callStack) {
 	for calls, more := runtime.CallersFrames(pcs), len(pcs) > 0; more; {
 		var f runtime.Frame
 		f, more = calls.Next()
@@ -24,7 +24,7 @@ func framesOf(pcs []uintptr) (all frames) {
 var plumbing = []string{"raftState.goFunc.func1", "observe", "appendStats"}
 
 // shown returns the frames that users see.
-func (all frames) shown() (stack source.Stack) {
+func (all callStack) shown() (stack source.Stack) {
 	for _, f := range all {
 		if f.InRaft() && !slices.Contains(plumbing, f.Name()) || f.InApp() {
 			stack = append(stack, f)
@@ -34,7 +34,7 @@ func (all frames) shown() (stack source.Stack) {
 }
 
 // callees returns what the innermost frame of raft has called, or all frames if there is none.
-func (all frames) callees() frames {
+func (all callStack) callees() callStack {
 	if i := slices.IndexFunc(all, source.Frame.InRaft); i >= 0 {
 		return all[:i]
 	}
@@ -42,6 +42,6 @@ func (all frames) callees() frames {
 }
 
 // has reports whether the name of a function ends like this.
-func (all frames) has(function string) bool {
+func (all callStack) has(function string) bool {
 	return slices.ContainsFunc(all, func(f source.Frame) bool { return strings.HasSuffix(f.Function, function) })
 }

@@ -10,8 +10,8 @@ import (
 	"raftscope/engine/internal/tap"
 )
 
-// layout has the offsets of the variables that every run reads. Reflection is too slow for that, and can draw random numbers.
-type layout struct {
+// raftOffsets has the offsets of the variables that every run reads. Reflection is too slow for that, and can draw random numbers.
+type raftOffsets struct {
 	hasMembers, hasProgress, hasMemory bool
 
 	latest, latestIndex, committed, committedIndex uintptr // in a Raft
@@ -24,7 +24,7 @@ type layout struct {
 
 var raftLayout = layoutOf(reflect.TypeFor[raft.Raft]())
 
-func layoutOf(r reflect.Type) (l layout) {
+func layoutOf(r reflect.Type) (l raftOffsets) {
 	number, members := reflect.TypeFor[uint64](), reflect.TypeFor[raft.Configuration]()
 	l.hasMembers = locate(&l.latest, r, "configurations.latest") == members &&
 		locate(&l.latestIndex, r, "configurations.latestIndex") == number &&
@@ -88,13 +88,13 @@ func Inside(r *raft.Raft, atRest func() bool) *tap.Inside {
 	return in
 }
 
-func (l *layout) members(r unsafe.Pointer) (latest, committed tap.Members) {
+func (l *raftOffsets) members(r unsafe.Pointer) (latest, committed tap.Members) {
 	latest = tap.Members{Configuration: load[raft.Configuration](r, l.latest), Index: load[uint64](r, l.latestIndex)}
 	committed = tap.Members{Configuration: load[raft.Configuration](r, l.committed), Index: load[uint64](r, l.committedIndex)}
 	return latest, committed
 }
 
-func (l *layout) memory(r unsafe.Pointer) (m tap.Memory, ok bool) {
+func (l *raftOffsets) memory(r unsafe.Pointer) (m tap.Memory, ok bool) {
 	if !l.hasMemory {
 		return m, false
 	}
@@ -106,7 +106,7 @@ func (l *layout) memory(r unsafe.Pointer) (m tap.Memory, ok bool) {
 	return m, true
 }
 
-func (l *layout) progress(r unsafe.Pointer, peer raft.ServerID, term uint64) (p tap.Progress, ok bool) {
+func (l *raftOffsets) progress(r unsafe.Pointer, peer raft.ServerID, term uint64) (p tap.Progress, ok bool) {
 	if !l.hasProgress {
 		return p, false
 	}

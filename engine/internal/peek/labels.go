@@ -19,12 +19,12 @@ const (
 	peerKey = "peer"
 )
 
-// owner says whose goroutine it is.
-type owner struct{ node, life string }
+// goroutineOwner says whose goroutine it is.
+type goroutineOwner struct{ node, life string }
 
 // Labels are the pprof labels for one life of a node. Nil Labels do nothing.
 type Labels struct {
-	owner
+	goroutineOwner
 
 	mu    sync.Mutex
 	peers []string // no map, because a new one draws a random number
@@ -33,7 +33,7 @@ type Labels struct {
 
 // NewLabels returns the labels for a life.
 func NewLabels(node string, life uint32) *Labels {
-	return &Labels{owner: owner{node, strconv.Itoa(int(life))}}
+	return &Labels{goroutineOwner: goroutineOwner{node, strconv.Itoa(int(life))}}
 }
 
 // Set marks the calling goroutine, and all that it starts from now on. peer is the node that it talks to, or "".

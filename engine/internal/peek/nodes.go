@@ -13,8 +13,8 @@ import (
 	"raftscope/sm"
 )
 
-// Life is a running node.
-type Life struct {
+// RunningNode is a running node.
+type RunningNode struct {
 	Labels *Labels
 	Raft   *raft.Raft // nil while NewRaft runs, and if its goroutines may not be parked
 	App    *App
@@ -22,8 +22,8 @@ type Life struct {
 }
 
 // Nodes returns the inside of running nodes. Times count from start. The waits still need Explain.
-func Nodes(lives []Life, start time.Time) (nodes []source.Node) {
-	all, parked := parseTraceback(traceback()), selects{}
+func Nodes(lives []RunningNode, start time.Time) (nodes []source.Node) {
+	all, parked := parseTraceback(traceback()), parkedSelects{}
 	parked.addTimers()
 	for _, l := range lives {
 		r := reflect.ValueOf(l.Raft).Elem()
@@ -41,9 +41,9 @@ func Nodes(lives []Life, start time.Time) (nodes []source.Node) {
 	return nodes
 }
 
-func (l Life) goroutines(all []goroutine, parked selects) (own []source.Goroutine) {
+func (l RunningNode) goroutines(all []goroutine, parked parkedSelects) (own []source.Goroutine) {
 	for _, g := range all {
-		if g.owner != l.Labels.owner {
+		if g.owner != l.Labels.goroutineOwner {
 			continue
 		}
 		next := source.Goroutine{Peer: g.peer, Count: 1, Stack: l.App.shown(g.frames)}
@@ -110,7 +110,7 @@ func jobOf(g goroutine) source.Job {
 	return source.JobCaller
 }
 
-func waitOf(g goroutine, c cases, paused bool) source.Wait {
+func waitOf(g goroutine, c selectCases, paused bool) source.Wait {
 	callees := g.frames.callees()
 	top := g.frames[len(callees)].Name()
 	w := source.Wait{Timer: c.timer, Call: methodCalled(callees)}
@@ -146,7 +146,7 @@ func waitOf(g goroutine, c cases, paused bool) source.Wait {
 }
 
 // waitOfApp is waitOf for a goroutine without a frame in raft.
-func waitOfApp(g goroutine, c cases) source.Wait {
+func waitOfApp(g goroutine, c selectCases) source.Wait {
 	w := source.Wait{Timer: c.timer}
 	switch {
 	case g.state == "running", g.state == "runnable", g.state == "syscall":
@@ -160,7 +160,7 @@ func waitOfApp(g goroutine, c cases) source.Wait {
 }
 
 // methodCalled returns the method of our wrappers that raft has called, or "".
-func methodCalled(callees frames) string {
+func methodCalled(callees callStack) string {
 	for _, f := range slices.Backward(callees) {
 		if f.InRaftscope() {
 			_, method, _ := strings.CutLast(f.Function, ".")

@@ -18,10 +18,10 @@ type goroutine struct {
 	bubbled    bool
 	durable    bool         // it is blocked, and lets virtual time pass
 	creator    source.Frame // its go statement
-	owner      owner
+	owner      goroutineOwner
 	peer       string
 	actor      string
-	frames     frames
+	frames     callStack
 }
 
 // traceback returns the stacks of all goroutines. Unlike a profile, it has their IDs and states.

@@ -20,8 +20,8 @@ func TestTracebackOfThisRelease(t *testing.T) {
 		}()
 		synctest.Wait()
 		defer func() { <-parked }()
-		all, waits := parseTraceback(traceback()), selects{}
-		i := slices.IndexFunc(all, func(g goroutine) bool { return g.owner == labels.owner })
+		all, waits := parseTraceback(traceback()), parkedSelects{}
+		i := slices.IndexFunc(all, func(g goroutine) bool { return g.owner == labels.goroutineOwner })
 		if i < 0 {
 			t.Fatalf("no goroutine has the labels:\n%s", traceback())
 		}
@@ -35,7 +35,7 @@ func TestTracebackOfThisRelease(t *testing.T) {
 const windowsTraceback = "goroutine 7 [select] {node: n1, \"other-node\": n2, z: \"}], node: n3\"}:\np.(*T).f(...)\n\tC:/My Code/t.go:12 +0x1d\n"
 
 func TestTracebackWithWindowsPaths(t *testing.T) {
-	want := []goroutine{{id: 7, state: "select", owner: owner{node: "n1"}, frames: []source.Frame{{Function: "p.(*T).f", File: "C:/My Code/t.go", Line: 12}}}}
+	want := []goroutine{{id: 7, state: "select", owner: goroutineOwner{node: "n1"}, frames: []source.Frame{{Function: "p.(*T).f", File: "C:/My Code/t.go", Line: 12}}}}
 	if got := parseTraceback(windowsTraceback); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v", got)
 	}

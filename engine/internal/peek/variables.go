@@ -48,22 +48,22 @@ func variables(r reflect.Value, start time.Time) (all []source.Variable) {
 }
 
 // followers returns a leader's followerReplications.
-func followers(r reflect.Value) []element { return elements(field(r, "leaderState.replState")) }
+func followers(r reflect.Value) []keyedValue { return elements(field(r, "leaderState.replState")) }
 
-type element struct {
+type keyedValue struct {
 	key   string
 	value reflect.Value
 }
 
 // elements returns those of a map, sorted by key.
-func elements(m reflect.Value) (all []element) {
+func elements(m reflect.Value) (all []keyedValue) {
 	if m.Kind() != reflect.Map {
 		return nil
 	}
 	for key, value := range m.Seq2() {
-		all = append(all, element{key.String(), reflect.Indirect(value)})
+		all = append(all, keyedValue{key.String(), reflect.Indirect(value)})
 	}
-	slices.SortFunc(all, func(a, b element) int { return cmp.Compare(a.key, b.key) })
+	slices.SortFunc(all, func(a, b keyedValue) int { return cmp.Compare(a.key, b.key) })
 	return all
 }
 

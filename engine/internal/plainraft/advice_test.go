@@ -267,7 +267,7 @@ func (o *operator) recover(r *evidence.Recovery) {
 	o.bringBack(pick(o.rnd, predicted.Leaders...).Name, r.Names(), r.Peers, func(_ string, has func(write) bool) {
 		var wrong []string
 		for _, w := range o.writes {
-			mayBeGone := slices.ContainsFunc(slices.Concat(predicted.Lost, predicted.Uncompared), func(s evidence.Stretch) bool {
+			mayBeGone := slices.ContainsFunc(slices.Concat(predicted.Lost, predicted.Uncompared), func(s evidence.EntryRun) bool {
 				return s.Has(w.Index)
 			})
 			switch {
@@ -298,8 +298,8 @@ func (o *operator) holds(s *evidence.Server, w write) bool {
 	return found
 }
 
-func (o *operator) isAmong(w write, all []evidence.Stretch) bool {
-	return slices.ContainsFunc(all, func(s evidence.Stretch) bool {
+func (o *operator) isAmong(w write, all []evidence.EntryRun) bool {
+	return slices.ContainsFunc(all, func(s evidence.EntryRun) bool {
 		return s.Has(w.Index) && slices.ContainsFunc(s.Servers, func(server *evidence.Server) bool { return o.holds(server, w) })
 	})
 }

@@ -160,7 +160,7 @@ func (c *check) someToKeep(rnd *rand.Rand) []string {
 }
 
 // version returns the version that has a write, if a log in the files has it.
-func (c *check) version(w write) (v evidence.Version, ok bool) {
+func (c *check) version(w write) (v evidence.RangeVersion, ok bool) {
 	for _, r := range c.files.Ranges {
 		for _, v := range r.Versions {
 			if r.Has(w.Index) && slices.ContainsFunc(v.Servers, w.isInLog) {
@@ -177,8 +177,8 @@ func (w write) isInLog(s *evidence.Server) bool {
 }
 
 // isIn returns the stretch that has the write.
-func (w write) isIn(all []evidence.Stretch) bool {
-	return slices.ContainsFunc(all, func(s evidence.Stretch) bool { return s.Has(w.Index) && slices.ContainsFunc(s.Servers, w.isInLog) })
+func (w write) isIn(all []evidence.EntryRun) bool {
+	return slices.ContainsFunc(all, func(s evidence.EntryRun) bool { return s.Has(w.Index) && slices.ContainsFunc(s.Servers, w.isInLog) })
 }
 
 // standings compares what the files prove with the recording. Entries can be safe although no node
@@ -242,7 +242,7 @@ func (c *check) recovery(keep []string) {
 	}
 	for _, s := range predicted.Keep {
 		r := trial{servers: keep, candidate: s.Name, recover: true}.run(c.t, c.incident)
-		i := slices.IndexFunc(predicted.Outcomes, func(o evidence.Outcome) bool { return slices.Contains(o.Leaders, s) })
+		i := slices.IndexFunc(predicted.Outcomes, func(o evidence.RecoveryOutcome) bool { return slices.Contains(o.Leaders, s) })
 		if r.won != (i >= 0) {
 			c.errorf("after a recovery of %v, %s won: %t. The opposite was predicted", keep, s.Name, r.won)
 		}
@@ -283,9 +283,9 @@ func (c *check) followers(predicted *evidence.Recovery, leader *evidence.Server,
 }
 
 // fate says what is wrong with the prediction for a write, or "".
-func (c *check) fate(w write, survives bool, o evidence.Outcome, unseen bool) string {
+func (c *check) fate(w write, survives bool, o evidence.RecoveryOutcome, unseen bool) string {
 	v, inLog := c.version(w)
-	lost := slices.ContainsFunc(o.Lost, func(s evidence.Stretch) bool { return s.Has(w.Index) })
+	lost := slices.ContainsFunc(o.Lost, func(s evidence.EntryRun) bool { return s.Has(w.Index) })
 	committed := c.committed[w.Index] == w.Term
 	for what, is := range map[string]bool{"told ok and lost": w.toldOK && !survives, "dropped": w.isIn(o.Dropped), "promoted": survives && !committed} {
 		if is {

@@ -21,7 +21,7 @@ func (r Report) Encode() []byte { return appendValue(nil, reflect.ValueOf(r)) }
 // DecodeReport is the inverse of Report.Encode. Empty slices become nil, and strings become valid UTF-8.
 func DecodeReport(payload []byte) (Report, error) {
 	var r Report
-	d := decoder{rest: payload}
+	d := reportDecoder{rest: payload}
 	d.value(reflect.ValueOf(&r).Elem())
 	if d.failed || len(d.rest) > 0 {
 		return Report{}, errMalformed
@@ -69,14 +69,14 @@ func appendBool(b []byte, set bool) []byte {
 	return append(b, 0)
 }
 
-// decoder reads what appendValue has written. After a failure, it only reads zeros.
-type decoder struct {
+// reportDecoder reads what appendValue has written. After a failure, it only reads zeros.
+type reportDecoder struct {
 	rest   []byte
 	failed bool
 }
 
 // value sets v, which must be zero.
-func (d *decoder) value(v reflect.Value) {
+func (d *reportDecoder) value(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Bool:
 		v.SetBool(d.number() != 0)
@@ -105,7 +105,7 @@ func (d *decoder) value(v reflect.Value) {
 	}
 }
 
-func (d *decoder) number() uint64 {
+func (d *reportDecoder) number() uint64 {
 	n, size := binary.Uvarint(d.rest)
 	if size <= 0 {
 		d.fail()
@@ -116,7 +116,7 @@ func (d *decoder) number() uint64 {
 }
 
 // length returns a number of elements. Each takes at least one byte, which bounds what a wrong length can allocate.
-func (d *decoder) length() int {
+func (d *reportDecoder) length() int {
 	n := d.number()
 	if n > uint64(len(d.rest)) {
 		d.fail()
@@ -126,14 +126,14 @@ func (d *decoder) length() int {
 }
 
 // text replaces invalid UTF-8, because the errors of a user's app end up on the screen.
-func (d *decoder) text() string {
+func (d *reportDecoder) text() string {
 	n := d.length()
 	raw := d.rest[:n]
 	d.rest = d.rest[n:]
 	return strings.ToValidUTF8(string(raw), "\uFFFD")
 }
 
-func (d *decoder) fail() {
+func (d *reportDecoder) fail() {
 	d.failed = true
 	d.rest = nil
 }

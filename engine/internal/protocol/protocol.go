@@ -8,7 +8,7 @@
 //  4. A report with the phase [Done] answers each line, except for [Interrupt] and the answer to a question.
 //  5. The debuggee exits when its input ends.
 //
-// Orders for checkpoints use a socket of their own: see package forkproc. The note of an order is a [Course], or the result
+// Orders for checkpoints use a socket of their own: see package forkproc. The note of an order is a [RerunCourse], or the result
 // of [FormatLimit].
 package protocol
 
@@ -54,11 +54,11 @@ const StuckAfter = 20 * time.Second
 const (
 	// Interrupt stops the running command. Between commands, it is ignored.
 	Interrupt = ""
-	// Peek asks for Sight.Nodes.
+	// Peek asks for Inspection.Nodes.
 	Peek = "?"
 	// LimitMark begins a command that stops at a moment. See Limited.
 	LimitMark = "@"
-	// CourseMark begins a Course.
+	// CourseMark begins a RerunCourse.
 	CourseMark = ">"
 	// DrawMark begins a request for Report.Drawn. See DrawLine.
 	DrawMark = "%"
@@ -82,8 +82,8 @@ func ParseLimit(text string) (limit cluster.Moment, err error) {
 	return limit, nil
 }
 
-// Course tells the debuggee of a StackReader or a Standby how far to go.
-type Course struct {
+// RerunCourse tells the debuggee of a StackReader or a Standby how far to go.
+type RerunCourse struct {
 	Limit     cluster.Moment // of the command that is running, if any
 	Goal      cluster.Moment // a command with this limit pauses there, instead of ending
 	TraceFrom int            // stacks are wanted once there are so many events
@@ -92,12 +92,12 @@ type Course struct {
 const courseFormat = CourseMark + "%d,%d %d,%d %d"
 
 // String returns the line of a course.
-func (c Course) String() string {
+func (c RerunCourse) String() string {
 	return fmt.Sprintf(courseFormat, c.Limit.At, c.Limit.Events, c.Goal.At, c.Goal.Events, c.TraceFrom)
 }
 
-// ParseCourse is the inverse of Course.String.
-func ParseCourse(line string) (c Course, err error) {
+// ParseCourse is the inverse of RerunCourse.String.
+func ParseCourse(line string) (c RerunCourse, err error) {
 	if _, err := fmt.Sscanf(line, courseFormat, &c.Limit.At, &c.Limit.Events, &c.Goal.At, &c.Goal.Events, &c.TraceFrom); err != nil {
 		return c, fmt.Errorf("read a course: %w", err)
 	}
@@ -116,11 +116,11 @@ func ParseDraw(text string) (seed, stream uint64, err error) {
 }
 
 // FormatTrap returns the value of TrapEnv for a point.
-func FormatTrap(p peek.Point) string { return fmt.Sprintf("%d %d %d", p.Events, p.At, p.Call) }
+func FormatTrap(p peek.ExecutionPoint) string { return fmt.Sprintf("%d %d %d", p.Events, p.At, p.Call) }
 
 // ParseTrap is the inverse of FormatTrap. It returns nil for any other text.
-func ParseTrap(text string) *peek.Point {
-	var p peek.Point
+func ParseTrap(text string) *peek.ExecutionPoint {
+	var p peek.ExecutionPoint
 	if _, err := fmt.Sscan(text, &p.Events, &p.At, &p.Call); err != nil {
 		return nil
 	}
@@ -141,11 +141,11 @@ const (
 // Report is what a debuggee sends when the cluster is ready, regularly while a command runs, and after each command.
 type Report struct {
 	Status
-	Copy    *Copy  // nil unless it has just taken an order for a checkpoint
-	Sight   *Sight // nil unless it is looked into
-	Drawn   []byte // the answer to a DrawLine
-	Warning string // what the user should know while the command still runs
-	Memory  int64  // bytes, see memory.Own
+	Copy    *NewCheckpoint // nil unless it has just taken an order for a checkpoint
+	Sight   *Inspection    // nil unless it is looked into
+	Drawn   []byte         // the answer to a DrawLine
+	Warning string         // what the user should know while the command still runs
+	Memory  int64          // bytes, see memory.Own
 }
 
 // Status is the state of a debuggee at its last report.
@@ -188,15 +188,15 @@ const (
 
 // Stats are the numbers for --stats.
 type Stats struct {
-	cluster.Counts
+	cluster.RunCounts
 	Real       time.Duration `json:"real"` // since the start, including pauses
 	Goroutines int           `json:"goroutines"`
 	Files      int           `json:"files"` // open files
 	Heap       uint64        `json:"heap"`  // bytes
 }
 
-// Copy describes a new checkpoint.
-type Copy struct {
+// NewCheckpoint describes a new checkpoint.
+type NewCheckpoint struct {
 	Failed bool
 	Events int
 	Work   time.Duration
@@ -206,8 +206,8 @@ type Copy struct {
 	BeforeAction bool // the next command is one that the user may well undo
 }
 
-// Sight is what a debuggee has seen of itself since its last report.
-type Sight struct {
+// Inspection is what a debuggee has seen of itself since its last report.
+type Inspection struct {
 	Trace peek.Trace
 	Nodes []source.Node
 }

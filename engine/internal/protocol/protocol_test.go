@@ -76,12 +76,12 @@ func TestTextsBecomeValid(t *testing.T) {
 }
 
 func TestCourseAndTrapArriveIntact(t *testing.T) {
-	course := Course{Limit: cluster.Moment{At: 1, Events: 2}, Goal: cluster.Moment{At: math.MaxInt64, Events: 4}, TraceFrom: 5}
+	course := RerunCourse{Limit: cluster.Moment{At: 1, Events: 2}, Goal: cluster.Moment{At: math.MaxInt64, Events: 4}, TraceFrom: 5}
 	if got, err := ParseCourse(course.String()); err != nil || got != course {
 		t.Errorf("got %+v and %v, want %+v", got, err, course)
 	}
 
-	point := peek.Point{Events: 1, At: 2e9, Call: 3}
+	point := peek.ExecutionPoint{Events: 1, At: 2e9, Call: 3}
 	if got := ParseTrap(FormatTrap(point)); got == nil || *got != point {
 		t.Errorf("got %+v, want %+v", got, point)
 	}

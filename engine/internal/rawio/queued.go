@@ -2,16 +2,16 @@ package rawio
 
 import "os"
 
-// Queued is the process's standard input, read ahead by a goroutine. Other goroutines run while it waits.
-type Queued struct {
+// QueuedStdin is the process's standard input, read ahead by a goroutine. Other goroutines run while it waits.
+type QueuedStdin struct {
 	chunks  chan []byte
 	arrived chan struct{}
 	rest    []byte
 }
 
 // QueueStdin starts to read standard input.
-func QueueStdin() *Queued {
-	in := &Queued{chunks: make(chan []byte, 1), arrived: make(chan struct{}, 1)}
+func QueueStdin() *QueuedStdin {
+	in := &QueuedStdin{chunks: make(chan []byte, 1), arrived: make(chan struct{}, 1)}
 	go func() {
 		defer close(in.arrived)
 		defer close(in.chunks)
@@ -34,10 +34,10 @@ func QueueStdin() *Queued {
 }
 
 // Arrived returns a channel that is ready when Readable may have become true.
-func (in *Queued) Arrived() <-chan struct{} { return in.arrived }
+func (in *QueuedStdin) Arrived() <-chan struct{} { return in.arrived }
 
 // Read blocks until there is something to read. It returns zero bytes at the end.
-func (in *Queued) Read(b []byte) (int, error) {
+func (in *QueuedStdin) Read(b []byte) (int, error) {
 	if len(in.rest) == 0 {
 		in.rest = <-in.chunks
 	}
@@ -47,7 +47,7 @@ func (in *Queued) Read(b []byte) (int, error) {
 }
 
 // Readable reports whether a read would return at once.
-func (in *Queued) Readable() bool {
+func (in *QueuedStdin) Readable() bool {
 	if len(in.rest) > 0 {
 		return true
 	}

@@ -7,23 +7,23 @@ import (
 	"path/filepath"
 )
 
-// directory has the files of a state machine or a store. All nodes share a process, so a crashed one must still be
+// dataDir has the files of a state machine or a store. All nodes share a process, so a crashed one must still be
 // closed. But a killed process writes nothing more. So the next life gets a copy from before Close. Locks and open
 // files that remain belong to the original.
-type directory struct {
+type dataDir struct {
 	path   string
 	frozen bool
 	err    error // of the copy
 }
 
 // exists is false before the first life, and after the node has lost its disk.
-func (d *directory) exists() bool {
+func (d *dataDir) exists() bool {
 	_, err := os.Stat(d.path)
 	return err == nil
 }
 
 // open creates the directory if necessary, and reports whether it has files.
-func (d *directory) open() (used bool, err error) {
+func (d *dataDir) open() (used bool, err error) {
 	if err := os.MkdirAll(d.path, 0o700); err != nil {
 		return false, err
 	}
@@ -31,17 +31,17 @@ func (d *directory) open() (used bool, err error) {
 	return len(files) > 0, err
 }
 
-func (d *directory) copyPath() string { return d.path + ".crashed" }
+func (d *dataDir) copyPath() string { return d.path + ".crashed" }
 
 // freeze keeps the files as they are now. Only the first call counts.
-func (d *directory) freeze() {
+func (d *dataDir) freeze() {
 	if !d.frozen {
 		d.frozen, d.err = true, filepath.WalkDir(d.path, d.copyEntry)
 	}
 }
 
 // rollBack undoes all changes since freeze, if that was called.
-func (d *directory) rollBack() error {
+func (d *dataDir) rollBack() error {
 	if !d.frozen || d.err != nil {
 		return d.err
 	}
@@ -52,7 +52,7 @@ func (d *directory) rollBack() error {
 }
 
 // copyEntry is an fs.WalkDirFunc. Unlike os.CopyFS, it keeps permissions, and skips sockets and files that vanish.
-func (d *directory) copyEntry(path string, entry fs.DirEntry, err error) error {
+func (d *dataDir) copyEntry(path string, entry fs.DirEntry, err error) error {
 	var info fs.FileInfo
 	if err == nil {
 		info, err = entry.Info()

@@ -20,7 +20,7 @@ import (
 type FSM struct {
 	group   *Group
 	node    Node
-	dir     directory
+	dir     dataDir
 	opened  atomic.Bool
 	inner   raft.FSM
 	scratch bool  // it is thrown away, so it is not compared
@@ -33,17 +33,17 @@ type FSM struct {
 	applied uint64 // the last entry that it has applied or restored
 	term    uint64 // of that entry
 	found   uint64 // the last entry that may have been in its data before raft passed it
-	observation
+	observedState
 }
 
 // FSM returns the state machine of a life. The user's code does not run before Open.
 func (g *Group) FSM(n Node) *FSM {
-	return &FSM{group: g, node: n, dir: directory{path: filepath.Join(n.Dir, "fsm")}}
+	return &FSM{group: g, node: n, dir: dataDir{path: filepath.Join(n.Dir, "fsm")}}
 }
 
 // Scratch returns an empty state machine that leaves the node's data alone.
 func (g *Group) Scratch(n Node) *FSM {
-	return &FSM{group: g, node: n, dir: directory{path: filepath.Join(n.Dir, "scratch")}, scratch: true}
+	return &FSM{group: g, node: n, dir: dataDir{path: filepath.Join(n.Dir, "scratch")}, scratch: true}
 }
 
 // Open calls App.New or App.Old. If that fails, the node crashes. Only errors of this computer's disk are returned.
@@ -212,17 +212,17 @@ func (f *FSM) Snapshot() (s raft.FSMSnapshot, err error) {
 	return s, cmp.Or(f.err, err)
 }
 
-// saved is a snapshot in memory.
-type saved []byte
+// memorySnapshot is a snapshot in memory.
+type memorySnapshot []byte
 
 // Persist implements raft.FSMSnapshot. Raft closes or cancels the sink.
-func (s saved) Persist(sink raft.SnapshotSink) error {
+func (s memorySnapshot) Persist(sink raft.SnapshotSink) error {
 	_, err := sink.Write(s)
 	return err
 }
 
 // Release implements raft.FSMSnapshot.
-func (saved) Release() {}
+func (memorySnapshot) Release() {}
 
 // Restore implements raft.FSM. Faults never reach the user's code, so its error is a bug, and crashes the node.
 func (f *FSM) Restore(r io.ReadCloser) (err error) {

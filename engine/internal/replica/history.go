@@ -15,8 +15,8 @@ const (
 	detailBytesMax = 32 << 20
 )
 
-// outcome is what an entry led to on one node.
-type outcome struct {
+// entryOutcome is what an entry led to on one node.
+type entryOutcome struct {
 	node     string
 	release  string // see FSM.Release
 	answer   app.State
@@ -25,21 +25,21 @@ type outcome struct {
 	suspect  bool // the node differed from another one
 }
 
-func (o *outcome) size() int { return o.answer.Size() + o.state.Size() }
+func (o *entryOutcome) size() int { return o.answer.Size() + o.state.Size() }
 
-// record is what is remembered about an entry.
-type record struct {
+// entryRecord is what is remembered about an entry.
+type entryRecord struct {
 	catalog.Position
-	answer uint64   // see digest
-	detail *outcome // nil once it is forgotten
+	answer uint64        // see digest
+	detail *entryOutcome // nil once it is forgotten
 }
 
-// history remembers the first outcome of the newest entries.
-type history struct {
+// outcomeHistory remembers the first outcome of the newest entries.
+type outcomeHistory struct {
 	mu      sync.Mutex
-	records []record // a ring, by index
-	details []record // those with a detail, oldest first
-	bytes   int      // of the details
+	records []entryRecord // a ring, by index
+	details []entryRecord // those with a detail, oldest first
+	bytes   int           // of the details
 }
 
 var digestSeed = maphash.MakeSeed()
@@ -48,25 +48,25 @@ var digestSeed = maphash.MakeSeed()
 func digest(s app.State) uint64 { return maphash.String(digestSeed, s.Hash()) }
 
 // find returns the record of an entry. A term of zero fits any: raft does not pass it to StoreConfiguration.
-func (h *history) find(at catalog.Position) (record, bool) {
+func (h *outcomeHistory) find(at catalog.Position) (entryRecord, bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	r := h.slot(at.Index)
 	return *r, r.is(at)
 }
 
-func (r *record) is(at catalog.Position) bool {
+func (r *entryRecord) is(at catalog.Position) bool {
 	return r.Index == at.Index && (r.Term == at.Term || r.Term == 0)
 }
 
 // add remembers what is new in an outcome.
-func (h *history) add(at catalog.Position, o outcome) {
+func (h *outcomeHistory) add(at catalog.Position, o entryOutcome) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	switch r := h.slot(at.Index); {
 	case r.Index > at.Index:
 	case !r.is(at):
-		*r = record{at, digest(o.answer), nil}
+		*r = entryRecord{at, digest(o.answer), nil}
 		h.keep(r, o)
 	case o.hasState && r.detail != nil && !r.detail.hasState && r.detail.answer.Equal(o.answer): // this node's batch ends here
 		h.keep(r, o)
@@ -74,7 +74,7 @@ func (h *history) add(at catalog.Position, o outcome) {
 }
 
 // keep gives a record its detail, and forgets the oldest ones. h.mu is held.
-func (h *history) keep(r *record, o outcome) {
+func (h *outcomeHistory) keep(r *entryRecord, o entryOutcome) {
 	r.detail = &o
 	h.details, h.bytes = append(h.details, *r), h.bytes+o.size()
 	for len(h.details) > detailsMax || h.bytes > detailBytesMax {
@@ -82,16 +82,16 @@ func (h *history) keep(r *record, o outcome) {
 		if r := h.slot(old.Index); r.detail == old.detail {
 			r.detail = nil
 		}
-		h.details[0] = record{}
+		h.details[0] = entryRecord{}
 		h.details, h.bytes = h.details[1:], h.bytes-old.detail.size()
 	}
 }
 
 // slot returns the place of an index in the ring, which grows on demand. h.mu is held.
-func (h *history) slot(index uint64) *record {
+func (h *outcomeHistory) slot(index uint64) *entryRecord {
 	i := int(index % recordsMax)
 	if i >= len(h.records) {
-		h.records = append(h.records, make([]record, i+1-len(h.records))...)
+		h.records = append(h.records, make([]entryRecord, i+1-len(h.records))...)
 	}
 	return &h.records[i]
 }

@@ -9,8 +9,8 @@ import (
 
 func TestHistoryIsBounded(t *testing.T) {
 	for _, fields := range []int{1, 5000} {
-		var h history
-		o := outcome{answer: app.Flatten(7), state: app.Flatten(make([]int, fields)), hasState: true}
+		var h outcomeHistory
+		o := entryOutcome{answer: app.Flatten(7), state: app.Flatten(make([]int, fields)), hasState: true}
 		at := func(index uint64) catalog.Position { return catalog.Position{Term: 2, Index: index} }
 		const last = recordsMax + 10
 		for i := range uint64(last) {

@@ -9,16 +9,16 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// ledger is what a node's store must hold, across restarts.
-type ledger struct {
-	entries   []summary          // by index; a snapshot can leave a gap
-	compacted map[uint64]summary // raft does not need them to be gone, so a store may free them later, or never
+// storeLedger is what a node's store must hold, across restarts.
+type storeLedger struct {
+	entries   []entrySummary          // by index; a snapshot can leave a gap
+	compacted map[uint64]entrySummary // raft does not need them to be gone, so a store may free them later, or never
 	values    map[string]string
 	numbers   map[string]uint64
 }
 
-// summary stands for an entry.
-type summary struct {
+// entrySummary stands for an entry.
+type entrySummary struct {
 	index, term      uint64
 	kind             raft.LogType
 	data, extensions uint32 // checksums
@@ -26,12 +26,12 @@ type summary struct {
 	mark             []byte // the probe's Extensions, which the store does not get
 }
 
-func summarize(log *raft.Log) summary {
-	return summary{log.Index, log.Term, log.Type, crc32.ChecksumIEEE(log.Data), crc32.ChecksumIEEE(log.Extensions), log.AppendedAt, nil}
+func summarize(log *raft.Log) entrySummary {
+	return entrySummary{log.Index, log.Term, log.Type, crc32.ChecksumIEEE(log.Data), crc32.ChecksumIEEE(log.Extensions), log.AppendedAt, nil}
 }
 
 // wrongField returns the first field of raft.Log that got has wrong, or "". Raft does not need AppendedAt.
-func (s summary) wrongField(got summary) string {
+func (s entrySummary) wrongField(got entrySummary) string {
 	switch {
 	case got.index != s.index:
 		return "Index"
@@ -47,11 +47,11 @@ func (s summary) wrongField(got summary) string {
 	return ""
 }
 
-func (l *ledger) search(index uint64) (at int, found bool) {
-	return slices.BinarySearchFunc(l.entries, index, func(s summary, index uint64) int { return cmp.Compare(s.index, index) })
+func (l *storeLedger) search(index uint64) (at int, found bool) {
+	return slices.BinarySearchFunc(l.entries, index, func(s entrySummary, index uint64) int { return cmp.Compare(s.index, index) })
 }
 
-func (l *ledger) put(s summary) {
+func (l *storeLedger) put(s entrySummary) {
 	delete(l.compacted, s.index)
 	if at, found := l.search(s.index); found {
 		l.entries[at] = s
@@ -61,9 +61,9 @@ func (l *ledger) put(s summary) {
 }
 
 // remove deletes a range, including both ends. If that includes the last entry, it may be a conflict, which must be gone.
-func (l *ledger) remove(from, to uint64) {
+func (l *storeLedger) remove(from, to uint64) {
 	_, last := l.bounds()
-	l.entries = slices.DeleteFunc(l.entries, func(s summary) bool {
+	l.entries = slices.DeleteFunc(l.entries, func(s entrySummary) bool {
 		removed := from <= s.index && s.index <= to
 		if removed && to < last {
 			l.compacted[s.index] = s
@@ -73,7 +73,7 @@ func (l *ledger) remove(from, to uint64) {
 }
 
 // bounds returns the first and the last index, or zeros.
-func (l *ledger) bounds() (first, last uint64) {
+func (l *storeLedger) bounds() (first, last uint64) {
 	if len(l.entries) == 0 {
 		return 0, 0
 	}
@@ -81,7 +81,7 @@ func (l *ledger) bounds() (first, last uint64) {
 }
 
 // gaps returns the last index of each gap, by its first one.
-func (l *ledger) gaps() map[uint64]uint64 {
+func (l *storeLedger) gaps() map[uint64]uint64 {
 	gaps, next := map[uint64]uint64{}, uint64(1)
 	for _, s := range l.entries {
 		if s.index > next {

@@ -71,7 +71,7 @@ func (f *FSM) restore(r io.ReadCloser, at catalog.Position) error {
 func (f *FSM) snapshot(call string) (raft.FSMSnapshot, error) {
 	if f.snapshots == nil || f.scratch {
 		data, err := app.Save(f.inner, f.snapshots, f.term, f.applied)
-		return saved(data), err
+		return memorySnapshot(data), err
 	}
 	inner, err := f.inner.Snapshot()
 	if err == nil && inner == nil {
@@ -88,14 +88,14 @@ type ownSnapshot struct {
 	released sync.Once
 }
 
-// lender is the probe's sink.
-type lender interface {
+// lendingSink is the probe's sink.
+type lendingSink interface {
 	Lend(write func(raft.SnapshotSink) (bytes int64, err error)) error
 }
 
 // Persist implements raft.FSMSnapshot.
 func (s *ownSnapshot) Persist(sink raft.SnapshotSink) (err error) {
-	if probed, ok := sink.(lender); ok {
+	if probed, ok := sink.(lendingSink); ok {
 		return probed.Lend(s.write)
 	}
 	_, err = s.write(sink)

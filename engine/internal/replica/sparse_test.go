@@ -20,7 +20,7 @@ func TestACopyLeavesOutZeros(t *testing.T) {
 		"written zeros": {true, []int{3, 4 * block}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d, want := directory{path: filepath.Join(t.TempDir(), "log")}, make([]byte, size)
+			d, want := dataDir{path: filepath.Join(t.TempDir(), "log")}, make([]byte, size)
 			d.open()
 			path := filepath.Join(d.path, "segment")
 			file, err := os.Create(path)

@@ -21,12 +21,12 @@ import (
 type Store struct {
 	group *Group
 	node  Node
-	dir   directory
+	dir   dataDir
 	exit  func()
 
-	turn      turn // guards the rest
+	turn      callLock // guards the rest
 	inner     app.Store
-	want      *ledger
+	want      *storeLedger
 	monotonic bool
 	cut       uint64 // where the last change has cut off the end of the log, or zero
 	err       error  // why it has crashed the node
@@ -35,15 +35,15 @@ type Store struct {
 // Store returns the store of a life. The user's code does not run before Open. After the crash, all methods except
 // GetLog and Close call exit, which may end the goroutine.
 func (g *Group) Store(n Node, exit func()) *Store {
-	return &Store{group: g, node: n, exit: exit, dir: directory{path: filepath.Join(n.Dir, "log")}, turn: make(turn, 1)}
+	return &Store{group: g, node: n, exit: exit, dir: dataDir{path: filepath.Join(n.Dir, "log")}, turn: make(callLock, 1)}
 }
 
 // ledgerOf returns the ledger of a node. If its files are gone, it gets a new one.
-func (g *Group) ledgerOf(node string, hasFiles bool) *ledger {
+func (g *Group) ledgerOf(node string, hasFiles bool) *storeLedger {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if !hasFiles || g.ledgers[node] == nil {
-		g.ledgers[node] = &ledger{compacted: map[uint64]summary{}, values: map[string]string{}, numbers: map[string]uint64{}}
+		g.ledgers[node] = &storeLedger{compacted: map[uint64]entrySummary{}, values: map[string]string{}, numbers: map[string]uint64{}}
 	}
 	return g.ledgers[node]
 }

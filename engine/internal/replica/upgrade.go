@@ -14,7 +14,7 @@ func (f *FSM) Release() (name string) {
 }
 
 // inTwin ends a sentence about the twin, which runs the current release even before any node does.
-func (g *Group) inTwin(rule app.Rule) string {
+func (g *Group) inTwin(rule app.TwinRule) string {
 	if g.app.Old == nil || rule == app.Unseen { // that one ends with advice
 		return ""
 	}
@@ -22,7 +22,7 @@ func (g *Group) inTwin(rule app.Rule) string {
 }
 
 // against ends a sentence that compares an answer with the first one, which may be forgotten.
-func (f *FSM) against(first *outcome) string {
+func (f *FSM) against(first *entryOutcome) string {
 	if first == nil || first.release == "" {
 		return ""
 	}

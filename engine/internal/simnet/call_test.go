@@ -21,7 +21,7 @@ func TestRefused(t *testing.T) {
 		h["b"].Close()
 		for _, to := range []raft.ServerAddress{"b", "nowhere"} {
 			start := time.Now()
-			if _, err := h["a"].vote(to); !errors.Is(err, simnet.Disconnect{Cause: catalog.PeerDown, Peer: string(to)}) || !took(start, 20*ms, 20*us) {
+			if _, err := h["a"].vote(to); !errors.Is(err, simnet.DisconnectError{Cause: catalog.PeerDown, Peer: string(to)}) || !took(start, 20*ms, 20*us) {
 				t.Errorf("%s: after %v: %v", to, time.Since(start), err)
 			}
 		}
@@ -212,7 +212,7 @@ func TestDeath(t *testing.T) {
 	}
 	hosts(t, fixed, func(t *testing.T, _ *simnet.Network, h map[string]*host) {
 		h["b"].serve(func(raft.RPC) { h["b"].kill() })
-		if _, err := h["a"].vote("b"); !errors.Is(err, simnet.Disconnect{Cause: catalog.PeerWentDown, Peer: "b"}) {
+		if _, err := h["a"].vote("b"); !errors.Is(err, simnet.DisconnectError{Cause: catalog.PeerWentDown, Peer: "b"}) {
 			t.Errorf("the receiver died with the request in hand: %v", err)
 		}
 	}, "a", "b")
@@ -220,7 +220,7 @@ func TestDeath(t *testing.T) {
 		hosts(t, fixed, func(t *testing.T, _ *simnet.Network, h map[string]*host) {
 			h["b"].SetHeartbeatHandler(func(rpc raft.RPC) { h["b"].kill(); grant(rpc) }) // like raft's deferred responses
 			beat := &raft.AppendEntriesRequest{Addr: []byte("a"), Term: 2}
-			if err := h["a"].AppendEntries("b", "b", beat, new(raft.AppendEntriesResponse)); !errors.Is(err, simnet.Disconnect{Cause: catalog.PeerWentDown, Peer: "b"}) {
+			if err := h["a"].AppendEntries("b", "b", beat, new(raft.AppendEntriesResponse)); !errors.Is(err, simnet.DisconnectError{Cause: catalog.PeerWentDown, Peer: "b"}) {
 				t.Errorf("the receiver answered after its death: %v", err)
 			}
 		}, "a", "b")

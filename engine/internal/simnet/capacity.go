@@ -7,32 +7,32 @@ import (
 	"raftscope/internal/base/quantity"
 )
 
-// capacity is the bandwidth of one direction. The connections that have something to send get equal shares of it. It has no
+// linkCapacity is the bandwidth of one direction. The connections that have something to send get equal shares of it. It has no
 // goroutine, so each use first accounts for the time since the last one.
-type capacity struct {
+type linkCapacity struct {
 	rate    quantity.Rate
-	queue   []share       // in the order of sending
-	at      time.Time     // up to which queue is current
-	changed chan struct{} // closed when a transfer may end sooner than its forecast; nil if nobody waits
+	queue   []transferShare // in the order of sending
+	at      time.Time       // up to which queue is current
+	changed chan struct{}   // closed when a transfer may end sooner than its forecast; nil if nobody waits
 }
 
-// transfer is some bytes that a connection sends, after those before them.
-type transfer struct {
+// byteTransfer is some bytes that a connection sends, after those before them.
+type byteTransfer struct {
 	connection any
 	sent       time.Time // when the last byte left; zero until then
 }
 
-// share is what is left of a transfer, as the time that it would take alone.
-type share struct {
-	*transfer
+// transferShare is what is left of a transfer, as the time that it would take alone.
+type transferShare struct {
+	*byteTransfer
 	left time.Duration
 }
 
 // sending returns the first share of each connection, and the one that ends first.
-func sending(queue []share) (all []*share, least *share) {
+func sending(queue []transferShare) (all []*transferShare, least *transferShare) {
 	for i := range queue {
 		s := &queue[i]
-		if slices.ContainsFunc(all, func(before *share) bool { return before.connection == s.connection }) {
+		if slices.ContainsFunc(all, func(before *transferShare) bool { return before.connection == s.connection }) {
 			continue
 		}
 		if all = append(all, s); least == nil || s.left < least.left {
@@ -43,7 +43,7 @@ func sending(queue []share) (all []*share, least *share) {
 }
 
 // spend sends until a transfer ends, and returns it. It returns nil if none ends by a time. Zero stands for any time.
-func (c *capacity) spend(by time.Time) *transfer {
+func (c *linkCapacity) spend(by time.Time) *byteTransfer {
 	all, least := sending(c.queue)
 	if least == nil {
 		c.at = by
@@ -59,17 +59,17 @@ func (c *capacity) spend(by time.Time) *transfer {
 	if c.at = c.at.Add(each * ways); least.left > 0 {
 		return nil
 	}
-	ended := least.transfer
+	ended := least.byteTransfer
 	c.remove(ended)
 	return ended
 }
 
-func (c *capacity) remove(t *transfer) {
-	c.queue = slices.DeleteFunc(c.queue, func(s share) bool { return s.transfer == t })
+func (c *linkCapacity) remove(t *byteTransfer) {
+	c.queue = slices.DeleteFunc(c.queue, func(s transferShare) bool { return s.byteTransfer == t })
 }
 
 // catchUp accounts for the time since its last call. Nothing leaves while the link is cut.
-func (l *link) catchUp() {
+func (l *linkState) catchUp() {
 	now := time.Now()
 	if l.cut {
 		l.at = now
@@ -81,26 +81,26 @@ func (l *link) catchUp() {
 }
 
 // add begins a transfer.
-func (l *link) add(connection any, bytes quantity.Size) *transfer {
+func (l *linkState) add(connection any, bytes quantity.Size) *byteTransfer {
 	l.catchUp()
-	t := &transfer{connection: connection}
-	l.queue = append(l.queue, share{t, l.rate.Time(bytes)})
+	t := &byteTransfer{connection: connection}
+	l.queue = append(l.queue, transferShare{t, l.rate.Time(bytes)})
 	return t
 }
 
 // forecast returns when a transfer ends unless others begin. It is zero if the link is cut.
-func (l *link) forecast(t *transfer) time.Time {
+func (l *linkState) forecast(t *byteTransfer) time.Time {
 	if l.catchUp(); !t.sent.IsZero() || l.cut {
 		return t.sent
 	}
-	future := capacity{queue: slices.Clone(l.queue), at: l.at}
+	future := linkCapacity{queue: slices.Clone(l.queue), at: l.at}
 	for len(future.queue) > 0 && future.spend(time.Time{}) != t {
 	}
 	return future.at
 }
 
 // change changes a link or its queue, and tells those who wait.
-func (l *link) change(do func()) {
+func (l *linkState) change(do func()) {
 	l.catchUp()
 	if do(); l.changed != nil {
 		close(l.changed)
@@ -109,7 +109,7 @@ func (l *link) change(do func()) {
 }
 
 // changes returns a channel that the next change closes.
-func (c *capacity) changes() <-chan struct{} {
+func (c *linkCapacity) changes() <-chan struct{} {
 	if c.changed == nil {
 		c.changed = make(chan struct{})
 	}
@@ -120,7 +120,7 @@ func (c *capacity) changes() <-chan struct{} {
 func (n *Network) SetRate(from, to string, rate quantity.Rate) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	l := n.link(direction{from, to})
+	l := n.link(linkDirection{from, to})
 	l.change(func() {
 		for i := range l.queue {
 			l.queue[i].left = l.rate.Retime(l.queue[i].left, rate)
@@ -133,5 +133,5 @@ func (n *Network) SetRate(from, to string, rate quantity.Rate) {
 func (n *Network) Rate(from, to string) quantity.Rate {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return n.link(direction{from, to}).rate
+	return n.link(linkDirection{from, to}).rate
 }

@@ -8,11 +8,11 @@ import (
 
 func TestConnectionsShareALink(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, began := &link{rate: 8000}, time.Now() // a byte takes a millisecond
+		l, began := &linkState{rate: 8000}, time.Now() // a byte takes a millisecond
 		first, second := l.add("pipeline", 1000), l.add("pipeline", 1000)
 		time.Sleep(500 * time.Millisecond)
 		beat := l.add("heartbeat", 100)
-		for i, want := range map[*transfer]time.Duration{beat: 700, first: 1100, second: 2100} {
+		for i, want := range map[*byteTransfer]time.Duration{beat: 700, first: 1100, second: 2100} {
 			if got := l.forecast(i).Sub(began); got != want*time.Millisecond {
 				t.Errorf("a transfer of the %s will end after %s, want %d ms", i.connection, got, want)
 			}

@@ -5,11 +5,11 @@ import (
 	"time"
 )
 
-// deadlock notices when raft has blocked its own pipeline (hashicorp/raft v1.7.3). After a
+// deadlockDetector notices when raft has blocked its own pipeline (hashicorp/raft v1.7.3). After a
 // refusal, raft stops reading answers (replication.go, pipelineDecode). If it sends once
 // more before it notices that, the sender waits for room in the pipeline, and the pipeline
 // waits for raft to take an answer.
-type deadlock struct {
+type deadlockDetector struct {
 	report func() // called once both have waited for deadlockAfter
 	wall   bool   // see Options.Wall
 
@@ -27,12 +27,12 @@ const deadlockAfter = time.Millisecond
 const deadlockAfterWall = 2 * time.Second
 
 // waits notes that a side begins to wait, and returns what to call when it no longer does.
-func (d *deadlock) waits(side *bool) (ended func()) {
+func (d *deadlockDetector) waits(side *bool) (ended func()) {
 	d.set(side, true)
 	return func() { d.set(side, false) }
 }
 
-func (d *deadlock) set(side *bool, waits bool) {
+func (d *deadlockDetector) set(side *bool, waits bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	*side = waits

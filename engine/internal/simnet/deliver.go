@@ -17,8 +17,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// message is one request in flight.
-type message struct {
+// rpcMessage is one request in flight.
+type rpcMessage struct {
 	request  any    // what the sender passed; the receiver only gets its encoded form
 	snapshot []byte // only with an InstallSnapshot
 	encoded  []byte
@@ -27,12 +27,12 @@ type message struct {
 	op       *fault.Op     // the request in flight, for package fault
 	copied   bool          // nobody waits for the response to a second copy
 	call     *probe.Call
-	route    route
+	route    messageRoute
 	deadline time.Time // of a call
 	dials    bool      // no connection is idle, and the link is cut
 
-	entries int        // in the request
-	out     *departure // nil if its bytes take no time
+	entries int              // in the request
+	out     *outgoingRequest // nil if its bytes take no time
 
 	// These are only set for an InstallSnapshot.
 	streamed   quantity.Size   // what the snapshot counts for
@@ -42,7 +42,7 @@ type message struct {
 }
 
 // encode fixes the message's bytes, latency and faults, and reports it to the sender's probe. on is nil for a call.
-func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
+func (e *Endpoint) encode(to messageRoute, m *rpcMessage, on *pipeline) error {
 	var err error
 	if m.encoded, err = e.net.wire.encode(m.request); err != nil {
 		return err
@@ -56,8 +56,8 @@ func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
 		}
 	}
 	m.route = to
-	there := direction{e.name, to.node}
-	m.op, m.latency = e.net.begin(there, e.what(to, m, false))
+	there := linkDirection{e.name, to.node}
+	m.op, m.latency = e.net.begin(there, e.opInfo(to, m, false))
 	m.out = e.net.depart(there, on, size)
 	sending := probe.Sending{Bytes: int(size + m.streamed), Pipelined: on != nil, Shown: m.op.Affected()}
 	if to.astray {
@@ -85,22 +85,22 @@ func (e *Endpoint) encode(to route, m *message, on *pipeline) error {
 }
 
 // begin registers a message with the faults, and draws its latency.
-func (n *Network) begin(d direction, what fault.What) (*fault.Op, time.Duration) {
+func (n *Network) begin(d linkDirection, what fault.OpInfo) (*fault.Op, time.Duration) {
 	stream := n.stream(d)
 	op := n.opt.Faults.Begin(what)
 	return op, stream.Draw(n.opt.Latency) + op.Extra()
 }
 
-// what describes a message for package fault.
-func (e *Endpoint) what(to route, m *message, answer bool) fault.What {
-	return fault.What{
+// opInfo describes a message for package fault.
+func (e *Endpoint) opInfo(to messageRoute, m *rpcMessage, answer bool) fault.OpInfo {
+	return fault.OpInfo{
 		Class: fault.Message, Kind: probe.KindOf(m.request), Node: e.name, Peer: to.node,
 		Answer: answer, Hidden: !probe.HasKind(m.request),
 	}
 }
 
-// reply is a response on its way back: encoded, or an error.
-type reply struct {
+// rpcReply is a response on its way back: encoded, or an error.
+type rpcReply struct {
 	encoded []byte
 	err     error
 	said    bool // the error is the peer's response
@@ -108,7 +108,7 @@ type reply struct {
 
 // call sends one message on a connection of its own and waits for the answer. If the
 // node dies meanwhile, it ends the calling goroutine.
-func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) error {
+func (e *Endpoint) call(to messageRoute, m *rpcMessage, resp any, timeout time.Duration) error {
 	defer e.seed(to.id)
 	e.Labels.Set(to.id)
 	if !e.leave(to) {
@@ -121,15 +121,15 @@ func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) e
 	defer deadline.Stop()
 	m.deadline = time.Now().Add(timeout)
 	request := e.callFlight(m)
-	if err := e.write(m, limits{deadline: deadline.C}); err != nil {
+	if err := e.write(m, waitLimits{deadline: deadline.C}); err != nil {
 		if isClosed(e.dead) {
 			runtime.Goexit()
 		}
 		return err
 	}
-	back := make(chan reply, 1)
+	back := make(chan rpcReply, 1)
 	go e.roundTrip(request, m, back)
-	var r reply
+	var r rpcReply
 	select {
 	case r = <-back:
 	case <-deadline.C:
@@ -150,7 +150,7 @@ func (e *Endpoint) call(to route, m *message, resp any, timeout time.Duration) e
 
 // callFlight returns the flight of a call's request. During a cut, a call without an idle connection cannot connect. It then has
 // the plain timeout, even for a snapshot (net_transport.go, getConn).
-func (e *Endpoint) callFlight(m *message) *flight {
+func (e *Endpoint) callFlight(m *rpcMessage) *linkCrossing {
 	// A patient snapshot always connects. Otherwise TCP's backoff could keep it for minutes after the heal.
 	isConnected := e.takeConnection(m.route.node) && !m.patient
 	m.dials = !isConnected && e.net.opt.Retransmit && e.net.IsCut(e.name, m.route.node)
@@ -163,7 +163,7 @@ func (e *Endpoint) callFlight(m *message) *flight {
 
 // read returns the reply that a sender sees, and decodes it into resp. That is r, unless it timed out during a pause. Then a
 // response that arrives before the sender continues still counts, as in Go's package net.
-func (e *Endpoint) read(r reply, back <-chan reply, resp any) (_ reply, alive bool) {
+func (e *Endpoint) read(r rpcReply, back <-chan rpcReply, resp any) (_ rpcReply, alive bool) {
 	if e.Awake() {
 		if errors.Is(r.err, ErrTimeout) && len(back) > 0 {
 			r = <-back
@@ -179,12 +179,12 @@ func (e *Endpoint) read(r reply, back <-chan reply, resp any) (_ reply, alive bo
 }
 
 // leave waits until a message is on the wire; false means that the node died.
-func (e *Endpoint) leave(to route) bool {
+func (e *Endpoint) leave(to messageRoute) bool {
 	e.Awake()
 	if dead := isClosed(e.dead); dead || e.net.opt.Wall {
 		return !dead
 	}
-	t := time.NewTimer(e.net.stream(direction{e.name, to.node}).Draw(sendTime))
+	t := time.NewTimer(e.net.stream(linkDirection{e.name, to.node}).Draw(sendTime))
 	defer t.Stop()
 	select {
 	case <-t.C:
@@ -205,12 +205,12 @@ func isClosed(c <-chan struct{}) bool {
 }
 
 // roundTrip carries a message to the receiver and the response back, unless one is lost.
-func (e *Endpoint) roundTrip(request *flight, m *message, back chan<- reply) {
+func (e *Endpoint) roundTrip(request *linkCrossing, m *rpcMessage, back chan<- rpcReply) {
 	defer m.op.EndCall()
 
 	outcome := e.net.carryCall(request, m)
 	if outcome == fault.Dropped && m.dials && m.snapshot != nil { // the sender's own deadline is later
-		time.AfterFunc(time.Until(request.deadline), func() { back <- reply{err: timedOut(e.net.opt.Timeout)} })
+		time.AfterFunc(time.Until(request.deadline), func() { back <- rpcReply{err: timedOut(e.net.opt.Timeout)} })
 	}
 	if !arrives(m.op, outcome, back) {
 		return
@@ -235,7 +235,7 @@ func (e *Endpoint) roundTrip(request *flight, m *message, back chan<- reply) {
 }
 
 // carryCall takes the request of a call to its receiver.
-func (n *Network) carryCall(request *flight, m *message) fault.Outcome {
+func (n *Network) carryCall(request *linkCrossing, m *rpcMessage) fault.Outcome {
 	if m.dials || !m.patient {
 		if outcome := request.awaitLink(); outcome != fault.Arrived {
 			return outcome
@@ -256,20 +256,20 @@ func (n *Network) carryCall(request *flight, m *message) fault.Outcome {
 }
 
 // arrives reports whether an outcome lets a message arrive. If a fault has failed it, its sender gets the error.
-func arrives(op *fault.Op, outcome fault.Outcome, sender chan<- reply) bool {
+func arrives(op *fault.Op, outcome fault.Outcome, sender chan<- rpcReply) bool {
 	if outcome == fault.Failed {
-		sender <- reply{err: op.Err()}
+		sender <- rpcReply{err: op.Err()}
 	}
 	return outcome == fault.Arrived
 }
 
 // answered starts a response on its way back. It returns the response and its latency, and tells
 // the probe if raft answered.
-func (e *Endpoint) answered(from route, m *message, r reply) (*fault.Op, time.Duration) {
-	home := direction{from.node, e.name}
-	op, latency := e.net.begin(home, e.what(from, m, true))
+func (e *Endpoint) answered(from messageRoute, m *rpcMessage, r rpcReply) (*fault.Op, time.Duration) {
+	home := linkDirection{from.node, e.name}
+	op, latency := e.net.begin(home, e.opInfo(from, m, true))
 	latency += e.net.Rate(home.from, home.to).Time(quantity.Size(len(r.encoded)))
-	if _, broken := r.err.(Disconnect); !broken {
+	if _, broken := r.err.(DisconnectError); !broken {
 		due := e.net.due(home, latency)
 		if !op.HasDue() {
 			due = 0
@@ -282,7 +282,7 @@ func (e *Endpoint) answered(from route, m *message, r reply) (*fault.Op, time.Du
 
 // carryOnce takes a message over a link. The message is lost (fault.Dropped) if the link was cut when
 // it left, or if it meets a cut on its way.
-func (n *Network) carryOnce(d direction, op *fault.Op, latency time.Duration) fault.Outcome {
+func (n *Network) carryOnce(d linkDirection, op *fault.Op, latency time.Duration) fault.Outcome {
 	defer op.End()
 	if !n.IsCut(d.from, d.to) {
 		if outcome, metCut := n.cross(d, op, latency); !metCut {
@@ -295,7 +295,7 @@ func (n *Network) carryOnce(d direction, op *fault.Op, latency time.Duration) fa
 
 // cross waits while a message is on a link that was intact when it left, and reports whether a cut has lost it since.
 // A message that was held only meets a cut that is still there.
-func (n *Network) cross(d direction, op *fault.Op, latency time.Duration) (_ fault.Outcome, metCut bool) {
+func (n *Network) cross(d linkDirection, op *fault.Op, latency time.Duration) (_ fault.Outcome, metCut bool) {
 	_, before := n.cuts(d)
 	outcome := op.Wait(latency, nil)
 	cut, after := n.cuts(d)
@@ -303,7 +303,7 @@ func (n *Network) cross(d direction, op *fault.Op, latency time.Duration) (_ fau
 }
 
 // carryPatiently is carryOnce for a message that no cut loses.
-func (n *Network) carryPatiently(d direction, op *fault.Op, latency time.Duration) fault.Outcome {
+func (n *Network) carryPatiently(d linkDirection, op *fault.Op, latency time.Duration) fault.Outcome {
 	defer op.End()
 	outcome := op.Wait(latency, nil)
 	n.awaitHeal(d)
@@ -312,13 +312,13 @@ func (n *Network) carryPatiently(d direction, op *fault.Op, latency time.Duratio
 
 // copy delivers a second copy of a message on a connection of its own. It arrives when the given
 // time has passed since the original arrived or was lost.
-func (n *Network) copy(d direction, m message, after time.Duration) {
+func (n *Network) copy(d linkDirection, m rpcMessage, after time.Duration) {
 	select {
 	case <-m.op.Ended():
 	case <-n.opt.Faults.Closed():
 		return
 	}
-	op := n.opt.Faults.BeginCopy(m.op.What())
+	op := n.opt.Faults.BeginCopy(m.op.Info())
 	op.SetMachine(m.call, nil)
 	if n.carryOnce(d, op, after) != fault.Arrived {
 		return
@@ -330,31 +330,31 @@ func (n *Network) copy(d direction, m message, after time.Duration) {
 
 // deliver gives a message to the node's life e, and waits for raft's answer. If that life
 // is over, or ends meanwhile, the node's system answers that the connection is gone.
-func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
+func (n *Network) deliver(d linkDirection, m *rpcMessage, e *Endpoint) (r rpcReply) {
 	if now := n.at(d.to); e != nil && now != nil && now != e { // a pipeline outlives the node it leads to
-		return reply{err: Disconnect{Cause: catalog.PeerRestarted, Peer: d.to}}
+		return rpcReply{err: DisconnectError{Cause: catalog.PeerRestarted, Peer: d.to}}
 	}
 	if !m.route.leadsTo(e) {
-		return reply{err: Disconnect{Cause: catalog.PeerUnknown, Peer: m.route.address}}
+		return rpcReply{err: DisconnectError{Cause: catalog.PeerUnknown, Peer: m.route.address}}
 	}
 	if e == nil || isClosed(e.dead) {
-		return reply{err: Disconnect{Cause: catalog.PeerDown, Peer: d.to}}
+		return rpcReply{err: DisconnectError{Cause: catalog.PeerDown, Peer: d.to}}
 	}
-	reset := reply{err: Disconnect{Cause: catalog.PeerWentDown, Peer: d.to}}
+	reset := rpcReply{err: DisconnectError{Cause: catalog.PeerWentDown, Peer: d.to}}
 	if !m.copied {
 		m.call.Delivered()
 		n.opt.Faults.Overtook(m.op)
 	}
 	command := reflect.New(reflect.TypeOf(m.request).Elem()).Interface()
 	if err := n.wire.decode(m.encoded, command); err != nil {
-		return reply{err: err}
+		return rpcReply{err: err}
 	}
 	answers := make(chan raft.RPCResponse, 1)
 	rpc := raft.RPC{Command: command, RespChan: answers}
 	if m.snapshot != nil {
 		rpc.Reader = bytes.NewReader(m.snapshot)
 		if n.Rate(d.from, d.to) > 0 {
-			s := &stream{m: m, way: d, receiver: e}
+			s := &snapshotStream{m: m, way: d, receiver: e}
 			defer s.open()()
 			rpc.Reader = s
 		}
@@ -368,10 +368,10 @@ func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 			return reset
 		}
 		if a.Error == errKeepalive { // the receiver's system has forgotten the connection
-			return reply{err: Disconnect{Cause: catalog.PeerReset}}
+			return rpcReply{err: DisconnectError{Cause: catalog.PeerReset}}
 		}
 		if a.Error != nil {
-			return reply{err: errors.New(a.Error.Error()), said: true}
+			return rpcReply{err: errors.New(a.Error.Error()), said: true}
 		}
 		r.encoded, r.err = n.wire.encode(a.Response)
 		return r
@@ -382,7 +382,7 @@ func (n *Network) deliver(d direction, m *message, e *Endpoint) (r reply) {
 
 // hand gives a request to raft: a heartbeat to its handler, anything else to its main
 // goroutine, when that takes it. False means that the node died.
-func (e *Endpoint) hand(from string, m *message, rpc raft.RPC) bool {
+func (e *Endpoint) hand(from string, m *rpcMessage, rpc raft.RPC) bool {
 	e.mu.Lock()
 	heartbeat := e.heartbeat
 	e.mu.Unlock()

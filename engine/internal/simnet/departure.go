@@ -20,22 +20,22 @@ func sendBuffer(rate quantity.Rate) quantity.Size {
 	return min(max(rate.In(100*time.Millisecond), 64<<10), 4<<20)
 }
 
-// departure is a request that leaves over a link with a rate.
-type departure struct {
+// outgoingRequest is a request that leaves over a link with a rate.
+type outgoingRequest struct {
 	net    *Network
-	link   *link
+	link   *linkState
 	peer   *Endpoint
 	waiter string // the node that waits for it
 	began  time.Time
-	head   *transfer // what the sender must wait for; nil if the kernel takes it all
-	tail   *transfer
+	head   *byteTransfer // what the sender must wait for; nil if the kernel takes it all
+	tail   *byteTransfer
 
 	buffered quantity.Size // in tail
 }
 
 // depart begins to send some bytes on a pipeline, or on a new connection if that is nil. It returns nil if they take no time: the link
 // has no limit, or no connection comes about.
-func (n *Network) depart(d direction, on *pipeline, bytes quantity.Size) *departure {
+func (n *Network) depart(d linkDirection, on *pipeline, bytes quantity.Size) *outgoingRequest {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	l, peer := n.link(d), n.endpoints[d.to]
@@ -43,7 +43,7 @@ func (n *Network) depart(d direction, on *pipeline, bytes quantity.Size) *depart
 	if l.rate == 0 || isLost || peer == nil {
 		return nil
 	}
-	out := &departure{net: n, link: l, peer: peer, waiter: d.from, began: time.Now()}
+	out := &outgoingRequest{net: n, link: l, peer: peer, waiter: d.from, began: time.Now()}
 	var connection any = out
 	if on != nil {
 		connection = on
@@ -58,7 +58,7 @@ func (n *Network) depart(d direction, on *pipeline, bytes quantity.Size) *depart
 }
 
 // again sends what the kernel has taken once more, for a retransmission.
-func (out *departure) again() {
+func (out *outgoingRequest) again() {
 	out.net.mu.Lock()
 	defer out.net.mu.Unlock()
 
@@ -67,7 +67,7 @@ func (out *departure) again() {
 }
 
 // takes returns how long it will take until all has left, unless other requests follow. out may be nil.
-func (out *departure) takes() time.Duration {
+func (out *outgoingRequest) takes() time.Duration {
 	if out == nil {
 		return 0
 	}
@@ -76,21 +76,21 @@ func (out *departure) takes() time.Duration {
 	return max(0, time.Until(out.link.forecast(out.tail)))
 }
 
-// limits are what ends a sender's wait. Each may be nil.
-type limits struct {
+// waitLimits are what ends a sender's wait. Each may be nil.
+type waitLimits struct {
 	deadline     <-chan time.Time
 	closed, dead <-chan struct{} // its connection, and its node
 }
 
 // await waits until a transfer has left, or the peer has gone down. That resets the connection, which deliver reports.
-func (out *departure) await(t *transfer, until limits) (err error) {
+func (out *outgoingRequest) await(t *byteTransfer, until waitLimits) (err error) {
 	n, l := out.net, out.link
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for err == nil {
 		reset := out.peer.dead
 		if isClosed(reset) {
-			back := n.link(direction{out.peer.name, out.waiter})
+			back := n.link(linkDirection{out.peer.name, out.waiter})
 			if !back.cut {
 				break
 			}
@@ -130,7 +130,7 @@ func (out *departure) await(t *transfer, until limits) (err error) {
 
 // write waits until the kernel has taken a request, as the write of raft's transport does (net_transport.go, sendRPC). If that
 // fails, the request never arrives.
-func (e *Endpoint) write(m *message, until limits) error {
+func (e *Endpoint) write(m *rpcMessage, until waitLimits) error {
 	if m.out == nil || m.out.head == nil {
 		return nil
 	}
@@ -145,11 +145,11 @@ func (e *Endpoint) write(m *message, until limits) error {
 }
 
 // drain waits until the last byte of a request has left, and returns when that was.
-func (m *message) drain(retransmitted bool) time.Time {
+func (m *rpcMessage) drain(retransmitted bool) time.Time {
 	if retransmitted {
 		m.out.again()
 	}
-	m.out.await(m.out.tail, limits{})
+	m.out.await(m.out.tail, waitLimits{})
 	m.out.net.mu.Lock()
 	sent := m.out.tail.sent
 	m.out.net.mu.Unlock()
@@ -168,11 +168,11 @@ const keepaliveTime = (1 + 9) * 15 * time.Second
 
 var errKeepalive = errors.New("connection timed out")
 
-// stream is a snapshot on a link with a rate. It only flows while raft reads it, and keeps raft's main goroutine for that long
+// snapshotStream is a snapshot on a link with a rate. It only flows while raft reads it, and keeps raft's main goroutine for that long
 // (raft.go, installSnapshot). Its real bytes arrive in proportion, so that the progress in raft's log is right.
-type stream struct {
-	m        *message
-	way      direction
+type snapshotStream struct {
+	m        *rpcMessage
+	way      linkDirection
 	receiver *Endpoint
 
 	began  time.Time
@@ -182,7 +182,7 @@ type stream struct {
 }
 
 // open exposes the stream to the keepalive, until end is called.
-func (s *stream) open() (end func()) {
+func (s *snapshotStream) open() (end func()) {
 	n := s.receiver.net
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -191,12 +191,12 @@ func (s *stream) open() (end func()) {
 	return func() {
 		n.mu.Lock()
 		defer n.mu.Unlock()
-		l.streams = slices.DeleteFunc(l.streams, func(other *stream) bool { return other == s })
+		l.streams = slices.DeleteFunc(l.streams, func(other *snapshotStream) bool { return other == s })
 	}
 }
 
 // Read implements io.Reader. If an end of the connection is gone, the snapshot ends early.
-func (s *stream) Read(b []byte) (int, error) {
+func (s *snapshotStream) Read(b []byte) (int, error) {
 	defer s.receiver.seed(s.way.from)
 	for len(s.unread) == 0 {
 		if s.err != nil || s.pieces == StreamPieces {
@@ -212,17 +212,17 @@ func (s *stream) Read(b []byte) (int, error) {
 }
 
 // receive waits for the next piece, and reports whether it has arrived.
-func (s *stream) receive() bool {
+func (s *snapshotStream) receive() bool {
 	n, m := s.receiver.net, s.m
 	if s.pieces == 0 {
 		s.began = time.Now()
 	}
 	upTo := func(pieces int) quantity.Size { return m.streamed * quantity.Size(pieces) / StreamPieces }
 	n.mu.Lock()
-	out := &departure{net: n, link: n.link(s.way), peer: s.receiver, waiter: s.way.to}
+	out := &outgoingRequest{net: n, link: n.link(s.way), peer: s.receiver, waiter: s.way.to}
 	out.tail = out.link.add(s, upTo(s.pieces+1)-upTo(s.pieces))
 	n.mu.Unlock()
-	err := out.await(out.tail, limits{closed: m.connection.Done()})
+	err := out.await(out.tail, waitLimits{closed: m.connection.Done()})
 	if s.receiver.Awake(); err != nil || isClosed(s.receiver.dead) {
 		return false
 	}
@@ -237,7 +237,7 @@ func (s *stream) receive() bool {
 }
 
 // awaitHeal waits while a direction is cut.
-func (n *Network) awaitHeal(d direction) {
+func (n *Network) awaitHeal(d linkDirection) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for l := n.link(d); l.cut && !isClosed(n.opt.Faults.Closed()); n.mu.Lock() {

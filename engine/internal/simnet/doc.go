@@ -8,9 +8,9 @@
 // raft's heartbeat handler, as with raft's own NetworkTransport.
 //
 // Every call has its own connection, so calls can overtake each other. A pipeline is one ordered
-// connection, and a lost message breaks it. With Options.Retransmit, a cut only delays a message: see flight.
+// connection, and a lost message breaks it. With Options.Retransmit, a cut only delays a message: see linkCrossing.
 //
-// A link can have a rate, which its connections share: see capacity. Modeled sizes only count there, and take no memory.
+// A link can have a rate, which its connections share: see linkCapacity. Modeled sizes only count there, and take no memory.
 //
 // Deadlines work as in NetworkTransport. InstallSnapshot gets one timeout per 256 KiB, and at least one. A request on a pipeline
 // gets one to hand its bytes to the kernel, and another for the response. A timeout closes the pipeline, but a rejection does not.

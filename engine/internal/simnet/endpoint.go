@@ -29,10 +29,10 @@ var (
 
 func timedOut(after time.Duration) error { return fmt.Errorf("%w after %s", ErrTimeout, after) }
 
-// Disconnect is the error of a call that nobody takes, or whose receiver goes down.
-type Disconnect catalog.Disconnect
+// DisconnectError is the error of a call that nobody takes, or whose receiver goes down.
+type DisconnectError catalog.Disconnect
 
-func (d Disconnect) Error() string { return catalog.Disconnect(d).String() }
+func (d DisconnectError) Error() string { return catalog.Disconnect(d).String() }
 
 // Endpoint is one life of one node on the network. It implements raft.Transport,
 // raft.WithPreVote and raft.WithClose.
@@ -138,17 +138,17 @@ func (e *Endpoint) SetHeartbeatHandler(cb func(raft.RPC)) {
 
 // AppendEntries implements raft.Transport.
 func (e *Endpoint) AppendEntries(id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	return e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
+	return e.call(e.route(id, to), &rpcMessage{request: req}, resp, e.net.opt.Timeout)
 }
 
 // RequestVote implements raft.Transport.
 func (e *Endpoint) RequestVote(id raft.ServerID, to raft.ServerAddress, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse) error {
-	return e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
+	return e.call(e.route(id, to), &rpcMessage{request: req}, resp, e.net.opt.Timeout)
 }
 
 // RequestPreVote implements raft.WithPreVote.
 func (e *Endpoint) RequestPreVote(id raft.ServerID, to raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse) error {
-	return e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
+	return e.call(e.route(id, to), &rpcMessage{request: req}, resp, e.net.opt.Timeout)
 }
 
 // TimeoutNow implements raft.Transport. It returns even if the node dies, because
@@ -160,7 +160,7 @@ func (e *Endpoint) TimeoutNow(id raft.ServerID, to raft.ServerAddress, req *raft
 	go func() {
 		err := raft.ErrTransportShutdown
 		defer func() { ended <- err }()
-		err = e.call(e.route(id, to), &message{request: req}, resp, e.net.opt.Timeout)
+		err = e.call(e.route(id, to), &rpcMessage{request: req}, resp, e.net.opt.Timeout)
 	}()
 	return <-ended
 }
@@ -169,16 +169,16 @@ func (e *Endpoint) TimeoutNow(id raft.ServerID, to raft.ServerAddress, req *raft
 const deadlineMax = 100_000 * time.Hour
 
 // InstallSnapshot implements raft.Transport. The snapshot travels in one message with
-// its request, unless the link has a rate: see stream. A large one has more time (net_transport.go, InstallSnapshot).
+// its request, unless the link has a rate: see snapshotStream. A large one has more time (net_transport.go, InstallSnapshot).
 func (e *Endpoint) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, req *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
 	body, err := io.ReadAll(io.LimitReader(data, req.Size))
 	if err != nil {
 		return fmt.Errorf("read snapshot for %s: %w", to, err)
 	}
 	n, route := e.net, e.route(id, to)
-	m := &message{request: req, snapshot: body}
+	m := &rpcMessage{request: req, snapshot: body}
 	m.connection, m.disconnect = context.WithCancelCause(context.Background())
-	defer n.whenLinked(direction{e.name, route.node}, func() { m.disconnect(io.EOF) })
+	defer n.whenLinked(linkDirection{e.name, route.node}, func() { m.disconnect(io.EOF) })
 	m.streamed = cmp.Or(n.opt.SnapshotSize, quantity.Size(len(body)))
 	deadline := n.SnapshotDeadline(cmp.Or(n.opt.SnapshotSize, quantity.Size(req.Size)))
 	m.patient = n.opt.SnapshotSize > 0 || n.Rate(e.name, route.node) > 0

@@ -16,22 +16,22 @@ func (e *Endpoint) Exchange(to string, handle func() (alive bool)) error {
 	if !e.leave(e.route(raft.ServerID(to), Direct)) {
 		return raft.ErrTransportShutdown
 	}
-	back := make(chan reply, 1)
+	back := make(chan rpcReply, 1)
 	ends := time.Now().Add(e.net.opt.Timeout)
 	go func() {
-		what := fault.What{Class: fault.Message, Kind: "forward", Node: e.name, Peer: to, Hidden: true}
-		if !e.net.carryHidden(&flight{way: direction{e.name, to}, deadline: ends, crashed: e.dead}, what, back) {
+		what := fault.OpInfo{Class: fault.Message, Kind: "forward", Node: e.name, Peer: to, Hidden: true}
+		if !e.net.carryHidden(&linkCrossing{way: linkDirection{e.name, to}, deadline: ends, crashed: e.dead}, what, back) {
 			return
 		}
 		var err error
-		response := &flight{way: direction{to, e.name}, deadline: ends}
+		response := &linkCrossing{way: linkDirection{to, e.name}, deadline: ends}
 		if !handle() {
-			err = Disconnect{Cause: catalog.PeerDown, Peer: to}
+			err = DisconnectError{Cause: catalog.PeerDown, Peer: to}
 		} else if peer := e.net.at(to); peer != nil {
 			response.crashed = peer.dead
 		}
 		if what.Answer = true; e.net.carryHidden(response, what, back) {
-			back <- reply{err: err}
+			back <- rpcReply{err: err}
 		}
 	}()
 	deadline := time.NewTimer(e.net.opt.Timeout)
@@ -48,7 +48,7 @@ func (e *Endpoint) Exchange(to string, handle func() (alive bool)) error {
 }
 
 // carryHidden reports whether a message without a machine arrives. If a rule fails it, failed gets the error.
-func (n *Network) carryHidden(f *flight, what fault.What, failed chan<- reply) bool {
+func (n *Network) carryHidden(f *linkCrossing, what fault.OpInfo, failed chan<- rpcReply) bool {
 	f.net = n
 	f.timer = n.establishedTimer()
 	f.op, f.latency = n.begin(f.way, what)

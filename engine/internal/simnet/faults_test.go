@@ -20,7 +20,7 @@ var errReset = errors.New("connection reset by peer")
 func rule(action grammar.FaultVerb, answers bool, by time.Duration) fault.Rule {
 	return fault.Rule{
 		Verb: action, For: fault.Pattern{Class: fault.Message, Node: "a", Peer: "b", Answers: answers},
-		Count: 1, Chance: 1, By: fault.Range{Lo: by, Hi: by}, Err: errReset,
+		Count: 1, Chance: 1, By: fault.DurationRange{Lo: by, Hi: by}, Err: errReset,
 	}
 }
 

@@ -20,7 +20,7 @@ const (
 )
 
 // fixed is a network on which messages take 10 ms, and 1 to 20 µs to leave.
-var fixed = simnet.Options{Seed: 1, Chance: new(runtimeseed.Source), Latency: fault.Range{Lo: 10 * ms, Hi: 10 * ms}, Timeout: 100 * ms, InFlight: 4}
+var fixed = simnet.Options{Seed: 1, Chance: new(runtimeseed.Source), Latency: fault.DurationRange{Lo: 10 * ms, Hi: 10 * ms}, Timeout: 100 * ms, InFlight: 4}
 
 // host is a node without raft: a test answers its requests.
 type host struct {

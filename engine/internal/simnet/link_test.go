@@ -14,7 +14,7 @@ import (
 	"raftscope/engine/internal/simnet"
 )
 
-var varying = simnet.Options{Seed: 7, Chance: new(runtimeseed.Source), Latency: fault.Range{Lo: ms, Hi: 3 * ms}, Timeout: 100 * ms, InFlight: 4}
+var varying = simnet.Options{Seed: 7, Chance: new(runtimeseed.Source), Latency: fault.DurationRange{Lo: ms, Hi: 3 * ms}, Timeout: 100 * ms, InFlight: 4}
 
 // travel measures n votes: how long each request took, and how long the whole call. between runs
 // before each.

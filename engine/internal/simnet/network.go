@@ -12,17 +12,17 @@ import (
 )
 
 // sendTime is how long a sender takes to encode a message and put it on the wire.
-var sendTime = fault.Range{Lo: time.Microsecond, Hi: bounds.SendTimeMax}
+var sendTime = fault.DurationRange{Lo: time.Microsecond, Hi: bounds.SendTimeMax}
 
 // Options of a network.
 type Options struct {
 	Seed     uint64
 	Chance   *runtimeseed.Source // reseeds raft after each call; required
-	Latency  fault.Range         // of a message, one way
+	Latency  fault.DurationRange // of a message, one way
 	Timeout  time.Duration       // how long a call waits for its response
 	InFlight int                 // AppendEntries in flight on a pipeline; below 2 there are no pipelines
 
-	// Retransmit lets a message wait out a cut, as TCP's data does: see flight. Otherwise the cut loses it.
+	// Retransmit lets a message wait out a cut, as TCP's data does: see linkCrossing. Otherwise the cut loses it.
 	Retransmit bool
 
 	Bandwidth    quantity.Rate // of each direction, until SetRate changes it
@@ -42,38 +42,38 @@ type Options struct {
 // Network connects endpoints. Its methods may be called from any goroutine.
 type Network struct {
 	opt  Options
-	wire *wire
+	wire *wireCodec
 
 	mu        sync.Mutex
 	endpoints map[string]*Endpoint // open ones, by node
 	listening map[string]*Endpoint // the same, by address
 	addresses map[string]string    // by node; see SetAddress
-	links     map[direction]*link
+	links     map[linkDirection]*linkState
 }
 
-// direction is one direction between two nodes.
-type direction struct{ from, to string }
+// linkDirection is one direction between two nodes.
+type linkDirection struct{ from, to string }
 
-type link struct {
-	stream *fault.Stream
+type linkState struct {
+	stream *fault.RandomStream
 	cut    bool
 	cuts   int // how many times it was cut
-	capacity
-	pool pool
+	linkCapacity
+	pool connPool
 
-	streams []*stream // that raft has not answered yet
-	onHeal  []func()  // called under the network's lock
+	streams []*snapshotStream // that raft has not answered yet
+	onHeal  []func()          // called under the network's lock
 }
 
 func New(opt Options) *Network {
-	return &Network{opt: opt, wire: newWire(), endpoints: map[string]*Endpoint{}, listening: map[string]*Endpoint{}, addresses: map[string]string{}, links: map[direction]*link{}}
+	return &Network{opt: opt, wire: newWireCodec(), endpoints: map[string]*Endpoint{}, listening: map[string]*Endpoint{}, addresses: map[string]string{}, links: map[linkDirection]*linkState{}}
 }
 
 // link returns the link in a direction. n.mu is held.
-func (n *Network) link(d direction) *link {
+func (n *Network) link(d linkDirection) *linkState {
 	l := n.links[d]
 	if l == nil {
-		l = &link{stream: fault.NewStream(n.opt.Seed, "net "+d.from+">"+d.to), rate: n.opt.Bandwidth}
+		l = &linkState{stream: fault.NewStream(n.opt.Seed, "net "+d.from+">"+d.to), rate: n.opt.Bandwidth}
 		n.links[d] = l
 	}
 	return l
@@ -84,7 +84,7 @@ func (n *Network) link(d direction) *link {
 func (n *Network) SetCut(from, to string, cut bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	l := n.link(direction{from, to})
+	l := n.link(linkDirection{from, to})
 	if cut && !l.cut {
 		l.cuts++
 		for _, s := range l.streams { // a timer draws a random number, so raft's goroutine must not start it
@@ -102,7 +102,7 @@ func (n *Network) SetCut(from, to string, cut bool) {
 }
 
 // whenLinked calls do now, or when a direction has healed. do must not block or use the network.
-func (n *Network) whenLinked(d direction, do func()) {
+func (n *Network) whenLinked(d linkDirection, do func()) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if l := n.link(d); l.cut {
@@ -114,12 +114,12 @@ func (n *Network) whenLinked(d direction, do func()) {
 
 // IsCut reports whether a direction is cut.
 func (n *Network) IsCut(from, to string) bool {
-	cut, _ := n.cuts(direction{from, to})
+	cut, _ := n.cuts(linkDirection{from, to})
 	return cut
 }
 
 // cuts reports whether a direction is cut, and how many times it was cut so far.
-func (n *Network) cuts(d direction) (cut bool, times int) {
+func (n *Network) cuts(d linkDirection) (cut bool, times int) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	l := n.link(d)
@@ -127,14 +127,14 @@ func (n *Network) cuts(d direction) (cut bool, times int) {
 }
 
 // due returns when a message that leaves now arrives, or zero if its link is cut.
-func (n *Network) due(d direction, latency time.Duration) sm.Time {
+func (n *Network) due(d linkDirection, latency time.Duration) sm.Time {
 	if n.opt.Clock == nil || n.IsCut(d.from, d.to) {
 		return 0
 	}
 	return n.opt.Clock(time.Now().Add(latency))
 }
 
-func (n *Network) stream(d direction) *fault.Stream {
+func (n *Network) stream(d linkDirection) *fault.RandomStream {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.link(d).stream

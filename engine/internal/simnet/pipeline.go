@@ -13,29 +13,29 @@ import (
 // requests behind it fail at once.
 type pipeline struct {
 	from *Endpoint
-	to   route
+	to   messageRoute
 	peer *Endpoint // the peer's life when the pipeline was opened; nil if it was down
 
-	outgoing chan *inFlight         // to the connection, in order
-	waiting  chan *inFlight         // to readAnswers; blocks the sender when full
+	outgoing chan *pipelinedRequest // to the connection, in order
+	waiting  chan *pipelinedRequest // to readAnswers; blocks the sender when full
 	done     chan raft.AppendFuture // to raft
 	broken   chan struct{}          // closed when the connection breaks
 	closed   chan struct{}          // closed when raft is done with the pipeline
 	once     sync.Once
 	breaks   sync.Once
-	blocked  deadlock
+	blocked  deadlockDetector
 
 	requestTimer, responseTimer *retransmitTimer
 }
 
-// inFlight is one request on a pipeline. It implements raft.AppendFuture.
-type inFlight struct {
-	message
+// pipelinedRequest is one request on a pipeline. It implements raft.AppendFuture.
+type pipelinedRequest struct {
+	rpcMessage
 	start    time.Time
 	arrives  time.Time
 	args     *raft.AppendEntriesRequest
 	resp     *raft.AppendEntriesResponse
-	back     chan reply
+	back     chan rpcReply
 	resolved chan struct{}
 	err      error
 }
@@ -49,9 +49,9 @@ func (e *Endpoint) AppendEntriesPipeline(id raft.ServerID, address raft.ServerAd
 	to := e.route(id, address)
 	p := &pipeline{
 		from: e, to: to, peer: e.net.at(to.node),
-		outgoing: make(chan *inFlight, inFlightMax),
+		outgoing: make(chan *pipelinedRequest, inFlightMax),
 		// readAnswers holds one more request, and the sender another.
-		waiting: make(chan *inFlight, inFlightMax-2),
+		waiting: make(chan *pipelinedRequest, inFlightMax-2),
 		done:    make(chan raft.AppendFuture, inFlightMax-2),
 		broken:  make(chan struct{}),
 		closed:  make(chan struct{}),
@@ -76,17 +76,17 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	if isClosed(p.broken) {
 		return nil, ErrClosed
 	}
-	f := &inFlight{
+	f := &pipelinedRequest{
 		request: args,
 		start:   time.Now(), args: args, resp: resp,
-		back: make(chan reply, 1), resolved: make(chan struct{}),
+		back: make(chan rpcReply, 1), resolved: make(chan struct{}),
 	}
-	if err := p.from.encode(p.to, &f.message, p); err != nil {
+	if err := p.from.encode(p.to, &f.rpcMessage, p); err != nil {
 		return nil, err
 	}
 	f.op.SetConnection(p)
 	if f.out != nil { // the write has a deadline of its own. That of the response begins later, in resolve
-		if err := p.from.write(&f.message, limits{deadline: time.After(p.from.net.opt.Timeout), closed: p.broken}); err != nil {
+		if err := p.from.write(&f.rpcMessage, waitLimits{deadline: time.After(p.from.net.opt.Timeout), closed: p.broken}); err != nil {
 			p.breakOff()
 			return nil, err
 		}
@@ -111,7 +111,7 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 // transport handles a connection. A lost message breaks it: nothing that follows arrives.
 func (p *pipeline) connection() {
 	intact := true
-	carry := func(f *inFlight) {
+	carry := func(f *pipelinedRequest) {
 		if intact {
 			intact = p.carry(f)
 		} else {
@@ -139,7 +139,7 @@ func (p *pipeline) connection() {
 }
 
 // discard ends the operations of requests that never left. Those that outlive their sender are carried.
-func (p *pipeline) discard(carry func(*inFlight)) {
+func (p *pipeline) discard(carry func(*pipelinedRequest)) {
 	for len(p.outgoing) > 0 {
 		if f := <-p.outgoing; f.op.Kept() {
 			carry(f)
@@ -151,9 +151,9 @@ func (p *pipeline) discard(carry func(*inFlight)) {
 
 // carry takes one request to the peer and starts the response on its way back. It returns false if
 // the connection broke.
-func (p *pipeline) carry(f *inFlight) bool {
+func (p *pipeline) carry(f *pipelinedRequest) bool {
 	n := p.from.net
-	request := p.from.requestFlight(&f.message, p.requestTimer, time.Now().Add(n.opt.Timeout))
+	request := p.from.requestFlight(&f.rpcMessage, p.requestTimer, time.Now().Add(n.opt.Timeout))
 	if !arrives(f.op, request.awaitLink(), f.back) {
 		return false
 	}
@@ -164,12 +164,12 @@ func (p *pipeline) carry(f *inFlight) bool {
 		return false
 	}
 
-	r := n.deliver(request.way, &f.message, p.peer)
+	r := n.deliver(request.way, &f.rpcMessage, p.peer)
 	if !n.opt.Retransmit && n.IsCut(p.to.node, p.from.name) {
 		return false
 	}
 
-	op, latency := p.from.answered(p.to, &f.message, r)
+	op, latency := p.from.answered(p.to, &f.rpcMessage, r)
 	response := request.response(op, latency, p.responseTimer, p.peer)
 	response.deadline = time.Now().Add(n.opt.Timeout) // the sender's may not have begun: see resolve
 	go func() {
@@ -212,10 +212,10 @@ func (p *pipeline) abandon() {
 
 // resolve waits for the response to a request and passes it to raft. It returns false if raft has
 // closed the pipeline or the node died.
-func (p *pipeline) resolve(f *inFlight) bool {
+func (p *pipeline) resolve(f *pipelinedRequest) bool {
 	deadline := time.NewTimer(p.from.net.opt.Timeout)
 	defer deadline.Stop()
-	var r reply
+	var r rpcReply
 	select {
 	case r = <-f.back:
 	case <-deadline.C:
@@ -262,16 +262,16 @@ func (p *pipeline) Close() error {
 }
 
 // Error implements raft.AppendFuture.
-func (f *inFlight) Error() error {
+func (f *pipelinedRequest) Error() error {
 	<-f.resolved
 	return f.err
 }
 
 // Start implements raft.AppendFuture.
-func (f *inFlight) Start() time.Time { return f.start }
+func (f *pipelinedRequest) Start() time.Time { return f.start }
 
 // Request implements raft.AppendFuture.
-func (f *inFlight) Request() *raft.AppendEntriesRequest { return f.args }
+func (f *pipelinedRequest) Request() *raft.AppendEntriesRequest { return f.args }
 
 // Response implements raft.AppendFuture.
-func (f *inFlight) Response() *raft.AppendEntriesResponse { return f.resp }
+func (f *pipelinedRequest) Response() *raft.AppendEntriesResponse { return f.resp }

@@ -220,7 +220,7 @@ func TestPipelineBreaks(t *testing.T) {
 		after  time.Duration
 	}{
 		{"no answer", func(raft.RPC) {}, simnet.ErrTimeout, 100 * ms},
-		{"down", nil, simnet.Disconnect{Cause: catalog.PeerDown, Peer: "b"}, 20 * ms},
+		{"down", nil, simnet.DisconnectError{Cause: catalog.PeerDown, Peer: "b"}, 20 * ms},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			watched(t, func(t *testing.T, _ *simnet.Network, h map[string]*host) {

@@ -3,18 +3,18 @@ package simnet
 // poolMax is how many idle connections a node keeps to each peer. Consul and Nomad give raft's transport this MaxPool.
 const poolMax = 3
 
-// pool counts the idle connections of a node to a peer (net_transport.go, connPool). They only decide whether a call must
+// connPool counts the idle connections of a node to a peer (net_transport.go, connPool). They only decide whether a call must
 // connect first, which takes longer to recover from a cut.
-type pool struct {
+type connPool struct {
 	owner *Endpoint // a new life has none
 	idle  int
 }
 
 // poolTo returns the endpoint's pool for a peer. The network's lock is held.
-func (e *Endpoint) poolTo(peer string) *pool {
-	p := &e.net.link(direction{e.name, peer}).pool
+func (e *Endpoint) poolTo(peer string) *connPool {
+	p := &e.net.link(linkDirection{e.name, peer}).pool
 	if p.owner != e {
-		*p = pool{owner: e}
+		*p = connPool{owner: e}
 	}
 	return p
 }

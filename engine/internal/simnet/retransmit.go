@@ -45,10 +45,10 @@ func (t *retransmitTimer) after(left time.Time) time.Time {
 	return t.fires
 }
 
-// flight is a request or a response on its way over a link. With Options.Retransmit, it waits out a cut.
-type flight struct {
+// linkCrossing is a request or a response on its way over a link. With Options.Retransmit, it waits out a cut.
+type linkCrossing struct {
 	net      *Network
-	way      direction
+	way      linkDirection
 	op       *fault.Op
 	latency  time.Duration
 	timer    *retransmitTimer
@@ -60,7 +60,7 @@ type flight struct {
 }
 
 // awaitLink waits until a try finds the link intact, and then returns fault.Arrived. Any other outcome ends the message.
-func (f *flight) awaitLink() fault.Outcome {
+func (f *linkCrossing) awaitLink() fault.Outcome {
 	if !f.net.opt.Retransmit {
 		return fault.Arrived
 	}
@@ -73,7 +73,7 @@ func (f *flight) awaitLink() fault.Outcome {
 }
 
 // carry takes the message over the link, and ends its operation. remaining is what is left of its latency.
-func (f *flight) carry(remaining time.Duration) fault.Outcome {
+func (f *linkCrossing) carry(remaining time.Duration) fault.Outcome {
 	if !f.net.opt.Retransmit {
 		return f.net.carryOnce(f.way, f.op, remaining)
 	}
@@ -96,7 +96,7 @@ func (f *flight) carry(remaining time.Duration) fault.Outcome {
 }
 
 // retransmit is awaitLink for a message whose newest try is lost.
-func (f *flight) retransmit() fault.Outcome {
+func (f *linkCrossing) retransmit() fault.Outcome {
 	outcome := f.awaitTimer()
 	for outcome == fault.Arrived && f.net.IsCut(f.way.from, f.way.to) {
 		outcome = f.awaitTimer()
@@ -111,7 +111,7 @@ func (f *flight) retransmit() fault.Outcome {
 }
 
 // awaitTimer waits for the next try. It returns fault.Dropped if there is none.
-func (f *flight) awaitTimer() fault.Outcome {
+func (f *linkCrossing) awaitTimer() fault.Outcome {
 	next := f.timer.after(f.left)
 	if now := time.Now(); next.Before(now) { // a hold or a delay has outlasted the RTO
 		next = f.timer.after(now)
@@ -131,16 +131,16 @@ func (f *flight) awaitTimer() fault.Outcome {
 }
 
 // requestFlight returns the flight of a request that leaves now.
-func (e *Endpoint) requestFlight(m *message, timer *retransmitTimer, deadline time.Time) *flight {
-	return &flight{
-		net: e.net, way: direction{e.name, m.route.node}, op: m.op, latency: m.latency,
+func (e *Endpoint) requestFlight(m *rpcMessage, timer *retransmitTimer, deadline time.Time) *linkCrossing {
+	return &linkCrossing{
+		net: e.net, way: linkDirection{e.name, m.route.node}, op: m.op, latency: m.latency,
 		timer: timer, deadline: deadline, crashed: e.dead,
 	}
 }
 
 // response returns the flight back. peer is the life that has answered. If that is nil or over, its system sends a reset.
-func (f *flight) response(op *fault.Op, latency time.Duration, timer *retransmitTimer, peer *Endpoint) *flight {
-	back := &flight{net: f.net, way: direction{f.way.to, f.way.from}, op: op, latency: latency, timer: timer, deadline: f.deadline}
+func (f *linkCrossing) response(op *fault.Op, latency time.Duration, timer *retransmitTimer, peer *Endpoint) *linkCrossing {
+	back := &linkCrossing{net: f.net, way: linkDirection{f.way.to, f.way.from}, op: op, latency: latency, timer: timer, deadline: f.deadline}
 	if peer != nil && !isClosed(peer.dead) {
 		back.crashed = peer.dead
 	}

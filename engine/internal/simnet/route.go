@@ -6,9 +6,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// route is the way of a message. Raft means a server's ID, but like a real network, this one only
+// messageRoute is the way of a message. Raft means a server's ID, but like a real network, this one only
 // looks at the address. No request names its receiver, so a node also handles those for others.
-type route struct {
+type messageRoute struct {
 	id      string // the node that raft means
 	address string // where raft's configuration has it
 	node    string // the node that the message travels to; id if nobody has the address
@@ -41,11 +41,11 @@ func (n *Network) address(node string) string {
 }
 
 // route finds out where an address leads now.
-func (e *Endpoint) route(id raft.ServerID, address raft.ServerAddress) route {
+func (e *Endpoint) route(id raft.ServerID, address raft.ServerAddress) messageRoute {
 	n := e.net
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	r := route{id: string(id), address: string(address), node: string(id)}
+	r := messageRoute{id: string(id), address: string(address), node: string(id)}
 	switch other := n.listening[r.address]; {
 	case address == Direct:
 		r.address = n.address(r.id)
@@ -60,7 +60,7 @@ func (e *Endpoint) route(id raft.ServerID, address raft.ServerAddress) route {
 
 // leadsTo reports whether the route ends at an endpoint, which may be nil. A node that has moved no longer gets
 // messages for its old address.
-func (r route) leadsTo(e *Endpoint) bool {
+func (r messageRoute) leadsTo(e *Endpoint) bool {
 	if e == nil {
 		return !r.astray
 	}

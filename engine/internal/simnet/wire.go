@@ -7,9 +7,9 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 )
 
-// wire encodes and decodes messages like raft's NetworkTransport (net_transport.go). It keeps the
+// wireCodec encodes and decodes messages like raft's NetworkTransport (net_transport.go). It keeps the
 // encoder and the decoder, because creating them costs more than using them.
-type wire struct {
+type wireCodec struct {
 	mu     sync.Mutex
 	handle codec.MsgpackHandle
 	enc    *codec.Encoder
@@ -17,8 +17,8 @@ type wire struct {
 	room   []byte
 }
 
-func newWire() *wire {
-	w := &wire{}
+func newWireCodec() *wireCodec {
+	w := &wireCodec{}
 	w.handle.TimeNotBuiltin = true
 	w.enc = codec.NewEncoderBytes(&w.room, &w.handle)
 	w.dec = codec.NewDecoderBytes(nil, &codec.MsgpackHandle{})
@@ -26,7 +26,7 @@ func newWire() *wire {
 }
 
 // encode returns v as it is sent, without the leading type byte.
-func (w *wire) encode(v any) ([]byte, error) {
+func (w *wireCodec) encode(v any) ([]byte, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.enc.ResetBytes(&w.room)
@@ -37,7 +37,7 @@ func (w *wire) encode(v any) ([]byte, error) {
 }
 
 // decode reads what encode returned into v.
-func (w *wire) decode(data []byte, v any) error {
+func (w *wireCodec) decode(data []byte, v any) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.dec.ResetBytes(data)

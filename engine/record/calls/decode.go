@@ -47,8 +47,8 @@ func DecodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (
 // lifeMax is the longest life. It keeps sums of times far from an overflow.
 const lifeMax = 20 * 365 * 24 * time.Hour
 
-func decodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (*decoder, *Batch) {
-	d := &decoder{b: payload, size: len(payload), clean: clean, base: base{at: time.Duration(h.From)}}
+func decodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (*batchDecoder, *Batch) {
+	d := &batchDecoder{b: payload, size: len(payload), clean: clean, deltaBase: deltaBase{at: time.Duration(h.From)}}
 	b := &Batch{Head: Head{Number: h.First, At: time.Duration(h.From)}, Until: time.Duration(h.To)}
 	switch {
 	case len(payload) > BatchMax:
@@ -73,8 +73,8 @@ func decodeHead(h wire.FrameHeader, payload []byte, clean func(string) string) (
 }
 
 // pauses reads the list at the start of some bytes that the decoder has passed.
-func (d *decoder) pauses(more []byte, at, until time.Duration) []Pause {
-	within := decoder{b: more, size: d.size - len(d.b)}
+func (d *batchDecoder) pauses(more []byte, at, until time.Duration) []Pause {
+	within := batchDecoder{b: more, size: d.size - len(d.b)}
 	next := func() time.Duration {
 		at += time.Duration(within.upTo(uint64(until - at)))
 		return at
@@ -86,18 +86,18 @@ func (d *decoder) pauses(more []byte, at, until time.Duration) []Pause {
 	return all
 }
 
-// decoder reads a payload. After the first error, every read returns zero. Go evaluates the calls in a composite literal from left
+// batchDecoder reads a payload. After the first error, every read returns zero. Go evaluates the calls in a composite literal from left
 // to right, so its fields are in the order of the file.
-type decoder struct {
+type batchDecoder struct {
 	b     []byte // what is left
 	size  int
 	items int
 	clean func(string) string
 	bad   *wire.Bad
-	base
+	deltaBase
 }
 
-func (d *decoder) call() Call {
+func (d *batchDecoder) call() Call {
 	switch d.uint() {
 	case tagStore:
 		return Store{d.operation(), list(d, 1, d.entry)}
@@ -168,7 +168,7 @@ func (d *decoder) call() Call {
 	return nil
 }
 
-func (d *decoder) server() Server {
+func (d *batchDecoder) server() Server {
 	s := Server{ID: ServerID(d.name()), Address: d.name(), Name: d.text(), Raft: d.text(),
 		HeartbeatTimeout: time.Duration(d.int()), CommitTimeout: time.Duration(d.int())}
 	flags := d.uint()
@@ -176,13 +176,13 @@ func (d *decoder) server() Server {
 	return s
 }
 
-func (d *decoder) state() State {
+func (d *batchDecoder) state() State {
 	return State{Role: d.role(), Term: d.uint(), Leader: ServerID(d.name()), First: d.logIndex(), Snapshot: d.position(),
 		Applied: d.logIndex(), Commit: d.logIndex(), End: d.logIndex(), Last: d.entry(),
 		Configuration: d.configuration(), Before: d.configuration()}
 }
 
-func (d *decoder) entry() Entry {
+func (d *batchDecoder) entry() Entry {
 	x := Entry{Type: EntryType(d.upTo(math.MaxUint8))}
 	flags := d.uint()
 	x.Position, x.Size = d.position(), d.count()
@@ -201,34 +201,36 @@ func (d *decoder) entry() Entry {
 	return x
 }
 
-func (d *decoder) request() (r Request, flag bool) {
+func (d *batchDecoder) request() (r Request, flag bool) {
 	r.RPC = RPC(d.upTo(uint64(TimeoutNow)))
 	flag, r.Transfer, _ = d.flags()
 	r.Term, r.Position, r.Entries, r.Commit, r.Size = d.uint(), d.position(), d.count(), d.logIndex(), d.int()
 	return r, flag
 }
 
-func (d *decoder) configuration() Configuration { return Configuration{d.uint(), list(d, 0, d.member)} }
+func (d *batchDecoder) configuration() Configuration {
+	return Configuration{d.uint(), list(d, 0, d.member)}
+}
 
-func (d *decoder) member() Member {
+func (d *batchDecoder) member() Member {
 	return Member{ServerID(d.name()), d.name(), uint8(d.upTo(math.MaxUint8))}
 }
 
-func (d *decoder) arg() Arg {
+func (d *batchDecoder) arg() Arg {
 	a := Arg{Key: d.text(), Value: d.text()}
 	a.Server, _, _ = d.flags()
 	return a
 }
 
-func (d *decoder) position() Position { return Position{d.uint(), d.logIndex()} }
-func (d *decoder) hash() uint32       { return uint32(d.upTo(math.MaxUint32)) }
-func (d *decoder) role() Role         { return Role(d.upTo(uint64(Shutdown))) }
-func (d *decoder) cause() Cause       { return Cause(d.upTo(uint64(Backup))) }
+func (d *batchDecoder) position() Position { return Position{d.uint(), d.logIndex()} }
+func (d *batchDecoder) hash() uint32       { return uint32(d.upTo(math.MaxUint32)) }
+func (d *batchDecoder) role() Role         { return Role(d.upTo(uint64(Shutdown))) }
+func (d *batchDecoder) cause() Cause       { return Cause(d.upTo(uint64(Backup))) }
 
-func (d *decoder) duration() time.Duration { return time.Duration(d.upTo(uint64(lifeMax))) }
+func (d *batchDecoder) duration() time.Duration { return time.Duration(d.upTo(uint64(lifeMax))) }
 
 // list reads a number, and that many items.
-func list[T any](d *decoder, least uint64, item func() T) (items []T) {
+func list[T any](d *batchDecoder, least uint64, item func() T) (items []T) {
 	n := d.uint()
 	if n < least || n > uint64(min(len(d.b), itemsMax-d.items)) {
 		d.fail("length of a list out of range", "at most 262144 items in a batch")
@@ -243,12 +245,12 @@ func list[T any](d *decoder, least uint64, item func() T) (items []T) {
 	return items
 }
 
-func (d *decoder) operation() Op {
+func (d *batchDecoder) operation() Op {
 	d.op += Op(d.int())
 	return d.op
 }
 
-func (d *decoder) logIndex() uint64 {
+func (d *batchDecoder) logIndex() uint64 {
 	n := d.uint()
 	if n == 0 {
 		return 0
@@ -258,7 +260,7 @@ func (d *decoder) logIndex() uint64 {
 	return d.index
 }
 
-func (d *decoder) name() string {
+func (d *batchDecoder) name() string {
 	n := d.upTo(uint64(len(d.names)))
 	if n > 0 {
 		return d.names[n-1]
@@ -268,7 +270,7 @@ func (d *decoder) name() string {
 	return s
 }
 
-func (d *decoder) text() string {
+func (d *batchDecoder) text() string {
 	s := string(d.bytes(d.upTo(TextMax)))
 	if d.clean == nil {
 		return s
@@ -276,13 +278,13 @@ func (d *decoder) text() string {
 	return d.clean(s)
 }
 
-func (d *decoder) flags() (a, b, c bool) {
+func (d *batchDecoder) flags() (a, b, c bool) {
 	n := d.uint()
 	return n&1 != 0, n&2 != 0, n&4 != 0
 }
 
 // count reads a size or a number of things.
-func (d *decoder) count() int {
+func (d *batchDecoder) count() int {
 	n := d.int()
 	if n < 0 || n > math.MaxInt32 {
 		d.fail("size out of range", "0 to 2^31")
@@ -291,7 +293,7 @@ func (d *decoder) count() int {
 	return int(n)
 }
 
-func (d *decoder) upTo(limit uint64) uint64 {
+func (d *batchDecoder) upTo(limit uint64) uint64 {
 	n := d.uint()
 	if n > limit {
 		d.fail("number out of range", "a smaller one")
@@ -300,12 +302,12 @@ func (d *decoder) upTo(limit uint64) uint64 {
 	return n
 }
 
-func (d *decoder) int() int64 {
+func (d *batchDecoder) int() int64 {
 	n := d.uint()
 	return int64(n>>1) ^ -int64(n&1)
 }
 
-func (d *decoder) uint() uint64 {
+func (d *batchDecoder) uint() uint64 {
 	n, size := binary.Uvarint(d.b)
 	if size <= 0 {
 		d.fail("number cut short or above 2^64", "a varint")
@@ -315,7 +317,7 @@ func (d *decoder) uint() uint64 {
 	return n
 }
 
-func (d *decoder) bytes(n uint64) (b []byte) {
+func (d *batchDecoder) bytes(n uint64) (b []byte) {
 	if n > uint64(len(d.b)) {
 		d.fail("length beyond the end", "at most what is left")
 		return nil
@@ -324,7 +326,7 @@ func (d *decoder) bytes(n uint64) (b []byte) {
 	return b
 }
 
-func (d *decoder) fail(what, want string) {
+func (d *batchDecoder) fail(what, want string) {
 	if d.bad == nil {
 		d.bad = &wire.Bad{Offset: d.size - len(d.b), What: what, Want: want}
 	}

@@ -82,11 +82,11 @@ type Encoder struct {
 	extension  int // the offset in buf of the length of the head's last field
 	stop       Stop
 	pauses     []Pause
-	base
+	deltaBase
 }
 
-// base is what numbers in a batch are relative to: the last one of their sort.
-type base struct {
+// deltaBase is what numbers in a batch are relative to: the last one of their sort.
+type deltaBase struct {
 	at    time.Duration
 	op    Op
 	index uint64
@@ -95,7 +95,7 @@ type base struct {
 
 // Begin starts a batch in buf, which may be nil. It overwrites what buf holds.
 func (e *Encoder) Begin(buf []byte, h *Head) {
-	*e = Encoder{buf: append(buf[:0], make([]byte, wire.FrameHeaderLen)...), number: h.Number, from: h.At, base: base{at: h.At, names: e.names[:0]}}
+	*e = Encoder{buf: append(buf[:0], make([]byte, wire.FrameHeaderLen)...), number: h.Number, from: h.At, deltaBase: deltaBase{at: h.At, names: e.names[:0]}}
 	e.buf = binary.LittleEndian.AppendUint64(e.buf, uint64(h.Life))
 	e.uint(uint64(h.After))
 	e.int(h.Wall.UnixNano())

@@ -20,21 +20,21 @@ type Entry struct {
 	Result Event // Passed, Failed, or empty if it did not finish
 }
 
-// scope is a test or a process.
-type scope struct {
+// ledgerScope is a test or a process.
+type ledgerScope struct {
 	id, name string // a process has no name
-	parent   *scope
-	tests    []*scope
-	spawners []*scope // of a child process: the top tests that were running at its start
-	result   Event    // empty while it runs
-	shares   bool     // a process has nodes outside of its tests
+	parent   *ledgerScope
+	tests    []*ledgerScope
+	spawners []*ledgerScope // of a child process: the top tests that were running at its start
+	result   Event          // empty while it runs
+	shares   bool           // a process has nodes outside of its tests
 }
 
-type scopes map[string]*scope
+type ledgerScopes map[string]*ledgerScope
 
-func (all scopes) get(id string) *scope {
+func (all ledgerScopes) get(id string) *ledgerScope {
 	if all[id] == nil {
-		all[id] = &scope{id: id}
+		all[id] = &ledgerScope{id: id}
 	}
 	return all[id]
 }
@@ -50,7 +50,7 @@ func Read(dir string) (entries []Entry, err error) {
 	}
 	defer file.Close()
 
-	all := scopes{}
+	all := ledgerScopes{}
 	var made []Line
 	for d := json.NewDecoder(file); err == nil && d.More(); {
 		var line Line
@@ -72,11 +72,11 @@ func Read(dir string) (entries []Entry, err error) {
 	return entries, err
 }
 
-func (all scopes) take(line Line) {
+func (all ledgerScopes) take(line Line) {
 	switch s := all.get(line.Scope); line.Event {
 	case Spawned:
 		s.parent = all.get(line.Parent)
-		s.spawners = slices.DeleteFunc(slices.Clone(s.parent.tests), func(test *scope) bool { return test.result != "" })
+		s.spawners = slices.DeleteFunc(slices.Clone(s.parent.tests), func(test *ledgerScope) bool { return test.result != "" })
 		s.parent.shares = s.parent.shares || len(s.spawners) == 0
 	case Began:
 		s.name = line.Name
@@ -89,7 +89,7 @@ func (all scopes) take(line Line) {
 	}
 }
 
-func (s *scope) entry(made Line) Entry {
+func (s *ledgerScope) entry(made Line) Entry {
 	users, family := s.users()
 	e := Entry{Dir: made.Dir, Stem: made.Stem, Family: family.id, Result: Passed}
 	if len(users) == 0 {
@@ -98,7 +98,7 @@ func (s *scope) entry(made Line) Entry {
 
 	// If another subtest has failed with these nodes, their recordings say so.
 	isOwn := users[0] == s
-	i := slices.IndexFunc(users, func(test *scope) bool {
+	i := slices.IndexFunc(users, func(test *ledgerScope) bool {
 		failedElsewhere := isOwn && test != s && test.result == SubtestFailed
 		return test.result != Passed && !failedElsewhere
 	})
@@ -117,7 +117,7 @@ func (s *scope) entry(made Line) Entry {
 }
 
 // users returns the tests that may use the nodes of s, the nearest first. family is the scope that has all nodes that those can join.
-func (s *scope) users() (tests []*scope, family *scope) {
+func (s *ledgerScope) users() (tests []*ledgerScope, family *ledgerScope) {
 	process := s
 	for ; process.name != ""; process = process.parent {
 		tests = append(tests, process)
@@ -141,14 +141,14 @@ func (s *scope) users() (tests []*scope, family *scope) {
 }
 
 // usersInParent is users for a child process. top is the test that runs in it, or nil.
-func (s *scope) usersInParent(top *scope) (tests []*scope, family *scope) {
+func (s *ledgerScope) usersInParent(top *ledgerScope) (tests []*ledgerScope, family *ledgerScope) {
 	spawners := s.spawners
-	if i := slices.IndexFunc(spawners, func(test *scope) bool { return top != nil && test.name == top.name }); i >= 0 {
+	if i := slices.IndexFunc(spawners, func(test *ledgerScope) bool { return top != nil && test.name == top.name }); i >= 0 {
 		spawners = spawners[i : i+1] // a test that runs itself
 	}
 
 	for _, spawner := range spawners {
-		var more []*scope
+		var more []*ledgerScope
 		more, family = spawner.users()
 		tests = append(tests, more...)
 	}

@@ -23,7 +23,7 @@ const Partial = "(only a part) "
 // Answer returns a text and a hash for what FSM.Apply has returned. The text is printable, and empty for nil. What the mode does not
 // read appears as its type, like <*kv.Result>. Equal answers have equal hashes, also in different processes. See [Hash].
 func (m Mode) Answer(index uint64, answer any) (text string, hash uint32) {
-	p := printer{mode: m, sum: uint32(index)}
+	p := valuePrinter{mode: m, sum: uint32(index)}
 	if answer != nil {
 		p.dynamic(reflect.ValueOf(answer))
 	}
@@ -33,8 +33,8 @@ func (m Mode) Answer(index uint64, answer any) (text string, hash uint32) {
 	return p.String(), cmp.Or(p.sum, 1)
 }
 
-// printer writes a value much like a Go literal.
-type printer struct {
+// valuePrinter writes a value much like a Go literal.
+type valuePrinter struct {
 	mode Mode
 	text []byte // only its beginning
 	sum  uint32 // of all of it
@@ -43,31 +43,31 @@ type printer struct {
 	isCut                bool // a limit has left something out
 }
 
-func (p *printer) String() string { return shorten(string(p.text), answerMax) }
+func (p *valuePrinter) String() string { return shorten(string(p.text), answerMax) }
 
-func (p *printer) hash(s string) { p.sum = crc32.Update(p.sum, crc32.IEEETable, []byte(s)) }
+func (p *valuePrinter) hash(s string) { p.sum = crc32.Update(p.sum, crc32.IEEETable, []byte(s)) }
 
-func (p *printer) write(s string) {
+func (p *valuePrinter) write(s string) {
 	p.hash(s)
 	if len(p.text) <= answerMax {
 		p.text = append(p.text, s...)
 	}
 }
 
-func (p *printer) leaveOut() {
+func (p *valuePrinter) leaveOut() {
 	p.write(ellipsis)
 	p.isCut = true
 }
 
 // room returns how many of some more bytes the printer may read.
-func (p *printer) room(bytes int) int {
+func (p *valuePrinter) room(bytes int) int {
 	left := bytesMax - p.bytes
 	p.isCut = p.isCut || bytes > left
 	return min(bytes, left)
 }
 
 // dynamic writes the value in an interface.
-func (p *printer) dynamic(v reflect.Value) {
+func (p *valuePrinter) dynamic(v reflect.Value) {
 	if message, ok := p.mode.messageOf(v); ok {
 		p.write("error(")
 		p.quote(message)
@@ -84,7 +84,7 @@ func (p *printer) dynamic(v reflect.Value) {
 }
 
 // reads reports whether the printer may look into a value.
-func (p *printer) reads(v reflect.Value) bool {
+func (p *valuePrinter) reads(v reflect.Value) bool {
 	switch v.Kind() {
 	case reflect.Chan, reflect.Func, reflect.UnsafePointer, reflect.Uintptr: // addresses differ between nodes
 		return false
@@ -98,7 +98,7 @@ func (p *printer) reads(v reflect.Value) bool {
 	return !isTime(v) || v.CanInterface()
 }
 
-func (p *printer) value(v reflect.Value) {
+func (p *valuePrinter) value(v reflect.Value) {
 	p.values++
 	p.depth++
 	defer func() { p.depth-- }()
@@ -130,7 +130,7 @@ func (p *printer) value(v reflect.Value) {
 }
 
 // target writes what an interface or a pointer holds.
-func (p *printer) target(v reflect.Value) {
+func (p *valuePrinter) target(v reflect.Value) {
 	switch {
 	case v.IsNil():
 		p.write("nil")
@@ -143,7 +143,7 @@ func (p *printer) target(v reflect.Value) {
 
 // fields writes a struct. If it has exported fields, the others are mostly bookkeeping, as in a protobuf message. So those that
 // are zero only go into the hash.
-func (p *printer) fields(v reflect.Value) {
+func (p *valuePrinter) fields(v reflect.Value) {
 	hidesZeros := hasExportedField(v.Type())
 	start := len(p.text) + len("{")
 	end := start // of the text that stays
@@ -167,7 +167,7 @@ func (p *printer) fields(v reflect.Value) {
 }
 
 // cutText takes back the text after some bytes, and leaves the hash as it is.
-func (p *printer) cutText(size int) { p.text = p.text[:min(len(p.text), size)] }
+func (p *valuePrinter) cutText(size int) { p.text = p.text[:min(len(p.text), size)] }
 
 func hasExportedField(t reflect.Type) bool {
 	for i := range t.NumField() {
@@ -178,7 +178,7 @@ func hasExportedField(t reflect.Type) bool {
 	return false
 }
 
-func (p *printer) pairs(v reflect.Value) {
+func (p *valuePrinter) pairs(v reflect.Value) {
 	keys := v.MapKeys()
 	slices.SortFunc(keys, keyOrder(v.Type().Key()))
 	p.list("{", "}", len(keys), func(i int) {
@@ -188,7 +188,7 @@ func (p *printer) pairs(v reflect.Value) {
 	})
 }
 
-func (p *printer) list(opening, closing string, n int, item func(i int)) {
+func (p *valuePrinter) list(opening, closing string, n int, item func(i int)) {
 	p.write(opening)
 	for i := range n {
 		if i > 0 {
@@ -203,7 +203,7 @@ func (p *printer) list(opening, closing string, n int, item func(i int)) {
 	p.write(closing)
 }
 
-func (p *printer) quote(s string) {
+func (p *valuePrinter) quote(s string) {
 	s = s[:p.room(len(s))]
 	p.bytes += len(s)
 

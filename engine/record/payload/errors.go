@@ -43,7 +43,7 @@ func (m Mode) describeError(v reflect.Value) string {
 	if message, ok := m.messageOf(v); ok {
 		return cmp.Or(message, "error")
 	}
-	p := printer{mode: m}
+	p := valuePrinter{mode: m}
 	p.dynamic(v)
 	return p.String()
 }

@@ -13,8 +13,8 @@ import (
 	"raftscope/recorder/wire"
 )
 
-// current is the file that batches are appended to.
-type current struct {
+// currentFile is the file that batches are appended to.
+type currentFile struct {
 	File
 	info  fs.FileInfo // tells it from another file with its name
 	size  int64       // in bytes
@@ -22,7 +22,7 @@ type current struct {
 }
 
 // openCurrent opens or creates a server's recording, and cuts off a torn frame at its end.
-func openCurrent(open func(string, int, fs.FileMode) (File, error), path string) (*current, error) {
+func openCurrent(open func(string, int, fs.FileMode) (File, error), path string) (*currentFile, error) {
 	if err := checkRegular(path); err != nil {
 		return nil, err
 	}
@@ -30,7 +30,7 @@ func openCurrent(open func(string, int, fs.FileMode) (File, error), path string)
 	if err != nil {
 		return nil, err
 	}
-	c := &current{File: file}
+	c := &currentFile{File: file}
 	if err := c.prepare(path); err != nil {
 		file.Close()
 		return nil, err
@@ -38,7 +38,7 @@ func openCurrent(open func(string, int, fs.FileMode) (File, error), path string)
 	return c, nil
 }
 
-func (c *current) prepare(path string) (err error) {
+func (c *currentFile) prepare(path string) (err error) {
 	if c.info, err = c.Stat(); err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (c *current) prepare(path string) (err error) {
 }
 
 // cutTornFrame removes what a killed process has left of its last frame. It leaves any other damage to the reader.
-func (c *current) cutTornFrame() error {
+func (c *currentFile) cutTornFrame() error {
 	from := max(int64(len(calls.Magic)), c.size-calls.BatchMax-2*wire.FrameHeaderLen)
 	tail := make([]byte, c.size-from)
 	if _, err := c.ReadAt(tail, from); err != nil {
@@ -97,7 +97,7 @@ func intactLen(tail []byte) int {
 }
 
 // append writes a frame. After an error, it tries to remove the part that was written.
-func (c *current) append(frame []byte) error {
+func (c *currentFile) append(frame []byte) error {
 	if _, err := c.WriteAt(frame, c.size); err != nil {
 		c.Truncate(c.size) // if this fails too, openCurrent tries again
 		return err
@@ -109,10 +109,10 @@ func (c *current) append(frame []byte) error {
 	return nil
 }
 
-func (c *current) empty() bool { return c.size == int64(len(calls.Magic)) }
+func (c *currentFile) empty() bool { return c.size == int64(len(calls.Magic)) }
 
 // isAt reports whether the file still has this path, and nobody else has changed its size.
-func (c *current) isAt(path string) bool {
+func (c *currentFile) isAt(path string) bool {
 	info, err := os.Lstat(path)
 	return err == nil && os.SameFile(info, c.info) && info.Size() == c.size
 }

@@ -17,30 +17,30 @@ import (
 // fileMode keeps recordings private: they have addresses and raft's log, and may have labels of commands.
 const fileMode = 0o600
 
-// folder is all files that belong to one path. One goroutine uses it.
-type folder struct {
+// fileSet is all files that belong to one path. One goroutine uses it.
+type fileSet struct {
 	Options
 	path      string
 	dir, stem string // for /data/n1.rsc: /data and n1
 
-	lock    *lock    // nil until open succeeds
-	current *current // nil after an error, and with OnlyDumps
-	fileMax int64    // the size at which current is rotated
+	lock    *pathLock    // nil until open succeeds
+	current *currentFile // nil after an error, and with OnlyDumps
+	fileMax int64        // the size at which current is rotated
 }
 
-func newFolder(path string, o Options) *folder {
+func newFileSet(path string, o Options) *fileSet {
 	if absolute, err := filepath.Abs(path); err == nil {
 		path = absolute // the program may change its directory later
 	}
-	return &folder{Options: o, path: path, dir: filepath.Dir(path), stem: strings.TrimSuffix(filepath.Base(path), extension)}
+	return &fileSet{Options: o, path: path, dir: filepath.Dir(path), stem: strings.TrimSuffix(filepath.Base(path), extension)}
 }
 
-func (f *folder) hidden(suffix string) string { return filepath.Join(f.dir, "."+f.stem+suffix) }
+func (f *fileSet) hidden(suffix string) string { return filepath.Join(f.dir, "."+f.stem+suffix) }
 
-func (f *folder) lockPath() string { return f.hidden(".lock") }
+func (f *fileSet) lockPath() string { return f.hidden(".lock") }
 
 // open makes sure that the lock is held and the current file is open. Both may have been deleted or moved since the last call.
-func (f *folder) open() error {
+func (f *fileSet) open() error {
 	if err := f.takeLock(); err != nil || f.OnlyDumps {
 		return err
 	}
@@ -66,7 +66,7 @@ func (f *folder) open() error {
 	return nil
 }
 
-func (f *folder) takeLock() (err error) {
+func (f *fileSet) takeLock() (err error) {
 	if f.lock != nil && f.lock.held() {
 		return nil
 	}
@@ -86,7 +86,7 @@ func (f *folder) takeLock() (err error) {
 }
 
 // append adds a frame to the current file, or to a new one if it is time to rotate.
-func (f *folder) append(frame []byte) error {
+func (f *fileSet) append(frame []byte) error {
 	if err := f.open(); err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (f *folder) append(frame []byte) error {
 }
 
 // rotate begins a new file, with room for at least size bytes.
-func (f *folder) rotate(size int64) error {
+func (f *fileSet) rotate(size int64) error {
 	old, err := f.list()
 	if err != nil {
 		return err
@@ -125,7 +125,7 @@ func (f *folder) rotate(size int64) error {
 }
 
 // dump writes frames to a new file. If they need more than the dumps' share of the disk, it leaves out the oldest.
-func (f *folder) dump(frames Frames) (path string, err error) {
+func (f *fileSet) dump(frames Frames) (path string, err error) {
 	if err := f.takeLock(); err != nil {
 		return "", err
 	}
@@ -164,7 +164,7 @@ func (f *folder) dump(frames Frames) (path string, err error) {
 	return file.path, nil
 }
 
-func (f *folder) closeCurrent() (err error) {
+func (f *fileSet) closeCurrent() (err error) {
 	if f.current != nil {
 		err = f.current.Close()
 		f.current = nil
@@ -172,7 +172,7 @@ func (f *folder) closeCurrent() (err error) {
 	return err
 }
 
-func (f *folder) close() error {
+func (f *fileSet) close() error {
 	err := f.closeCurrent()
 	if f.lock != nil {
 		f.lock.release()

@@ -5,9 +5,9 @@ import (
 	"os"
 )
 
-// lock keeps other spools away from a path. It is a file of its own, because the recording is renamed when it rotates.
+// pathLock keeps other spools away from a path. It is a file of its own, because the recording is renamed when it rotates.
 // The system releases it when the process dies.
-type lock struct {
+type pathLock struct {
 	file *os.File
 	info fs.FileInfo
 
@@ -15,7 +15,7 @@ type lock struct {
 }
 
 // newLock fails with ErrLocked if another spool has the lock.
-func newLock(path string) (*lock, error) {
+func newLock(path string) (*pathLock, error) {
 	if err := checkRegular(path); err != nil {
 		return nil, err
 	}
@@ -23,7 +23,7 @@ func newLock(path string) (*lock, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &lock{file: file}
+	l := &pathLock{file: file}
 	if l.info, err = file.Stat(); err == nil && !l.held() {
 		err = ErrLocked // the last owner has just deleted this file, and the next one may have made a new one
 	}
@@ -35,7 +35,7 @@ func newLock(path string) (*lock, error) {
 }
 
 // held reports whether others still find the locked file at its path. It also updates touched.
-func (l *lock) held() bool {
+func (l *pathLock) held() bool {
 	info, err := os.Lstat(l.file.Name())
 	if err != nil || !os.SameFile(info, l.info) {
 		return false
@@ -46,7 +46,7 @@ func (l *lock) held() bool {
 	return true
 }
 
-func (l *lock) release() {
+func (l *pathLock) release() {
 	if l.held() {
 		removeLocked(l.file)
 	} else {

@@ -43,7 +43,7 @@ type oldFile struct {
 type oldFiles []oldFile
 
 // list returns the files that the spool may delete: they have exactly its names, and they are recordings of a server.
-func (f *folder) list() (old oldFiles, err error) {
+func (f *fileSet) list() (old oldFiles, err error) {
 	dir, err := os.Open(f.dir)
 	if err != nil {
 		return nil, err
@@ -65,7 +65,7 @@ func (f *folder) list() (old oldFiles, err error) {
 	return old, nil
 }
 
-func (f *folder) inspect(name string) (_ oldFile, ours bool) {
+func (f *fileSet) inspect(name string) (_ oldFile, ours bool) {
 	stamp, dump := strings.CutSuffix(strings.TrimSuffix(strings.TrimPrefix(name, f.stem+"."), extension), dumpSuffix)
 	end, err := time.Parse(timeLayout, stamp)
 	if err != nil || name != f.name(end, dump) {
@@ -110,7 +110,7 @@ func Stem(path string) (stem string, kind Kind) {
 	return name, Current
 }
 
-func (f *folder) name(end time.Time, dump bool) string {
+func (f *fileSet) name(end time.Time, dump bool) string {
 	name := f.stem + "." + end.Format(timeLayout)
 	if dump {
 		name += dumpSuffix
@@ -119,7 +119,7 @@ func (f *folder) name(end time.Time, dump bool) string {
 }
 
 // nextFile names a file that ends now. The name is free, and sorts after all others even if the clock has stepped back.
-func (f *folder) nextFile(old oldFiles, dump bool, size int64) oldFile {
+func (f *fileSet) nextFile(old oldFiles, dump bool, size int64) oldFile {
 	end := time.Now().UTC().Truncate(time.Millisecond)
 	if len(old) > 0 && !end.After(old[len(old)-1].end) {
 		end = old[len(old)-1].end.Add(time.Millisecond)
@@ -134,7 +134,7 @@ func (f *folder) nextFile(old oldFiles, dump bool, size int64) oldFile {
 
 // limit returns how many bytes all files may have, if they have used bytes now.
 // They stop growing when the disk is nearly full, because raft may need the rest.
-func (f *folder) limit(used int64) int64 {
+func (f *fileSet) limit(used int64) int64 {
 	free, size := f.space(f.dir)
 	if size <= 0 {
 		return f.DiskMax

@@ -17,7 +17,7 @@ const FollowedFor = time.Minute
 // RequestBatch asks the server that records to path to write what it has. It creates no file, and changes no contents.
 func RequestBatch(path string) error {
 	stem, _ := Stem(path)
-	f := folder{dir: filepath.Dir(path), stem: stem}
+	f := fileSet{dir: filepath.Dir(path), stem: stem}
 	if err := checkRegular(f.lockPath()); err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (s *Spool) IfRequested(put func()) {
 }
 
 // answerRequest is the part of IfRequested that touches the disk.
-func (s *Spool) answerRequest(l *lock, put func()) {
+func (s *Spool) answerRequest(l *pathLock, put func()) {
 	if l == nil || !l.held() {
 		return
 	}
@@ -52,7 +52,7 @@ func (s *Spool) answerRequest(l *lock, put func()) {
 }
 
 // takeRequest reports whether the last check of the lock has found a new request.
-func (s *Spool) takeRequest(l *lock) bool {
+func (s *Spool) takeRequest(l *pathLock) bool {
 	if l == nil || !l.touched {
 		return false
 	}

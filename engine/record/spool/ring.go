@@ -7,34 +7,34 @@ import (
 	"raftscope/engine/record/calls"
 )
 
-// ring holds the newest frames. They expire only when others arrive, so a recorder that is off keeps its last minutes.
-type ring struct {
+// frameRing holds the newest frames. They expire only when others arrive, so a recorder that is off keeps its last minutes.
+type frameRing struct {
 	window  time.Duration
 	sizeMax int
 
-	frames  []kept // oldest first
-	size    int    // in bytes, with the overhead
-	expired Cursor // how many frames have left
+	frames  []ringFrame // oldest first
+	size    int         // in bytes, with the overhead
+	expired Cursor      // how many frames have left
 }
 
-type kept struct {
+type ringFrame struct {
 	frame []byte // never changes, so readers and the backlog share it
 	at    time.Time
 }
 
-func (r *ring) add(frame []byte, now time.Time) {
-	r.frames = append(r.frames, kept{frame, now})
+func (r *frameRing) add(frame []byte, now time.Time) {
+	r.frames = append(r.frames, ringFrame{frame, now})
 	r.size += cap(frame) + batchOverhead
 	for len(r.frames) > 1 && (r.size > r.sizeMax || now.Sub(r.frames[0].at) > r.window) {
 		r.size -= cap(r.frames[0].frame) + batchOverhead
-		r.frames[0] = kept{}
+		r.frames[0] = ringFrame{}
 		r.frames = r.frames[1:]
 		r.expired++
 	}
 }
 
 // span returns the time between the oldest and the newest frame.
-func (r *ring) span() time.Duration {
+func (r *frameRing) span() time.Duration {
 	if len(r.frames) == 0 {
 		return 0
 	}

@@ -48,7 +48,7 @@ type Spool struct {
 	requested  atomic.Pointer[time.Time] // when it last saw a RequestBatch, or nil
 
 	toPack, toWrite chan struct{} // wake the two goroutines
-	dumps           chan dump
+	dumps           chan dumpRequest
 	offers          chan func()   // see IfRequested
 	closing         chan struct{} // closed when the backlog has its last batch
 	finished        chan struct{} // closed when the files are closed
@@ -61,24 +61,24 @@ type Spool struct {
 	mu          sync.Mutex // never held while compressing or writing, so Put can take it
 	closed      bool
 	inbox       []byte // frames without compression
-	arrivals    []arrival
-	backlog     []batch
+	arrivals    []inboxFrame
+	backlog     []backlogFrame
 	backlogSize int  // in bytes; includes the arrivals that are for the file
 	shedding    bool // the backlog was full, and is still more than half full
-	ring        ring
+	ring        frameRing
 	written     int64
 	err         error     // of the last attempt to write
 	busySince   time.Time // zero unless the disk is working
 }
 
-// arrival describes a frame in the inbox.
-type arrival struct {
+// inboxFrame describes a frame in the inbox.
+type inboxFrame struct {
 	size, operations int
 	forFile          bool
 }
 
-// batch is a compressed frame that waits for the disk.
-type batch struct {
+// backlogFrame is a compressed frame that waits for the disk.
+type backlogFrame struct {
 	frame      []byte
 	operations int
 }
@@ -89,9 +89,9 @@ type batch struct {
 // The spool keeps trying.
 func Open(ctx context.Context, path string, o Options) (*Spool, error) {
 	o = o.withDefaults()
-	s := &Spool{path: path, continuous: path != "" && !o.OnlyDumps, ring: ring{window: o.Window, sizeMax: o.MemoryMax},
+	s := &Spool{path: path, continuous: path != "" && !o.OnlyDumps, ring: frameRing{window: o.Window, sizeMax: o.MemoryMax},
 		packer: wire.Packer{RatioMax: calls.RatioMax}, strip: o.Strip,
-		toPack: make(chan struct{}, 1), toWrite: make(chan struct{}, 1), dumps: make(chan dump), offers: make(chan func()),
+		toPack: make(chan struct{}, 1), toWrite: make(chan struct{}, 1), dumps: make(chan dumpRequest), offers: make(chan func()),
 		closing: make(chan struct{}), finished: make(chan struct{})}
 	go s.packLoop()
 	if path == "" {
@@ -99,7 +99,7 @@ func Open(ctx context.Context, path string, o Options) (*Spool, error) {
 		return s, nil
 	}
 	opened := make(chan error, 1)
-	go s.writeLoop(newFolder(path, o), opened)
+	go s.writeLoop(newFileSet(path, o), opened)
 	select {
 	case err := <-opened:
 		return s, err
@@ -131,7 +131,7 @@ func (s *Spool) Put(frame []byte, operations int) (empty []byte) {
 		s.dropped.Add(uint64(operations))
 	}
 	s.inbox = append(s.inbox, frame...)
-	s.arrivals = append(s.arrivals, arrival{len(frame), operations, forFile})
+	s.arrivals = append(s.arrivals, inboxFrame{len(frame), operations, forFile})
 	wake(s.toPack)
 	return frame[:0]
 }
@@ -220,7 +220,7 @@ func (s *Spool) pack() {
 		s.mu.Lock()
 		s.ring.add(frame, time.Now())
 		if a.forFile {
-			s.backlog = append(s.backlog, batch{frame, a.operations})
+			s.backlog = append(s.backlog, backlogFrame{frame, a.operations})
 			s.backlogSize += len(frame) - a.size
 			wake(s.toWrite)
 		}

@@ -9,13 +9,13 @@ import (
 // retryAfter is the pause after an error of the disk.
 const retryAfter = time.Second
 
-// dump is a request to the goroutine that writes.
-type dump struct {
+// dumpRequest is a request to the goroutine that writes.
+type dumpRequest struct {
 	frames Frames
-	done   chan<- dumped // has room for the result
+	done   chan<- dumpResult // has room for the result
 }
 
-type dumped struct {
+type dumpResult struct {
 	path string
 	err  error
 }
@@ -30,9 +30,9 @@ func (s *Spool) Dump(ctx context.Context) (path string, err error) {
 	if len(frames) == 0 {
 		return "", errEmpty
 	}
-	done := make(chan dumped, 1)
+	done := make(chan dumpResult, 1)
 	select {
-	case s.dumps <- dump{frames, done}:
+	case s.dumps <- dumpRequest{frames, done}:
 		select {
 		case d := <-done:
 			return d.path, d.err
@@ -46,7 +46,7 @@ func (s *Spool) Dump(ctx context.Context) (path string, err error) {
 }
 
 // writeLoop is the only goroutine that touches the disk. So a disk that hangs costs one thread.
-func (s *Spool) writeLoop(f *folder, opened chan<- error) {
+func (s *Spool) writeLoop(f *fileSet, opened chan<- error) {
 	defer close(s.finished)
 	err := s.attempt(f.open)
 	opened <- err
@@ -71,7 +71,7 @@ func (s *Spool) writeLoop(f *folder, opened chan<- error) {
 			s.setBusy(time.Now())
 			path, err := f.dump(d.frames)
 			s.setBusy(time.Time{})
-			d.done <- dumped{path, err}
+			d.done <- dumpResult{path, err}
 		case <-s.closing:
 			s.finish(f)
 			return
@@ -80,7 +80,7 @@ func (s *Spool) writeLoop(f *folder, opened chan<- error) {
 }
 
 // writeNext writes the oldest batch of the backlog. Only one, so that a dump gets its turn on a slow disk.
-func (s *Spool) writeNext(f *folder) error {
+func (s *Spool) writeNext(f *fileSet) error {
 	b, ok := s.oldest()
 	if !ok {
 		return s.attempt(f.open)
@@ -92,7 +92,7 @@ func (s *Spool) writeNext(f *folder) error {
 	defer s.mu.Unlock()
 	s.written += int64(len(b.frame))
 	if len(s.backlog) > 0 { // unless Close has given up
-		s.backlog[0] = batch{}
+		s.backlog[0] = backlogFrame{}
 		s.backlog = s.backlog[1:]
 		s.backlogSize -= len(b.frame) + batchOverhead
 	}
@@ -103,7 +103,7 @@ func (s *Spool) writeNext(f *folder) error {
 }
 
 // finish writes the backlog up to the first error, and closes the files.
-func (s *Spool) finish(f *folder) {
+func (s *Spool) finish(f *fileSet) {
 	for {
 		if _, ok := s.oldest(); !ok || s.writeNext(f) != nil {
 			break
@@ -116,11 +116,11 @@ func (s *Spool) finish(f *folder) {
 	}
 }
 
-func (s *Spool) oldest() (b batch, ok bool) {
+func (s *Spool) oldest() (b backlogFrame, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.backlog) == 0 {
-		return batch{}, false
+		return backlogFrame{}, false
 	}
 	return s.backlog[0], true
 }

@@ -62,9 +62,9 @@ func mayFill(path string, names []string, force bool) (exists bool, err error) {
 
 // fill moves files into an existing folder, like placeAll.
 func fill(work, path string, names []string, force bool) error {
-	var moves []relocation
+	var moves []draftMove
 	for _, name := range names {
-		moves = append(moves, relocation{filepath.Join(work, name), filepath.Join(path, name)})
+		moves = append(moves, draftMove{filepath.Join(work, name), filepath.Join(path, name)})
 	}
 	if failed, err := placeAll(moves, force); err != nil {
 		return fmt.Errorf("%s: %w", filepath.Base(failed), Reason(err))

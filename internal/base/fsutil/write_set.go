@@ -57,11 +57,11 @@ func (s Set) Write(force bool) (err error) {
 		}
 	}
 
-	var moves []relocation
+	var moves []draftMove
 	for _, path := range s.Outdated {
-		moves = append(moves, relocation{path: path})
+		moves = append(moves, draftMove{path: path})
 	}
-	return withDrafts(changed, moves, func(moves []relocation) error {
+	return withDrafts(changed, moves, func(moves []draftMove) error {
 		if s.Ready != nil {
 			if err := s.Ready(); err != nil {
 				return err
@@ -93,7 +93,7 @@ func missingFolders(path string) []string {
 }
 
 // withDrafts writes each file into a work folder next to its path, adds its move to some others, and calls use with all of them.
-func withDrafts(files []File, moves []relocation, use func([]relocation) error) (err error) {
+func withDrafts(files []File, moves []draftMove, use func([]draftMove) error) (err error) {
 	if len(files) == 0 {
 		return use(moves)
 	}
@@ -106,7 +106,7 @@ func withDrafts(files []File, moves []relocation, use func([]relocation) error) 
 				err = writeError(f.Path, Reason(err))
 				return nil
 			}
-			moves = append(moves, relocation{draft, f.Path})
+			moves = append(moves, draftMove{draft, f.Path})
 		}
 		err = withDrafts(files, moves, use)
 		return nil // withWorkFolder would remove the file's name from err
@@ -124,12 +124,12 @@ func writeSynced(path string, data []byte) error {
 	return syncFile(path)
 }
 
-// relocation puts a draft at a path. Without a draft, it removes the file there.
-type relocation struct{ draft, path string }
+// draftMove puts a draft at a path. Without a draft, it removes the file there.
+type draftMove struct{ draft, path string }
 
 // placeAll carries out moves. If one fails, it returns that path, and puts back the files that it has replaced. They wait in folders
 // that no sweep removes, so they also survive a kill.
-func placeAll(moves []relocation, force bool) (failed string, err error) {
+func placeAll(moves []draftMove, force bool) (failed string, err error) {
 	replaced := map[string]string{} // by the folder that the files come from
 	var undo []func()
 	defer func() {

@@ -13,17 +13,17 @@ type Table struct {
 	Right  []bool // which columns are right-aligned
 	Sparse bool   // a column is also empty if it has only a header
 
-	rows    []row
+	rows    []tableRow
 	lines   int
-	columns []column
+	columns []tableColumn
 }
 
-type row struct {
+type tableRow struct {
 	cells []string
 	plain string // a line without columns, if there are no cells
 }
 
-type column struct {
+type tableColumn struct {
 	width  int
 	filled bool // below the header
 }
@@ -31,20 +31,20 @@ type column struct {
 // Add adds a row.
 func (t *Table) Add(cells ...string) {
 	t.Measure(cells...)
-	t.rows = append(t.rows, row{cells: cells})
+	t.rows = append(t.rows, tableRow{cells: cells})
 }
 
 // AddLine adds a line that runs across the columns, and does not widen them.
 func (t *Table) AddLine(s string) {
 	t.Measure()
-	t.rows = append(t.rows, row{plain: s})
+	t.rows = append(t.rows, tableRow{plain: s})
 }
 
 // Measure makes room for a row, but does not keep it. It is for tables that do not fit into memory: see Line.
 func (t *Table) Measure(cells ...string) {
 	for i, cell := range cells {
 		if i == len(t.columns) {
-			t.columns = append(t.columns, column{})
+			t.columns = append(t.columns, tableColumn{})
 		}
 		c := &t.columns[i]
 		c.width, c.filled = max(c.width, utf8.RuneCountInString(cell)), c.filled || cell != "" && t.lines > 0
@@ -53,9 +53,9 @@ func (t *Table) Measure(cells ...string) {
 }
 
 // Line returns a measured row as it is printed, with its line break. A cell that has grown since then sticks out.
-func (t *Table) Line(cells ...string) string { return t.line(row{cells: cells}) }
+func (t *Table) Line(cells ...string) string { return t.line(tableRow{cells: cells}) }
 
-func (t *Table) line(r row) string {
+func (t *Table) line(r tableRow) string {
 	var b strings.Builder
 	b.WriteString(t.Margin + r.plain)
 	for i, cell := range r.cells {

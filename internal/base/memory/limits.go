@@ -30,12 +30,12 @@ func (c computer) tightest(cluster int) Limit {
 		all = append(all, Limit{"GOMEMLIMIT", used, c.goLimit - used})
 	}
 	all = append(all, c.rlimits("self", c.heap)...)
-	all = append(all, c.rlimits(process, heap{used: resident})...)
+	all = append(all, c.rlimits(process, heapUsage{used: resident})...)
 	return slices.MinFunc(all, func(a, b Limit) int { return cmp.Compare(a.spare(), b.spare()) })
 }
 
 // rlimits returns the resource limits of a process. They count what is mapped, and Go never unmaps its heap.
-func (c computer) rlimits(process string, h heap) (all []Limit) {
+func (c computer) rlimits(process string, h heapUsage) (all []Limit) {
 	for _, r := range []struct {
 		name, limit, mapped string
 		step                int64 // what the next growth of the heap and a few new threads may map

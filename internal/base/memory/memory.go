@@ -104,23 +104,23 @@ var goLimit = debug.SetMemoryLimit(-1)
 // none is the value of a limit that is not set.
 const none = math.MaxInt64
 
-// heap is the memory of Go's runtime in this process, in bytes.
-type heap struct {
+// heapUsage is the memory of Go's runtime in this process, in bytes.
+type heapUsage struct {
 	used int64
 	idle int64 // still mapped, but free for new objects
 }
 
-func readHeap() heap {
+func readHeap() heapUsage {
 	s := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}, {Name: "/memory/classes/heap/free:bytes"}}
 	metrics.Read(s)
 	idle := int64(s[1].Value.Uint64() + s[2].Value.Uint64())
-	return heap{used: int64(s[0].Value.Uint64()) - idle, idle: idle}
+	return heapUsage{used: int64(s[0].Value.Uint64()) - idle, idle: idle}
 }
 
 // computer is what the limits are read from.
 type computer struct {
 	root      fs.FS
-	heap      heap
+	heap      heapUsage
 	goLimit   int64
 	clusters  int64 // see reported
 	available int64 // bytes, or none unless a system call tells it

@@ -56,7 +56,7 @@ func TestTightest(t *testing.T) {
 		for name, text := range c.files {
 			root[name] = &fstest.MapFile{Data: []byte(text)}
 		}
-		if got := (computer{root, heap{used: 100 * mib, idle: 10 * mib}, c.goLimit, 0, none}).tightest(7); got != c.want {
+		if got := (computer{root, heapUsage{used: 100 * mib, idle: 10 * mib}, c.goLimit, 0, none}).tightest(7); got != c.want {
 			t.Errorf("%s: got %+v, want %+v", c.name, got, c.want)
 		}
 	}
@@ -92,7 +92,7 @@ func TestClustersCountWithoutProc(t *testing.T) {
 	ended.Count(0)
 	for goLimit, want := range map[int64]Limit{none: {"this computer", 160 * mib, 900 * mib}, 200 * mib: {"GOMEMLIMIT", 160 * mib, 40 * mib}} {
 		c := thisComputer()
-		c.root, c.heap, c.goLimit, c.available = fstest.MapFS{}, heap{used: 100 * mib}, goLimit, 900*mib
+		c.root, c.heap, c.goLimit, c.available = fstest.MapFS{}, heapUsage{used: 100 * mib}, goLimit, 900*mib
 		if got := c.tightest(7); got != want {
 			t.Errorf("got %+v, want %+v", got, want)
 		}

@@ -13,10 +13,10 @@ import (
 // Meter has the stages of some work that are running. The zero value is ready, and any goroutine may use it.
 type Meter struct {
 	mu     sync.Mutex
-	stages []*stage // in the order in which they began
+	stages []*runningStage // in the order in which they began
 }
 
-type stage struct {
+type runningStage struct {
 	doing string
 	share func() float64
 }
@@ -53,7 +53,7 @@ func Show(ctx context.Context, doing string, share func() float64) (end func()) 
 		return func() {}
 	}
 
-	s := &stage{doing, share}
+	s := &runningStage{doing, share}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.stages = append(m.stages, s)
@@ -61,7 +61,7 @@ func Show(ctx context.Context, doing string, share func() float64) (end func()) 
 	return func() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
-		m.stages = slices.DeleteFunc(m.stages, func(other *stage) bool { return other == s })
+		m.stages = slices.DeleteFunc(m.stages, func(other *runningStage) bool { return other == s })
 	}
 }
 

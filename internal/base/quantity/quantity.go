@@ -57,20 +57,22 @@ var prefixes = []struct {
 
 var written = regexp.MustCompile(`^(?i)(\d{1,19}(?:\.\d{1,19})?|\.\d{1,19})((?:[kmgt]i?)?)(bits?|bytes?|b|)(/s|/sec|ps|)$`)
 
-// text is a quantity as it is written.
-type text struct{ number, prefix, unit, per string }
+// writtenQuantity is a quantity as it is written.
+type writtenQuantity struct{ number, prefix, unit, per string }
 
-func split(s string) (t text, ok bool) {
+func split(s string) (t writtenQuantity, ok bool) {
 	if m := written.FindStringSubmatch(s); m != nil {
-		return text{m[1], m[2], m[3], m[4]}, true
+		return writtenQuantity{m[1], m[2], m[3], m[4]}, true
 	}
 	return t, false
 }
 
-func (t text) spells(unit string) bool { return strings.HasPrefix(strings.ToLower(t.unit), unit) }
+func (t writtenQuantity) spells(unit string) bool {
+	return strings.HasPrefix(strings.ToLower(t.unit), unit)
+}
 
 // count returns the number with its prefix, multiplied by a fraction. It is rounded down.
-func (t text) count(times, per int64) (n int64, ok bool) {
+func (t writtenQuantity) count(times, per int64) (n int64, ok bool) {
 	x, _ := new(big.Rat).SetString(t.number)
 	for _, p := range prefixes {
 		if strings.EqualFold(p.text, t.prefix) {

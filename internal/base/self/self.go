@@ -49,8 +49,8 @@ func RestoreName() {
 	}
 }
 
-// program is an executable file as it was at one time.
-type program struct {
+// executableFile is an executable file as it was at one time.
+type executableFile struct {
 	path string
 	info fs.FileInfo
 	err  error // why it was not found
@@ -58,16 +58,16 @@ type program struct {
 
 var atStart = programAt(os.Executable())
 
-func programAt(path string, err error) program {
+func programAt(path string, err error) executableFile {
 	if err != nil {
-		return program{path: os.Args[0], err: err}
+		return executableFile{path: os.Args[0], err: err}
 	}
 	info, err := os.Stat(path)
-	return program{path, info, err}
+	return executableFile{path, info, err}
 }
 
 // intactPath returns the path if it still has the same file.
-func (p program) intactPath() (string, error) {
+func (p executableFile) intactPath() (string, error) {
 	if p.err != nil {
 		return "", fmt.Errorf("find the program raftscope: %w", p.err)
 	}

@@ -120,15 +120,15 @@ func (p *namedPipe) Read(b []byte) (n int, err error) {
 }
 
 // Cancelable returns a reader that fails when ctx ends, even if nothing arrives. Then it must not be used again.
-func Cancelable(ctx context.Context, r io.Reader) io.Reader { return cancelable{ctx, r} }
+func Cancelable(ctx context.Context, r io.Reader) io.Reader { return cancelableReader{ctx, r} }
 
-type cancelable struct {
+type cancelableReader struct {
 	ctx context.Context
 	io.Reader
 }
 
 // Read implements io.Reader.
-func (r cancelable) Read(b []byte) (int, error) {
+func (r cancelableReader) Read(b []byte) (int, error) {
 	type result struct {
 		n   int
 		err error

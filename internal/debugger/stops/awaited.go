@@ -27,7 +27,7 @@ func (f *Finder) awaitedAt(v replay.View, position int, e *sm.Event) replay.Mach
 	if !facts.IsReplication(request) {
 		return replay.MachineView{}
 	}
-	sendsSnapshot := e.Type == sm.Born && facts.Is(request, catalog.InstallRPC)
+	sendsSnapshot := e.Type == sm.Born && facts.IsKind(request, catalog.InstallRPC)
 	ends := !request.Open() && facts.LastMove(request) == position
 	if !sendsSnapshot && !ends {
 		return replay.MachineView{}
@@ -79,7 +79,7 @@ func (f *Finder) awaited(before, after replay.View) (all []sm.ID) {
 }
 
 // earlierAwaited returns the positions at which awaitedAt finds a request of the tree's leaders, in any order.
-func (f *Finder) earlierAwaited(v replay.View, tree *Tree) (positions []int) {
+func (f *Finder) earlierAwaited(v replay.View, tree *WriteTree) (positions []int) {
 	for _, entry := range tree.entries {
 		for _, follower := range v.Roster() {
 			for _, request := range requestsBefore(v, entry, follower) {
@@ -97,13 +97,13 @@ func (f *Finder) earlierAwaited(v replay.View, tree *Tree) (positions []int) {
 // requestsBefore returns what an entry's leader has sent a follower while that lacked the entry, and what was in flight before.
 func requestsBefore(v replay.View, entry *replay.Machine, follower string) (all []replay.MachineView) {
 	leader := entry.Node()
-	for _, m := range facts.Before(v, v.Of(entry)).Progress(leader, follower).Requests {
+	for _, m := range facts.ViewBefore(v, v.Of(entry)).Progress(leader, follower).Requests {
 		all = append(all, v.Of(m))
 	}
 
 	for _, m := range facts.BornSince(v.Requests(leader, follower), entry.Born()) {
 		request := v.Of(m)
-		if facts.Before(v, request).Progress(leader, follower).Match >= facts.IndexOf(entry) {
+		if facts.ViewBefore(v, request).Progress(leader, follower).Match >= facts.IndexOf(entry) {
 			break
 		}
 		all = append(all, request)

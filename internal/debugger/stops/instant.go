@@ -10,8 +10,8 @@ import (
 	"raftscope/sm"
 )
 
-// instant is the events of one step, divided by who caused them.
-type instant struct {
+// stepInstant is the events of one step, divided by who caused them.
+type stepInstant struct {
 	t       *replay.Timeline
 	end     int
 	own     Stop // before the first command of the user
@@ -19,10 +19,10 @@ type instant struct {
 }
 
 // instantBefore returns the instant that ends after a number of events.
-func instantBefore(t *replay.Timeline, end int) instant {
-	from, _ := narrate.Bounds(t, end-1)
+func instantBefore(t *replay.Timeline, end int) stepInstant {
+	from, _ := narrate.StepBounds(t, end-1)
 	at := t.At(end).Now()
-	in := instant{t: t, end: end, own: Stop{from, end, at}, actions: Stop{end, end, at}}
+	in := stepInstant{t: t, end: end, own: Stop{from, end, at}, actions: Stop{end, end, at}}
 
 	for _, position := range slices.Backward(t.At(end).Commands()) {
 		event := int(position)
@@ -54,11 +54,11 @@ func instantBefore(t *replay.Timeline, end int) instant {
 }
 
 // isVisible reports whether the cluster has done something by itself. That includes ending a fault.
-func (in instant) isVisible() bool { return hasNews(in.t, in.own.From, in.own.To) }
+func (in stepInstant) isVisible() bool { return hasNews(in.t, in.own.From, in.own.To) }
 
 // isAboutNothing reports whether there is nothing to say about what the cluster has done. On a real clock, a link or an attribute
 // can have a time of its own. A simulation keeps all its stops, because the live cluster pauses there.
-func (in instant) isAboutNothing() bool {
+func (in stepInstant) isAboutNothing() bool {
 	if isVirtual := !in.t.WallClock() && !in.t.Joined() && !in.t.Traced(); isVirtual {
 		return false
 	}
@@ -77,16 +77,16 @@ func hasNews(t *replay.Timeline, from, to int) bool {
 	return false
 }
 
-// pause is how the cluster came to an instant from which it has then stepped.
-type pause uint8
+// pauseKind is how the cluster came to an instant from which it has then stepped.
+type pauseKind uint8
 
 const (
-	noPause pause = iota // it has not stepped from there, or it was playing
+	noPause pauseKind = iota // it has not stepped from there, or it was playing
 	afterStep
 	afterOtherWait
 )
 
-func (in instant) pause() pause {
+func (in stepInstant) pause() pauseKind {
 	commands := in.t.At(in.end).Commands()
 	earlier := in.t.At(in.own.From).Commands()
 	if len(commands) == len(earlier) {

@@ -87,8 +87,8 @@ func TestRealClockStepsIgnoreTheFuture(t *testing.T) {
 			continue
 		}
 
-		want, _ := narrate.Bounds(run, i)
-		if got, _ := narrate.Bounds(growing, i); got != want {
+		want, _ := narrate.StepBounds(run, i)
+		if got, _ := narrate.StepBounds(growing, i); got != want {
 			t.Fatalf("the step of event %d begins at %d, and later at %d", i, got, want)
 		}
 	}

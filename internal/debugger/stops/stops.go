@@ -12,7 +12,7 @@
 // the next command that lets time pass, which is where the live cluster stood. While a truncation is in progress, an instant
 // only has the first if it matters for that: see [truncation.Injection.StopsAfter]. The same goes for a write under load: see write.go.
 //
-// On a real clock, all instants of a step count as one: see [narrate.Bounds].
+// On a real clock, all instants of a step count as one: see [narrate.StepBounds].
 //
 // A cluster cannot look ahead, so later events never take away a stop at which it has paused. A recording has the same events,
 // and therefore the same stops. The command "step" knows none of this, and passes one visible instant.
@@ -43,7 +43,7 @@ type Finder struct {
 	Truncations truncation.Tracker
 	Subject     sm.ID // under load, steps stay on it if it is a write; may be 0
 
-	tree Tree
+	tree WriteTree
 }
 
 // Clone returns a finder for another goroutine.
@@ -71,7 +71,7 @@ func (f *Finder) NextWithin(v replay.View, instants int) (_ Stop, ok bool) {
 // Previous returns the last stop before a moment. It leaves out the run-up of a long run's window, which lacks its own past.
 func (f *Finder) Previous(v replay.View) (_ Stop, ok bool) {
 	t, here := v.Timeline(), v.Events()
-	for end, ok := narrate.EndOfStep(t, here-1), here > 0; ok && end > window.Own(t); {
+	for end, ok := narrate.EndOfStep(t, here-1), here > 0; ok && end > window.ExactFrom(t); {
 		in := instantBefore(t, end)
 		for _, s := range slices.Backward(f.stopsOf(in)) {
 			hasActedSince := s.To <= in.actions.From && in.actions.From < here
@@ -101,7 +101,7 @@ func (f *Finder) Skims(v replay.View) bool {
 }
 
 // stopsOf returns the stops of an instant, in order.
-func (f *Finder) stopsOf(in instant) (all []Stop) {
+func (f *Finder) stopsOf(in stepInstant) (all []Stop) {
 	hasActions := in.actions.From < in.actions.To
 	pause := in.pause()
 	switch {

@@ -9,8 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Tree has the operations of a write, over all its attempts.
-type Tree struct {
+// WriteTree has the operations of a write, over all its attempts.
+type WriteTree struct {
 	subject  sm.ID
 	attempts []*replay.Machine
 	entries  []*replay.Machine // of the attempts that have one
@@ -24,13 +24,13 @@ type Tree struct {
 }
 
 // TreeAt returns the tree of the subject, which must be a write that has begun. It is valid until the finder's next call.
-func (f *Finder) TreeAt(v replay.View) *Tree {
+func (f *Finder) TreeAt(v replay.View) *WriteTree {
 	tree := &f.tree
 	if tree.holdsAt(f.Subject, v) {
 		return tree
 	}
 
-	*tree = Tree{subject: f.Subject, members: map[sm.ID]bool{}, run: v.Timeline(), from: v.Events(), to: v.Events(), walk: tree.walk}
+	*tree = WriteTree{subject: f.Subject, members: map[sm.ID]bool{}, run: v.Timeline(), from: v.Events(), to: v.Events(), walk: tree.walk}
 	tree.walk.Place = func(int, replay.MachineView, int) replay.Placement { return replay.PlaceRow }
 	for _, attempt := range facts.CallOf(v, v.Machine(f.Subject).Machine).Attempts {
 		tree.attempts = append(tree.attempts, attempt.Machine)
@@ -46,23 +46,23 @@ func (f *Finder) TreeAt(v replay.View) *Tree {
 	return tree
 }
 
-func (t *Tree) holdsAt(subject sm.ID, v replay.View) bool {
+func (t *WriteTree) holdsAt(subject sm.ID, v replay.View) bool {
 	return t.subject == subject && t.run == v.Timeline() && t.from <= v.Events() && v.Events() <= t.to
 }
 
 // Has reports whether an operation is in the tree.
-func (t *Tree) Has(m replay.MachineView) bool { return m.Known() && t.members[m.ID()] }
+func (t *WriteTree) Has(m replay.MachineView) bool { return m.Known() && t.members[m.ID()] }
 
 // Watches reports whether a step is sure to stop at the next move of an operation. A resent request may only fail again.
-func (t *Tree) Watches(v replay.View, m replay.MachineView) bool {
+func (t *WriteTree) Watches(v replay.View, m replay.MachineView) bool {
 	return t.Has(m) && !facts.IsPartOfResent(v, m, t.began())
 }
 
 // began returns the position of the write's first event.
-func (t *Tree) began() int { return t.attempts[0].BornEvent() }
+func (t *WriteTree) began() int { return t.attempts[0].BornEvent() }
 
 // isOthers reports whether an operation only serves other calls. An entry that may decide the write's fate does more.
-func (t *Tree) isOthers(m replay.MachineView) bool {
+func (t *WriteTree) isOthers(m replay.MachineView) bool {
 	if !m.Known() { // a long run has forgotten it
 		return true
 	}
@@ -75,7 +75,7 @@ func (t *Tree) isOthers(m replay.MachineView) bool {
 }
 
 // isRival reports whether no log can have both an entry and one of the write, or whether it may be another copy.
-func (t *Tree) isRival(entry *replay.Machine) bool {
+func (t *WriteTree) isRival(entry *replay.Machine) bool {
 	term, index, _ := entry.Position()
 	return slices.ContainsFunc(t.entries, func(own *replay.Machine) bool {
 		ownTerm, ownIndex, _ := own.Position()
@@ -85,7 +85,7 @@ func (t *Tree) isRival(entry *replay.Machine) bool {
 
 // passes reports whether the events between two moments only serve other calls. Then the tree holds at both. It may report false
 // although they do.
-func (t *Tree) passes(subject sm.ID, before, after replay.View) bool {
+func (t *WriteTree) passes(subject sm.ID, before, after replay.View) bool {
 	if t.subject != subject || t.run != after.Timeline() {
 		return false
 	}
@@ -114,11 +114,11 @@ func (t *Tree) passes(subject sm.ID, before, after replay.View) bool {
 }
 
 // changesBy reports whether an event changes a row of the tree, other than by one more failure of the same sort.
-func (t *Tree) changesBy(v replay.View, e *sm.Event) bool {
+func (t *WriteTree) changesBy(v replay.View, e *sm.Event) bool {
 	return t.isTouchedBy(e) && !facts.IsRepeat(v, e, t.began())
 }
 
-func (t *Tree) isTouchedBy(e *sm.Event) bool {
+func (t *WriteTree) isTouchedBy(e *sm.Event) bool {
 	switch e.Type {
 	case sm.Born, sm.Moved, sm.Failed, sm.Abandoned:
 		return t.members[e.Machine]
@@ -131,11 +131,11 @@ func (t *Tree) isTouchedBy(e *sm.Event) bool {
 }
 
 // hasNewFate reports whether a copy has left a cache, or an entry has another fate. Neither needs an event in the tree.
-func (t *Tree) hasNewFate(before, after replay.View) bool {
+func (t *WriteTree) hasNewFate(before, after replay.View) bool {
 	for id := range t.members {
 		member := t.run.Machine(id)
-		wasCached := t.run.At(before.Events()).Caching(member).State == replay.InCache
-		if wasCached && after.Caching(member).State != replay.InCache {
+		wasCached := t.run.At(before.Events()).CachedCopy(member).State == replay.InCache
+		if wasCached && after.CachedCopy(member).State != replay.InCache {
 			return true
 		}
 	}

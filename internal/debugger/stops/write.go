@@ -30,7 +30,7 @@ const patience = sm.Time(500 * time.Millisecond)
 // Followed returns the first attempt of the write on which the next step stays, or the zero view.
 func (f *Finder) Followed(v replay.View) replay.MachineView {
 	if f.tree.run != v.Timeline() { // it would keep a part of a long run in memory
-		f.tree = Tree{}
+		f.tree = WriteTree{}
 	}
 	if f.Subject == 0 {
 		return replay.MachineView{}
@@ -43,7 +43,7 @@ func (f *Finder) Followed(v replay.View) replay.MachineView {
 
 func followable(v replay.View, subject sm.ID) replay.MachineView {
 	write := v.Machine(subject)
-	if !facts.Is(write, catalog.Exec) {
+	if !facts.IsKind(write, catalog.Exec) {
 		return replay.MachineView{}
 	}
 
@@ -59,7 +59,7 @@ func isUnderLoad(v replay.View, write replay.MachineView) bool {
 	if v.Records().UnseenClients { // no command says that real servers have load
 		return len(facts.BornSince(v.ByKind(catalog.Exec), write.Born()-patience)) > 1
 	}
-	return v.RunningClients() > 0 || facts.Before(v, write).RunningClients() > 0
+	return v.RunningClients() > 0 || facts.ViewBefore(v, write).RunningClients() > 0
 }
 
 // skipsForWrite reports whether steps follow a write, and what happens between two moments is no stop for it.
@@ -92,20 +92,20 @@ func (f *Finder) Concerns(before, after replay.View) bool {
 }
 
 // Focus returns what the sentence about the subject needs for the events between two moments.
-func (f *Finder) Focus(before, after replay.View) narrate.Focus {
+func (f *Finder) Focus(before, after replay.View) narrate.WriteFocus {
 	awaited := f.awaited(before, after)
 	tree := f.TreeAt(after)
 	omits := func(m replay.MachineView) bool {
 		return tree.isOthers(m) && !(m.Known() && slices.Contains(awaited, m.ID()))
 	}
-	return narrate.Focus{Entries: tree.entries, Omits: omits}
+	return narrate.WriteFocus{Entries: tree.entries, Omits: omits}
 }
 
 // showsRetry reports whether the subject's client reaches a leader with a retry between two moments, or gets its last answer after
 // one. The refusals in between decide nothing.
 func (f *Finder) showsRetry(before, after replay.View) bool {
 	write := after.Machine(f.Subject)
-	if !facts.Is(write, catalog.Exec) {
+	if !facts.IsKind(write, catalog.Exec) {
 		return false
 	}
 
@@ -120,7 +120,7 @@ func (f *Finder) showsRetry(before, after replay.View) bool {
 
 // changesCluster reports whether an event ends a fault, breaks an invariant or changes the role of a node.
 func changesCluster(v replay.View, position int, e *sm.Event) bool {
-	isNewRole := facts.IsMove(e.Type) && facts.Is(v.Machine(e.Machine), catalog.Node)
+	isNewRole := facts.IsMove(e.Type) && facts.IsKind(v.Machine(e.Machine), catalog.Node)
 	return isNewRole || e.Type == sm.Command || len(v.Timeline().BrokenAt(position)) > 0
 }
 

@@ -28,7 +28,7 @@ func absence(v replay.View, node, peer string) Causes {
 }
 
 // Absence returns the faults behind one way in which a peer is absent for a node.
-func Absence(v replay.View, node, peer string, how facts.Absence) Causes {
+func Absence(v replay.View, node, peer string, how facts.PeerAbsence) Causes {
 	//raftscope:covers absence
 	//raftscope:except Present Misplaced Deadlocked: no fault is named for them here
 	switch how {
@@ -63,11 +63,11 @@ func End(v replay.View, life replay.MachineView) Causes { return asCommands(v, e
 
 // cuts returns the commands that keep either direction of a link cut.
 func cuts(v replay.View, a, b string) Causes {
-	return Join(standing(v, faultlist.Cut, a, b), standing(v, faultlist.Cut, b, a))
+	return Join(standingFaults(v, faultlist.Cut, a, b), standingFaults(v, faultlist.Cut, b, a))
 }
 
 func bandwidth(v replay.View, from, to string) Causes {
-	return standing(v, faultlist.Bandwidth, from, to)
+	return standingFaults(v, faultlist.Bandwidth, from, to)
 }
 
 func freeze(v replay.View, node string) Causes {
@@ -75,14 +75,14 @@ func freeze(v replay.View, node string) Causes {
 }
 
 func address(v replay.View, node string) Causes {
-	return newest(v, func(c grammar.Address) bool { return c.Node == node })
+	return newestFault(v, func(c grammar.Address) bool { return c.Node == node })
 }
 
 func badDisk(v replay.View, node string, state grammar.DiskState) Causes {
-	return newest(v, func(c grammar.Disk) bool { return c.Node == node && c.State == state })
+	return newestFault(v, func(c grammar.Disk) bool { return c.Node == node && c.State == state })
 }
 
-func badEntry(v replay.View, entry latency.Unreadable) Causes {
+func badEntry(v replay.View, entry latency.UnreadableLog) Causes {
 	return newestOn(v, faultlist.BadDisk, entry.Node, func(c grammar.Disk) bool {
 		return c.State == grammar.DiskUnreadable && c.Index == entry.Index
 	})

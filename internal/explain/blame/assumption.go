@@ -22,14 +22,14 @@ func OutagesBehindLoss(v replay.View, attempt replay.MachineView) (all rules.Out
 		all = append(all, facts.OutageOf(v, cut))
 	}
 	if v.Outcome(attempt.Machine).Told == catalog.ToldOK {
-		all = append(all, inquiryOf(v, attempt).wipes()...)
+		all = append(all, collectorFor(v, attempt).wipes()...)
 	}
 	slices.SortFunc(all, func(a, b rules.Outage) int { return cmp.Compare(a.Seq, b.Seq) })
 	return all
 }
 
 // wipes returns those that have taken the entry from a voter while it could still stay.
-func (q *inquiry) wipes() (all rules.Outages) {
+func (q *causeCollector) wipes() (all rules.Outages) {
 	v := q.v
 	if q.entry == nil || v.LostInRecovery(q.entry) != nil || v.UndoneByBackup(q.entry) {
 		return nil
@@ -53,7 +53,7 @@ func (q *inquiry) wipes() (all rules.Outages) {
 }
 
 // sealed returns the position from which a lost copy changes nothing, because the rival that replaces the entry exists.
-func (q *inquiry) sealed() int {
+func (q *causeCollector) sealed() int {
 	if rival := q.v.CommittedInstead(q.entry); rival != nil {
 		return facts.FirstCopy(q.v, rival).BornEvent()
 	}

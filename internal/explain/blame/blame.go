@@ -57,13 +57,13 @@ func commandsOf(faults ...*faultlist.Fault) (all Causes) {
 	return all
 }
 
-// standing returns the faults of a kind that stand on a node, or on its link to a peer.
-func standing(v replay.View, kind faultlist.Kind, node, peer string) Causes {
+// standingFaults returns the faults of a kind that stand on a node, or on its link to a peer.
+func standingFaults(v replay.View, kind faultlist.Kind, node, peer string) Causes {
 	return commandsOf(v.Injected().On(kind, faultlist.Target{Node: node, Peer: peer})...)
 }
 
-// newest returns the last fault whose command has a type and passes a test, if there is one. A nil test accepts all.
-func newest[C grammar.Command](v replay.View, test func(C) bool) Causes {
+// newestFault returns the last fault whose command has a type and passes a test, if there is one. A nil test accepts all.
+func newestFault[C grammar.Command](v replay.View, test func(C) bool) Causes {
 	f, _ := faultlist.Newest(v.Injected().All(), test)
 	return commandsOf(f)
 }

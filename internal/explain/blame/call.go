@@ -13,55 +13,55 @@ import (
 
 // waits returns the faults that explain more than a minor part of a write's critical path. A path that is shorter than atLeast
 // counts as that long.
-func waits(v replay.View, write replay.MachineView, path []latency.Stretch, atLeast sm.Time) Causes {
-	b := billOf(v, write, path)
+func waits(v replay.View, write replay.MachineView, path []latency.PathStretch, atLeast sm.Time) Causes {
+	b := faultCostsOf(v, write, path)
 	waited := max(b.total, atLeast)
 	all := b.above(waited / minorPart)
 
 	// A path follows one voter, but each of the others would have done as well.
 	if entry := v.Outcome(write.Machine).Entry; entry != nil && b.replicating > b.total/minorPart {
 		halfway := b.sent + b.replicating/2
-		return Join(all, uncommitted(facts.At(v, halfway).Later(halfway), entry, b.sent, waited))
+		return Join(all, uncommitted(facts.ViewAt(v, halfway).Later(halfway), entry, b.sent, waited))
 	}
 	return all
 }
 
 // hitsIn returns the faults at the root of a stretch, each with the time of the stretch that it explains.
-func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
-	if variable, ok := s.Root().(latency.Variable); ok {
-		return []hit{{blockedBy(v, facts.Blockage(variable)), s.Took}}
+func hitsIn(v replay.View, leader string, s latency.PathStretch) (all []faultHit) {
+	if variable, ok := s.Root().(latency.ChangedVariable); ok {
+		return []faultHit{{blockedBy(v, facts.VariableBlockage(variable)), s.Took}}
 	}
 
-	then := facts.At(v, s.From)
-	if entry, ok := s.Root().(latency.Unreadable); ok {
-		return []hit{{badEntry(then, entry), s.Took}}
+	then := facts.ViewAt(v, s.From)
+	if entry, ok := s.Root().(latency.UnreadableLog); ok {
+		return []faultHit{{badEntry(then, entry), s.Took}}
 	}
 
 	switch s.Cause.Resource {
 	case latency.OnFreeze:
-		return []hit{{freeze(then, s.Cause.Node), s.Took}}
+		return []faultHit{{freeze(then, s.Cause.Node), s.Took}}
 	case latency.OnBandwidth:
-		all = append(all, hit{bandwidth(then, leader, s.Cause.Node), s.Took})
+		all = append(all, faultHit{bandwidth(then, leader, s.Cause.Node), s.Took})
 	}
 
 	op := operationOf(v, s)
 	count := 1
 	for _, b := range s.Chain {
-		if several, ok := b.(latency.Operation); ok {
+		if several, ok := b.(latency.OperationBlocker); ok {
 			count = several.Count
 		}
 	}
 
 	for _, h := range hitsOn(v, op) {
-		all = append(all, hit{h.by, min(s.Took, min(s.Took, h.cost)*sm.Time(count))})
+		all = append(all, faultHit{h.by, min(s.Took, min(s.Took, h.cost)*sm.Time(count))})
 	}
-	if origin := facts.Origin(v, op, 0); len(origin) > 0 && !s.Faulted() {
-		isUsualWrite := facts.Is(v.Of(origin[0]), catalog.Exec) && s.Payload == nil
+	if origin := facts.CauseChain(v, op, 0); len(origin) > 0 && !s.Faulted() {
+		isUsualWrite := facts.IsKind(v.Of(origin[0]), catalog.Exec) && s.Payload == nil
 		if !isUsualWrite {
-			all = append(all, hit{Join(Request(v, v.Of(origin[0])), largeLoad(v, v.Of(origin[0]))), s.Took})
+			all = append(all, faultHit{Join(Request(v, v.Of(origin[0])), largeLoad(v, v.Of(origin[0]))), s.Took})
 		}
 		if forced := endedCampaign(v, op); len(forced) > 0 {
-			all = append(all, hit{forced, s.Took})
+			all = append(all, faultHit{forced, s.Took})
 		}
 	}
 	return all
@@ -69,7 +69,7 @@ func hitsIn(v replay.View, leader string, s latency.Stretch) (all []hit) {
 
 // largeLoad returns the command of a write's background client, if that command gives its writes a size.
 func largeLoad(v replay.View, op replay.MachineView) Causes {
-	if !facts.Is(op, catalog.Exec) {
+	if !facts.IsKind(op, catalog.Exec) {
 		return nil
 	}
 
@@ -111,7 +111,7 @@ func Error(v replay.View, call replay.MachineView) Causes {
 // stalledTransfer returns what has kept a transfer from succeeding until some time. The view ends then.
 func stalledTransfer(v replay.View, transfer replay.MachineView, until sm.Time) Causes {
 	x := facts.TransferOf(v, v.Of(transfer.Machine))
-	w := wait{View: v, node: transfer.Node(), since: transfer.Born(), took: until - transfer.Born(), messages: entries}
+	w := peerWait{View: v, node: transfer.Node(), since: transfer.Born(), took: until - transfer.Born(), messages: entries}
 	return Join(faultsOf(v, x.Slowest, w.took), w.obstacles(x.Target))
 }
 
@@ -126,19 +126,19 @@ func beforeNextCommand(v replay.View, position int) replay.View {
 // StaleRead returns why the node of a read had old data.
 func StaleRead(v replay.View, read replay.MachineView) Causes {
 	then := facts.AtEnd(v, read)
-	return Join(Follower(then, read.Node()), Operation(then, facts.Applying(then, read.Node())))
+	return Join(Follower(then, read.Node()), Operation(then, facts.EntryInApply(then, read.Node())))
 }
 
 // WithoutMinorDelays returns a path in which a write's own work only counts as delayed if that made a difference.
-func WithoutMinorDelays(v replay.View, path []latency.Stretch) []latency.Stretch {
-	if !slices.ContainsFunc(path, latency.Stretch.Faulted) {
+func WithoutMinorDelays(v replay.View, path []latency.PathStretch) []latency.PathStretch {
+	if !slices.ContainsFunc(path, latency.PathStretch.Faulted) {
 		return path
 	}
 
 	path = slices.Clone(path)
 	for i, s := range path {
 		hits := hitsOn(v, operationOf(v, s))
-		matters := func(h hit) bool { return h.cost >= s.Took/minorPart }
+		matters := func(h faultHit) bool { return h.cost >= s.Took/minorPart }
 		if s.Own && s.Faulted() && len(hits) > 0 && !slices.ContainsFunc(hits, matters) {
 			path[i].Chain = nil
 		}
@@ -147,7 +147,7 @@ func WithoutMinorDelays(v replay.View, path []latency.Stretch) []latency.Stretch
 }
 
 // operationOf returns the operation at the root of a stretch, or the zero view.
-func operationOf(v replay.View, s latency.Stretch) replay.MachineView {
+func operationOf(v replay.View, s latency.PathStretch) replay.MachineView {
 	op := v.Of(s.Operation())
 	if s.Own && s.Stage == latency.FollowerDisk {
 		return cmp.Or(facts.EffectAs(v, op, catalog.StoresBy), op)

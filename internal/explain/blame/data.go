@@ -21,13 +21,13 @@ func Violation(v replay.View, broken rules.Violation) (all Causes) {
 	}
 
 	for _, id := range broken.Machines {
-		for _, step := range facts.Origin(v, v.Machine(id), 0) {
+		for _, step := range facts.CauseChain(v, v.Machine(id), 0) {
 			// While a failed apply spoils a node's data, that rule is not checked.
-			if isRepaired := broken.Rule == rules.StateMachineSafety && facts.Is(v.Of(step), catalog.Entry); !isRepaired {
+			if isRepaired := broken.Rule == rules.StateMachineSafety && facts.IsKind(v.Of(step), catalog.Entry); !isRepaired {
 				all = Join(all, Failure(v, v.Of(step)))
 			}
 		}
-		if m := v.Machine(id); facts.Is(m, catalog.Entry) {
+		if m := v.Machine(id); facts.IsKind(m, catalog.Entry) {
 			all = Join(all, departures(v, facts.AccountOf(v, m.Machine)))
 		}
 	}
@@ -59,8 +59,8 @@ func Outages(v replay.View, outages rules.Outages) (all Causes) {
 // variables that they run with.
 func edits(v replay.View, from int, nodes ...string) (all Causes) {
 	for _, node := range nodes {
-		forged := newest(v, func(c grammar.Forge) bool { return slices.Contains(c.Nodes, node) })
-		recovered := newest(v, func(c grammar.Recover) bool { return slices.Contains(c.Nodes, node) })
+		forged := newestFault(v, func(c grammar.Forge) bool { return slices.Contains(c.Nodes, node) })
+		recovered := newestFault(v, func(c grammar.Recover) bool { return slices.Contains(c.Nodes, node) })
 		all = Join(all, forged, recovered, corruptions(v, node))
 	}
 	return slices.DeleteFunc(all, func(position int) bool { return position < from })

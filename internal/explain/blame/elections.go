@@ -9,8 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Hurdle is what a fault has put in the way of a running voter.
-type Hurdle struct {
+// VoterHurdle is what a fault has put in the way of a running voter.
+type VoterHurdle struct {
 	Node string
 	Work *sm.Kind // of the slow operation, or nil if the others have a wrong address for the node
 	By   Causes
@@ -18,7 +18,7 @@ type Hurdle struct {
 
 // Elections returns the faults that keep every voter from replacing a leader that is gone or frozen. It returns none if any voter
 // has a free way, because the others' faults cost no time then.
-func Elections(v replay.View) (all Causes, hurdles []Hurdle) {
+func Elections(v replay.View) (all Causes, hurdles []VoterHurdle) {
 	gone, ok := leaderGoneAt(v)
 	if !ok {
 		return nil, nil
@@ -36,14 +36,14 @@ func Elections(v replay.View) (all Causes, hurdles []Hurdle) {
 	}
 
 	for _, node := range v.Nodes() {
-		for _, op := range []replay.MachineView{facts.BlockerOf(v, node).Root, lateWork(v, node, gone)} {
+		for _, op := range []replay.MachineView{facts.MainBlockerOf(v, node).Root, lateWork(v, node, gone)} {
 			isSlowed := facts.FaultOn(op).Slows() && !v.Node(node).Frozen
 			if by := Operation(v, op); isSlowed && slices.ContainsFunc(by, all.Has) {
-				hurdles = append(hurdles, Hurdle{node, op.Kind().Model(), by})
+				hurdles = append(hurdles, VoterHurdle{node, op.Kind().Model(), by})
 			}
 		}
 		if by := address(v, node); slices.ContainsFunc(by, all.Has) {
-			hurdles = append(hurdles, Hurdle{Node: node, By: by})
+			hurdles = append(hurdles, VoterHurdle{Node: node, By: by})
 		}
 	}
 	return all, hurdles
@@ -75,7 +75,7 @@ func hindrances(v replay.View, node string, gone sm.Time) Causes {
 			blocked[peer] = found
 		}
 	}
-	return Join(w.decisive(blocked), faultsOf(v, facts.BlockerOf(v, node).Root, w.took), Operation(v, lateWork(v, node, gone)))
+	return Join(w.decisive(blocked), faultsOf(v, facts.MainBlockerOf(v, node).Root, w.took), Operation(v, lateWork(v, node, gone)))
 }
 
 // lateWork returns what a follower still did for its leader long after that was gone, or the zero view. Raft takes the end of such
@@ -97,7 +97,7 @@ func lateWork(v replay.View, node string, gone sm.Time) replay.MachineView {
 // isOutrun reports whether a voter cannot win because too many of the running voters have a newer log.
 func isOutrun(v replay.View, node string) bool {
 	own, isKnown := facts.LogEndOf(v, node)
-	return isKnown && denies(v.Voters(node), func(peer string) bool {
+	return isKnown && deniesMajority(v.Voters(node), func(peer string) bool {
 		other, ok := facts.LogEndOf(v, peer)
 		return !v.Node(peer).Up || ok && other.Compare(own) > 0
 	})

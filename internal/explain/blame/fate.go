@@ -17,7 +17,7 @@ import (
 //   - If n1's disk is full, nobody wins until n2 is back, and n2 commits the entry. So the full disk has decided that fate.
 
 // askFate adds what has decided the fate of an entry that its own leader could not commit, or that was lost after its commit.
-func (q *inquiry) askFate() {
+func (q *causeCollector) askFate() {
 	if q.entry == nil {
 		return
 	}
@@ -34,7 +34,7 @@ func (q *inquiry) askFate() {
 		q.askLoss()
 	}
 
-	decided := facts.Decision(q.v, q.entry)
+	decided := facts.ViewAtDecision(q.v, q.entry)
 	down, hasEnded := facts.StepDownAfter(decided, q.entry.Node(), q.entry.BornEvent())
 	successor, isReplaced := facts.SuccessorOf(decided, q.entry)
 	hasEnded = hasEnded && down.Led
@@ -77,16 +77,16 @@ func isTakenBack(v replay.View, write replay.MachineView) bool {
 }
 
 // askMissingCopies adds what has kept the entry from the voters that lack it. Any of them could have saved it, by winning an election.
-func (q *inquiry) askMissingCopies(then replay.View) {
+func (q *causeCollector) askMissingCopies(then replay.View) {
 	voters := then.Voters(q.entry.Node())
-	q.addStops(q.stopsAt(then, func(c *facts.Copy, _ facts.SetbackKind) bool {
+	q.addStops(q.stopsAt(then, func(c *facts.EntryCopy, _ facts.SetbackKind) bool {
 		return !c.Stored.Reached && slices.Contains(voters, c.Node)
 	}))
 }
 
 // askRace adds the setbacks of a minority, if the leader went within the usual time of a write. The fastest follower could have
 // confirmed the entry before that.
-func (q *inquiry) askRace() {
+func (q *causeCollector) askRace() {
 	if !facts.IsIn(q.attempt, catalog.Failed) || q.attempt.Since()-q.attempt.Born() > q.v.Overdue() {
 		return
 	}
@@ -94,14 +94,14 @@ func (q *inquiry) askRace() {
 		return
 	}
 
-	failed := beforeNextCommand(facts.At(q.v, q.attempt.Since()), facts.LastMove(q.attempt)) // its requests end in the same instant
-	q.addStops(q.stopsAt(failed, func(c *facts.Copy, kind facts.SetbackKind) bool {
+	failed := beforeNextCommand(facts.ViewAt(q.v, q.attempt.Since()), facts.LastMove(q.attempt)) // its requests end in the same instant
+	q.addStops(q.stopsAt(failed, func(c *facts.EntryCopy, kind facts.SetbackKind) bool {
 		return !c.Confirmed.Reached && facts.NotSent < kind && kind <= facts.AnswerLost
 	}))
 
 	for _, c := range q.accountAt(failed) {
 		if c.Stored.Reached && c.Node != q.entry.Node() {
-			q.add(thinLinks(facts.At(failed, c.Stored.At), q.entry.Node(), c.Node, q.attempt.Since()-q.attempt.Born()))
+			q.add(thinLinks(facts.ViewAt(failed, c.Stored.At), q.entry.Node(), c.Node, q.attempt.Since()-q.attempt.Born()))
 		}
 	}
 }
@@ -120,7 +120,7 @@ func thinLinks(v replay.View, a, b string, race sm.Time) (all Causes) {
 
 // askElection adds what has kept the other side from winning the election that decided the fate: the nodes with the entry if the
 // winner lacked it, and else those without it.
-func (q *inquiry) askElection(winner facts.Successor) {
+func (q *causeCollector) askElection(winner facts.Successor) {
 	won := q.v.Timeline().At(winner.Event)
 	if winner.HadEntry && facts.SafetyOf(won, q.entry).Risk == facts.Safe { // any winner would have committed it
 		return
@@ -161,7 +161,7 @@ func (q *inquiry) askElection(winner facts.Successor) {
 }
 
 // askWrongCommits adds why a node still had a lost entry when it committed it: a fault had made it refuse the winner's log.
-func (q *inquiry) askWrongCommits(winner facts.Successor) {
+func (q *causeCollector) askWrongCommits(winner facts.Successor) {
 	if winner.HadEntry {
 		return
 	}
@@ -171,7 +171,7 @@ func (q *inquiry) askWrongCommits(winner facts.Successor) {
 			continue
 		}
 
-		then := facts.At(q.v, c.Committed.At)
+		then := facts.ViewAt(q.v, c.Committed.At)
 		for handler := range then.Recent(catalog.AppendFollower, c.Node, requestsBack) {
 			if handler.BornEvent() > winner.Event && facts.IsIn(handler, catalog.Rejected) {
 				refused := then.Timeline().At(facts.LastMove(handler) + 1)
@@ -197,7 +197,7 @@ func downMajority(v replay.View, entry *replay.Machine) (all Causes) {
 const campaignsMax = 3
 
 // askCampaigns adds what has cost some nodes their first elections since the entry was created.
-func (q *inquiry) askCampaigns(v replay.View, nodes []string) {
+func (q *causeCollector) askCampaigns(v replay.View, nodes []string) {
 	for _, node := range nodes {
 		all := facts.BornSince(v.ByKindOn(catalog.Election, node), q.entry.Born())
 		for _, election := range all[:min(len(all), campaignsMax)] {
@@ -218,8 +218,8 @@ func defeat(v replay.View, election replay.MachineView) Causes {
 	}
 
 	node := election.Node()
-	w := wait{View: v, node: node, messages: votes, since: election.Born(), took: max(v.Now()-election.Born(), noticeable)}
-	return Join(w.noMajority(func(string) bool { return true }), faultsOf(v, facts.BlockerOf(v, node).Root, w.took))
+	w := peerWait{View: v, node: node, messages: votes, since: election.Born(), took: max(v.Now()-election.Born(), noticeable)}
+	return Join(w.noMajority(func(string) bool { return true }), faultsOf(v, facts.MainBlockerOf(v, node).Root, w.took))
 }
 
 // slowVotes returns the faults of a node's first writes of its term and vote since a time. It cannot campaign during these.
@@ -236,7 +236,7 @@ func laterTimer(v replay.View, node, rival string) Causes {
 	if facts.TimeoutsOf(v, node).Heartbeat <= facts.TimeoutsOf(v, rival).Heartbeat {
 		return nil
 	}
-	return newest(v, func(c grammar.Timeouts) bool {
+	return newestFault(v, func(c grammar.Timeouts) bool {
 		return c.Node == node && c.Factor > 1 || c.Node == rival && c.Factor < 1
 	})
 }

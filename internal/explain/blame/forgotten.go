@@ -20,10 +20,10 @@ import (
 
 // PowerCutsBehind returns the power cuts that have helped to lose the entry of an attempt, or to break an invariant with it.
 func PowerCutsBehind(v replay.View, attempt replay.MachineView) []rules.PowerCut {
-	return inquiryOf(v, attempt).powerCuts()
+	return collectorFor(v, attempt).powerCuts()
 }
 
-func (q *inquiry) powerCuts() (all []rules.PowerCut) {
+func (q *causeCollector) powerCuts() (all []rules.PowerCut) {
 	cuts := q.v.PowerCuts()
 	if len(cuts) == 0 || q.entry == nil {
 		return nil
@@ -52,7 +52,7 @@ func (q *inquiry) powerCuts() (all []rules.PowerCut) {
 }
 
 // namedByViolations returns the power cuts behind the newest violations that involve the attempt or its entry.
-func (q *inquiry) namedByViolations() (all Causes) {
+func (q *causeCollector) namedByViolations() (all Causes) {
 	for _, m := range [...]*replay.Machine{q.attempt.Machine, q.entry} {
 		if b, ok := q.v.BrokenBy(m); ok {
 			all = Join(all, Outages(q.v, b.Reason.Tampering.Outages))
@@ -62,7 +62,7 @@ func (q *inquiry) namedByViolations() (all Causes) {
 }
 
 // powerCutsOn returns all that have taken a copy of an entry, or brought one back.
-func powerCutsOn(account facts.Account) (all []rules.PowerCut) {
+func powerCutsOn(account facts.EntryAccount) (all []rules.PowerCut) {
 	for _, c := range account {
 		all = slices.Concat(all, c.Revivals)
 		for _, lost := range c.Lost {

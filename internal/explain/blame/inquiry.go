@@ -8,30 +8,30 @@ import (
 	"raftscope/sm"
 )
 
-// inquiry collects the causes for one attempt, or for an entry that no client has written.
-type inquiry struct {
+// causeCollector collects the causes for one attempt, or for an entry that no client has written.
+type causeCollector struct {
 	v       replay.View
 	attempt replay.MachineView // may be the zero view
 	entry   *replay.Machine    // may be nil
 
 	causes  Causes
 	failure Causes // why the answer is an error
-	stops   []Stop
+	stops   []BlamedSetback
 
 	// Several questions need the same of these.
-	accounts map[replay.View]facts.Account
+	accounts map[replay.View]facts.EntryAccount
 	roots    map[int]Causes
 }
 
-func inquiryOf(v replay.View, attempt replay.MachineView) *inquiry {
-	return &inquiry{v: v, attempt: attempt, entry: v.Outcome(attempt.Machine).Entry}
+func collectorFor(v replay.View, attempt replay.MachineView) *causeCollector {
+	return &causeCollector{v: v, attempt: attempt, entry: v.Outcome(attempt.Machine).Entry}
 }
 
-func (q *inquiry) add(more ...Causes) { q.causes = Join(append(more, q.causes)...) }
+func (q *causeCollector) add(more ...Causes) { q.causes = Join(append(more, q.causes)...) }
 
 // beforeRetry returns for how long the client had waited when it made the attempt. A delay that is large for a retry can be nothing
 // next to that.
-func (q *inquiry) beforeRetry() sm.Time {
+func (q *causeCollector) beforeRetry() sm.Time {
 	if !q.attempt.Known() {
 		return 0
 	}
@@ -39,9 +39,9 @@ func (q *inquiry) beforeRetry() sm.Time {
 }
 
 // accountAt returns the account of the entry at a moment.
-func (q *inquiry) accountAt(v replay.View) facts.Account {
+func (q *causeCollector) accountAt(v replay.View) facts.EntryAccount {
 	if q.accounts == nil {
-		q.accounts = map[replay.View]facts.Account{}
+		q.accounts = map[replay.View]facts.EntryAccount{}
 	}
 	if q.accounts[v] == nil {
 		q.accounts[v] = facts.AccountOf(v, q.entry)
@@ -50,29 +50,29 @@ func (q *inquiry) accountAt(v replay.View) facts.Account {
 }
 
 // addStops adds the causes of some setbacks.
-func (q *inquiry) addStops(stops []Stop) {
+func (q *causeCollector) addStops(stops []BlamedSetback) {
 	if len(stops) == 0 {
 		return
 	}
 
 	known := q.withRoots(q.causes)
 	for _, s := range stops {
-		s.Causes = preferring(known, s.Causes)
+		s.Causes = chooseFault(known, s.Causes)
 		q.add(s.Causes)
 		q.stops = append(q.stops, s)
 	}
 }
 
-func (q *inquiry) unlessExplained(found Causes) Causes {
+func (q *causeCollector) unlessExplained(found Causes) Causes {
 	if len(found) < 2 {
 		return found
 	}
-	return preferring(q.withRoots(q.causes), found)
+	return chooseFault(q.withRoots(q.causes), found)
 }
 
-// preferring chooses among faults that have each been enough for one setback. If the leader is known to be cut off, it makes no
+// chooseFault chooses among faults that have each been enough for one setback. If the leader is known to be cut off, it makes no
 // difference that a follower is also down.
-func preferring(known, found Causes) Causes {
+func chooseFault(known, found Causes) Causes {
 	if both := slices.DeleteFunc(slices.Clone(found), func(position int) bool { return !known.Has(position) }); len(both) > 0 {
 		return both
 	}

@@ -6,7 +6,7 @@ import (
 	"raftscope/replay"
 )
 
-// This file finds the commands behind a facts.Lack. It does not decide what is in a follower's way.
+// This file finds the commands behind a facts.FollowerLack. It does not decide what is in a follower's way.
 
 // Follower returns why a node lacks entries of its leader, or the news that they are committed.
 func Follower(v replay.View, node string) Causes {
@@ -16,7 +16,7 @@ func Follower(v replay.View, node string) Causes {
 	}
 
 	// A short delay only counts if nothing stops the follower.
-	w := wait{View: v, node: leader, messages: entries, since: v.Now(), took: v.Overdue()}
+	w := peerWait{View: v, node: leader, messages: entries, since: v.Now(), took: v.Overdue()}
 	if found := w.obstacles(node); len(found) > 0 {
 		return found
 	}
@@ -28,7 +28,7 @@ func Follower(v replay.View, node string) Causes {
 const followerPatience = 10 * noticeable
 
 // behindLack returns the faults behind a lack, and those that the requests have met before its cause took over.
-func (w wait) behindLack(lack facts.Lack) Causes {
+func (w peerWait) behindLack(lack facts.FollowerLack) Causes {
 	peer := lack.Node
 	away := absence(w.View, w.node, peer)
 	if lack.Cause.Separates() && len(away) > 0 { // the leader's own end is none of these, and hides no fault of its requests
@@ -44,10 +44,10 @@ func (w wait) behindLack(lack facts.Lack) Causes {
 }
 
 // behindCause returns the faults behind a cause that does not separate the two nodes. Those of a request are left to onRequests.
-func (w wait) behindCause(lack facts.Lack) Causes {
+func (w peerWait) behindCause(lack facts.FollowerLack) Causes {
 	switch lack.Cause {
 	case facts.LackUnreadableEntry:
-		return badEntry(w.View, latency.Unreadable{Node: lack.Leader, Index: lack.Index})
+		return badEntry(w.View, latency.UnreadableLog{Node: lack.Leader, Index: lack.Index})
 	case facts.LackVariable:
 		return blockedBy(w.View, lack.Blockage)
 	case facts.LackOversized:
@@ -64,11 +64,11 @@ func (w wait) behindCause(lack facts.Lack) Causes {
 }
 
 // backlog returns why a peer did not get the oldest entry that it lacks, when that was new.
-func (w wait) backlog(peer string) Causes {
+func (w peerWait) backlog(peer string) Causes {
 	lag := facts.LagOf(w.View, w.node, peer)
 	if lag.Entries() == 0 {
 		return nil
 	}
-	then := facts.First(w.View, 0, func(v replay.View) bool { return facts.Stored(v, w.node) > lag.Has })
+	then := facts.FirstView(w.View, 0, func(v replay.View) bool { return facts.LastStored(v, w.node) > lag.Has })
 	return absence(then, w.node, peer)
 }

@@ -26,15 +26,15 @@ func StepDown(v replay.View, node string, position int) Causes {
 	case facts.OwnRequest:
 		return address(then, s.Detour.To)
 	case facts.RemovedItself:
-		return newest(then, func(c grammar.Change) bool { return c.Node == node })
+		return newestFault(then, func(c grammar.Change) bool { return c.Node == node })
 	}
 	return nil
 }
 
 // storedChange returns the change of members whose entry is in a disk write, if there is one. Raft writes such an entry alone.
 func storedChange(v replay.View, write replay.MachineView) Causes {
-	for _, step := range facts.Origin(v, write, 0) {
-		if m := v.Of(step); facts.Is(m, catalog.ConfigChange) {
+	for _, step := range facts.CauseChain(v, write, 0) {
+		if m := v.Of(step); facts.IsKind(m, catalog.ConfigChange) {
 			return Request(v, m)
 		}
 	}
@@ -42,7 +42,7 @@ func storedChange(v replay.View, write replay.MachineView) Causes {
 }
 
 func expiredLease(v replay.View, s facts.StepDown) Causes {
-	w := wait{View: v, node: s.Node, messages: contact, since: s.At - s.Lease, took: s.Lease}
+	w := peerWait{View: v, node: s.Node, messages: contact, since: s.At - s.Lease, took: s.Lease}
 	for _, silent := range s.Silent {
 		w.since = min(w.since, s.At-sm.Time(silent.For))
 	}
@@ -51,7 +51,7 @@ func expiredLease(v replay.View, s facts.StepDown) Causes {
 
 // handover returns the last command that has told a node to take over.
 func handover(v replay.View) Causes {
-	both := Join(newest[grammar.Transfer](v, nil), newest[grammar.Elect](v, nil))
+	both := Join(newestFault[grammar.Transfer](v, nil), newestFault[grammar.Elect](v, nil))
 	return both[max(0, len(both)-1):]
 }
 
@@ -80,13 +80,13 @@ func campaign(v replay.View, election replay.MachineView, leader string) Causes 
 	event, at, _ := life.Entered(catalog.NodeCandidate)
 	then := v.Timeline().At(event).Later(at)
 	timeout := facts.TimeoutsOf(then, node).Heartbeat
-	w := wait{View: then, node: leader, messages: contact, since: at - timeout, took: timeout}
+	w := peerWait{View: then, node: leader, messages: contact, since: at - timeout, took: timeout}
 	if found := w.obstacles(node); len(found) > 0 {
 		return found
 	}
 
 	if timeout < facts.TimeoutsOf(then, leader).Heartbeat { // the leader's own timeout sets the pace of its heartbeats
-		both := Join(standing(then, faultlist.Timeouts, node, ""), standing(then, faultlist.Timeouts, leader, ""))
+		both := Join(standingFaults(then, faultlist.Timeouts, node, ""), standingFaults(then, faultlist.Timeouts, leader, ""))
 		return both[max(0, len(both)-1):]
 	}
 	return nil
@@ -107,7 +107,7 @@ func forcedCampaign(v replay.View, election replay.MachineView) Causes {
 				own = election
 			}
 			if own.Known() && facts.EndOf(v, own.Machine) >= election.Born() && facts.IsForcedTimeout(v, own) {
-				all = Join(all, newest(facts.Before(v, own), func(c grammar.Timeout) bool { return c.Node == voter }))
+				all = Join(all, newestFault(facts.ViewBefore(v, own), func(c grammar.Timeout) bool { return c.Node == voter }))
 			}
 		}
 		return all
@@ -118,11 +118,11 @@ func forcedCampaign(v replay.View, election replay.MachineView) Causes {
 // endedCampaign returns the commands behind the election that an operation ends. A candidate that hears from the leader writes its
 // term before it takes any entries, even if that has not changed (raft.go, appendEntries).
 func endedCampaign(v replay.View, op replay.MachineView) Causes {
-	if !facts.Is(op, catalog.Meta) {
+	if !facts.IsKind(op, catalog.Meta) {
 		return nil
 	}
 
-	before := facts.Before(v, op)
+	before := facts.ViewBefore(v, op)
 	election := before.Newest(catalog.Election, op.Node())
 	hasJustLost := election.Known() && election.State() == catalog.ElectionLost && election.Since() == op.Born()
 	if !hasJustLost {
@@ -165,7 +165,7 @@ func unelectable(v replay.View) Causes {
 		w, campaigns := votesFor(v, node)
 		isTried = isTried || campaigns
 
-		found := Join(w.noMajority(func(string) bool { return true }), faultsOf(v, facts.BlockerOf(v, node).Root, w.took))
+		found := Join(w.noMajority(func(string) bool { return true }), faultsOf(v, facts.MainBlockerOf(v, node).Root, w.took))
 		if len(found) == 0 {
 			return nil
 		}
@@ -182,8 +182,8 @@ func unelectable(v replay.View) Causes {
 }
 
 // votesFor returns a node's wait for votes. It is empty unless the node campaigns.
-func votesFor(v replay.View, node string) (w wait, campaigns bool) {
-	w = wait{View: v, node: node, messages: votes, since: v.Now(), took: facts.TimeoutsOf(v, node).Election}
+func votesFor(v replay.View, node string) (w peerWait, campaigns bool) {
+	w = peerWait{View: v, node: node, messages: votes, since: v.Now(), took: facts.TimeoutsOf(v, node).Election}
 	if election := v.Newest(catalog.Election, node); election.Known() && v.Node(node).Role == catalog.Candidate {
 		w.since = election.Born()
 		return w, true

@@ -11,7 +11,7 @@ import (
 
 // Loss is the part of Write that says why an acknowledged write is gone at the end of a run.
 func Loss(v replay.View, write replay.MachineView) Causes {
-	q := inquiryOf(v, write)
+	q := collectorFor(v, write)
 	if q.entry != nil {
 		q.askLoss()
 		q.add(withTheirDisks(q.powerCuts()))
@@ -20,16 +20,16 @@ func Loss(v replay.View, write replay.MachineView) Causes {
 }
 
 // askLoss adds what has kept an acknowledged entry from some voters, and what has taken it from the others.
-func (q *inquiry) askLoss() {
+func (q *causeCollector) askLoss() {
 	v, entry := q.v, q.entry
 	if v.UndoneByBackup(entry) {
-		undone := facts.First(v, entry.BornEvent()+1, func(then replay.View) bool { return then.UndoneByBackup(entry) })
-		q.add(newest[grammar.Restore](undone, nil))
+		undone := facts.FirstView(v, entry.BornEvent()+1, func(then replay.View) bool { return then.UndoneByBackup(entry) })
+		q.add(newestFault[grammar.Restore](undone, nil))
 		return
 	}
 
 	told := facts.AtEnd(v, q.attempt)
-	decided := facts.Decision(v, entry)
+	decided := facts.ViewAtDecision(v, entry)
 	gone := v
 	if decided.Events() > told.Events() {
 		gone = decided
@@ -46,20 +46,20 @@ func (q *inquiry) askLoss() {
 }
 
 // departures returns the faults that have taken an entry from disks. A truncation for a leader's log needs none.
-func departures(v replay.View, account facts.Account) (all Causes) {
+func departures(v replay.View, account facts.EntryAccount) (all Causes) {
 	for _, c := range account {
 		switch d := c.Departure; d.Way {
 		case replay.LeftByForge:
 			all = Join(all, Causes{d.Command})
 		case replay.LeftByBackup:
-			all = Join(all, newest[grammar.Restore](v.Timeline().At(d.Event), nil))
+			all = Join(all, newestFault[grammar.Restore](v.Timeline().At(d.Event), nil))
 		}
 	}
 	return Join(all, removals(v, account))
 }
 
 // removals returns the faults behind the truncations of some copies.
-func removals(v replay.View, account facts.Account) (all Causes) {
+func removals(v replay.View, account facts.EntryAccount) (all Causes) {
 	for _, c := range account {
 		if c.Departure.Way == replay.LeftByTruncation {
 			all = Join(all, removal(v, v.Machine(c.Departure.Machine).RemovedBy()))
@@ -74,8 +74,8 @@ func removal(v replay.View, op replay.MachineView) (all Causes) {
 	if !op.Known() {
 		return nil
 	}
-	if before := facts.Before(v, op); facts.IsIn(before.Newest(catalog.Node, op.Node()), catalog.Alone) {
-		return newest(before, func(c grammar.DiskQueue) bool { return c.Node == op.Node() && c.Op == grammar.QueueTruncate })
+	if before := facts.ViewBefore(v, op); facts.IsIn(before.Newest(catalog.Node, op.Node()), catalog.Alone) {
+		return newestFault(before, func(c grammar.DiskQueue) bool { return c.Node == op.Node() && c.Op == grammar.QueueTruncate })
 	}
 
 	handler := cmp.Or(facts.CauseAs(v, op, catalog.TruncatesBy), facts.CauseAs(v, op, catalog.CompactsBy))

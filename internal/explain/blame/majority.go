@@ -14,7 +14,7 @@ import (
 
 // uncommitted returns why a leader has no majority for an entry, which it could send since some time.
 func uncommitted(v replay.View, entry *replay.Machine, since, took sm.Time) Causes {
-	w := wait{View: v, node: entry.Node(), messages: entries, since: since, took: took}
+	w := peerWait{View: v, node: entry.Node(), messages: entries, since: since, took: took}
 	if v.Node(w.node).Role != catalog.Leader {
 		return nil
 	}
@@ -31,7 +31,7 @@ func Uncommitted(v replay.View) Causes {
 }
 
 // noMajority returns the faults that leave a node without a majority. Raft tolerates those of a minority, so it returns none then.
-func (w wait) noMajority(isLate func(peer string) bool) Causes {
+func (w peerWait) noMajority(isLate func(peer string) bool) Causes {
 	blocked := map[string]Causes{}
 	for _, peer := range w.Voters(w.node) {
 		if peer == w.node || !isLate(peer) {
@@ -45,7 +45,7 @@ func (w wait) noMajority(isLate func(peer string) bool) Causes {
 }
 
 // decisive returns the faults of some blocked peers that deny the node a majority.
-func (w wait) decisive(blocked map[string]Causes) (all Causes) {
+func (w peerWait) decisive(blocked map[string]Causes) (all Causes) {
 	voters := w.Voters(w.node)
 	for _, voter := range voters {
 		all = Join(all, blocked[voter])
@@ -55,13 +55,13 @@ func (w wait) decisive(blocked map[string]Causes) (all Causes) {
 		_, ok := blocked[peer]
 		return ok
 	}
-	if !denies(voters, isBlocked) {
+	if !deniesMajority(voters, isBlocked) {
 		return nil
 	}
 
 	// If the leader is cut off, it makes no difference that a follower is also down.
 	sufficient := slices.DeleteFunc(slices.Clone(all), func(fault int) bool {
-		return !w.hitsAll(fault) && !denies(voters, func(peer string) bool { return blocked[peer].Has(fault) })
+		return !w.hitsAll(fault) && !deniesMajority(voters, func(peer string) bool { return blocked[peer].Has(fault) })
 	})
 	if len(sufficient) > 0 {
 		all = sufficient
@@ -74,20 +74,20 @@ func (w wait) decisive(blocked map[string]Causes) (all Causes) {
 
 // isMissing reports whether a peer cannot help even without a fault: it has never started, it is just becoming a voter, or it
 // waits for a snapshot.
-func (w wait) isMissing(peer string) bool {
+func (w peerWait) isMissing(peer string) bool {
 	_, committed := w.Members(w.node)
 	isNew := committed != nil && committed.Of(peer) != replay.Voter
 	needsSnapshot := w.messages == entries && facts.LackOf(w.View, w.node, peer).Cause == facts.LackSnapshot
 	return isNew || needsSnapshot || w.Node(peer).Life == 0 && !w.Unseen(peer)
 }
 
-// denies reports whether the voters that are not blocked are too few.
-func denies(voters []string, isBlocked func(string) bool) bool {
+// deniesMajority reports whether the voters that are not blocked are too few.
+func deniesMajority(voters []string, isBlocked func(string) bool) bool {
 	return len(slices.DeleteFunc(slices.Clone(voters), isBlocked)) < election.Majority(len(voters))
 }
 
 // hitsAll reports whether a fault is a rule that would also hit the peers that are absent.
-func (w wait) hitsAll(fault int) bool {
+func (w peerWait) hitsAll(fault int) bool {
 	rule, _ := commandAt[grammar.Fault](w.View, fault)
 	if w.sparesHealthyPeers(rule.Ops.Kind) {
 		return false
@@ -99,7 +99,7 @@ func (w wait) hitsAll(fault int) bool {
 }
 
 // sparesHealthyPeers reports whether a peer that is up to date can answer without any operation of a kind.
-func (w wait) sparesHealthyPeers(kind string) bool {
+func (w peerWait) sparesHealthyPeers(kind string) bool {
 	//raftscope:covers diskKind messageKind
 	//raftscope:except Append AppendRPC Heartbeat VoteRPC PreVoteRPC TimeoutNow: even a healthy peer may need them
 	switch kind {
@@ -112,8 +112,8 @@ func (w wait) sparesHealthyPeers(kind string) bool {
 }
 
 // costlyChange returns the last change of the members, if the voters before it would still have a majority.
-func (w wait) costlyChange(isBlocked func(string) bool) Causes {
-	change := newest(w.View, func(c grammar.Change) bool { return c.Verb != grammar.AddNonvoter })
+func (w peerWait) costlyChange(isBlocked func(string) bool) Causes {
+	change := newestFault(w.View, func(c grammar.Change) bool { return c.Verb != grammar.AddNonvoter })
 	if len(change) == 0 {
 		return nil
 	}
@@ -122,7 +122,7 @@ func (w wait) costlyChange(isBlocked func(string) bool) Causes {
 	wouldBeBlocked := func(peer string) bool {
 		return isBlocked(peer) || peer != w.node && len(absence(w.View, w.node, peer)) > 0
 	}
-	if denies(before, wouldBeBlocked) {
+	if deniesMajority(before, wouldBeBlocked) {
 		return nil
 	}
 	return change

@@ -11,14 +11,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// hit is what one fault has done to an operation.
-type hit struct {
+// faultHit is what one fault has done to an operation.
+type faultHit struct {
 	by   Causes
 	cost sm.Time // of a delay or a hold. For a failure, it is facts.Forever
 }
 
 // hitsOn returns all faults of an operation, which may be the zero view. Its attributes only have the last, which can be the smallest.
-func hitsOn(v replay.View, op replay.MachineView) (all []hit) {
+func hitsOn(v replay.View, op replay.MachineView) (all []faultHit) {
 	if !op.Known() || len(v.Faults()) == 0 {
 		return nil
 	}
@@ -33,7 +33,7 @@ func hitsOn(v replay.View, op replay.MachineView) (all []hit) {
 		switch e.Key {
 		case catalog.AttrHeldBy:
 			for _, hold := range catalog.ParseHolds(e.Text) {
-				all = append(all, hit{commandOf(then, op, hold), heldFrom(v, op, e.At)})
+				all = append(all, faultHit{commandOf(then, op, hold), heldFrom(v, op, e.At)})
 			}
 		case catalog.AttrFault:
 			f, _ := catalog.ParseFault(e.Text)
@@ -44,23 +44,23 @@ func hitsOn(v replay.View, op replay.MachineView) (all []hit) {
 }
 
 // hitOf returns the hit of a fault that is about to be recorded. It is zero if that costs the operation no time by itself.
-func hitOf(v replay.View, op replay.MachineView, f catalog.Fault) hit {
+func hitOf(v replay.View, op replay.MachineView, f catalog.Fault) faultHit {
 	//raftscope:covers recordedFault
 	//raftscope:except FaultHeld FaultDuplicated FaultReordered: only a hold that follows can cost time
 	switch f.Verb {
 	case catalog.FaultLost:
 		from, to, _ := op.Ends()
-		return hit{cuts(v, from, to), facts.Forever}
+		return faultHit{cuts(v, from, to), facts.Forever}
 	case catalog.FaultDelayed:
 		delay, _ := time.ParseDuration(f.How)
-		return hit{commandOf(v, op, facts.FaultOf(f).By), sm.Time(delay)}
+		return faultHit{commandOf(v, op, facts.FaultOf(f).By), sm.Time(delay)}
 	case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed, catalog.FaultDropped, catalog.FaultCorrupted:
 		if f.How == catalog.SinceFull {
-			return hit{badDisk(v, op.Node(), grammar.DiskFull), facts.Forever}
+			return faultHit{badDisk(v, op.Node(), grammar.DiskFull), facts.Forever}
 		}
-		return hit{commandOf(v, op, facts.FaultOf(f).By), facts.Forever}
+		return faultHit{commandOf(v, op, facts.FaultOf(f).By), facts.Forever}
 	}
-	return hit{}
+	return faultHit{}
 }
 
 // heldFrom returns for how long an operation stayed held after a time.
@@ -116,8 +116,8 @@ func Operation(v replay.View, op replay.MachineView) Causes {
 
 	began := op.Born()
 	ends := max(min(facts.EndOf(v, op.Machine), v.Now()), op.Due())
-	if facts.Is(op, catalog.Entry) { // it is much older than its apply
-		began = min(facts.Entered(v, op.Machine, catalog.Applying), op.Since())
+	if facts.IsKind(op, catalog.Entry) { // it is much older than its apply
+		began = min(facts.FirstEntered(v, op.Machine, catalog.Applying), op.Since())
 		ends = max(op.Since(), op.Due())
 	}
 	return faultsOf(v, op, max(ends-began, noticeable))
@@ -146,13 +146,13 @@ func Request(v replay.View, op replay.MachineView) Causes {
 	}
 
 	//raftscope:covers adminRequestKind
-	switch before := facts.Before(v, op); op.Kind().Model() {
+	switch before := facts.ViewBefore(v, op); op.Kind().Model() {
 	case catalog.Transfer:
 		return handover(before)
 	case catalog.ConfigChange:
-		return newest[grammar.Change](before, nil)
+		return newestFault[grammar.Change](before, nil)
 	case catalog.UserRestore:
-		return newest[grammar.Restore](before, nil)
+		return newestFault[grammar.Restore](before, nil)
 	case catalog.Exec:
 		if v.Client(op.Machine) == 0 {
 			return givenAt(before, op.Born(), func(grammar.Write) bool { return true })

@@ -9,21 +9,21 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// wait is a time in which a node has needed answers from its peers. It ends with the view.
-type wait struct {
+// peerWait is a time in which a node has needed answers from its peers. It ends with the view.
+type peerWait struct {
 	replay.View
 	node     string
-	messages purpose
+	messages waitPurpose
 	since    sm.Time
 	took     sm.Time // the harm that a delay is measured against
 }
 
-// purpose says what a node needs its peers for.
-type purpose uint8
+// waitPurpose says what a node needs its peers for.
+type waitPurpose uint8
 
 const (
-	entries purpose = iota
-	contact         // any answer will do, even a rejection
+	entries waitPurpose = iota
+	contact             // any answer will do, even a rejection
 	votes
 )
 
@@ -36,7 +36,7 @@ var kindsFor = [...][]*sm.Kind{
 const requestsBack = 64
 
 // obstacles returns what has kept a peer from answering. While no message passes, nothing else about the peer matters.
-func (w wait) obstacles(peer string) Causes {
+func (w peerWait) obstacles(peer string) Causes {
 	if w.messages == entries {
 		return w.behindLack(facts.LackOf(w.View, w.node, peer))
 	}
@@ -45,7 +45,7 @@ func (w wait) obstacles(peer string) Causes {
 	}
 
 	all := w.onRequests(peer)
-	if busy := facts.BlockerOf(w.View, peer).Root; w.messages != contact || blocksHeartbeats(busy) {
+	if busy := facts.MainBlockerOf(w.View, peer).Root; w.messages != contact || blocksHeartbeats(busy) {
 		all = Join(all, faultsOf(w.View, busy, w.took), faultsOf(w.View, facts.BlockingApply(w.View, peer), w.took))
 	}
 	if len(all) == 0 { // most runs have no events for heartbeats
@@ -57,11 +57,11 @@ func (w wait) obstacles(peer string) Causes {
 // blocksHeartbeats reports whether a node answers none during an operation. Heartbeats bypass the log. But they can write the term,
 // and a node only listens once it has restored the snapshot that it starts with.
 func blocksHeartbeats(op replay.MachineView) bool {
-	return facts.Is(op, catalog.Meta) || facts.Is(op, catalog.Restore) && op.Text(catalog.AttrWhy) == catalog.WhyStart
+	return facts.IsKind(op, catalog.Meta) || facts.IsKind(op, catalog.Restore) && op.Text(catalog.AttrWhy) == catalog.WhyStart
 }
 
 // onRequests returns the faults that the requests to a peer have met during the wait.
-func (w wait) onRequests(peer string) (all Causes) {
+func (w peerWait) onRequests(peer string) (all Causes) {
 	for _, request := range w.unanswered(peer) {
 		all = Join(all, w.setbacks(request, peer))
 	}
@@ -70,7 +70,7 @@ func (w wait) onRequests(peer string) (all Causes) {
 
 // unanswered returns the newest requests to a peer that were in flight during the wait. Raft backs off after a failed request
 // with entries, so those count until one succeeds.
-func (w wait) unanswered(peer string) (all []replay.MachineView) {
+func (w peerWait) unanswered(peer string) (all []replay.MachineView) {
 	wasInFlight := func(m replay.MachineView) bool { return m.Open() || m.Since() > w.since }
 	for _, kind := range kindsFor[w.messages] {
 		for m := range w.Recent(kind, w.node, requestsBack) {
@@ -96,10 +96,10 @@ func (w wait) unanswered(peer string) (all []replay.MachineView) {
 }
 
 // setbacks returns what has delayed a request, or made it fail.
-func (w wait) setbacks(request replay.MachineView, peer string) Causes {
+func (w peerWait) setbacks(request replay.MachineView, peer string) Causes {
 	all := faultsOf(w.View, request, w.took)
 	if request.StateName() != catalog.Done {
-		all = Join(all, absence(facts.Before(w.View, request), w.node, peer))
+		all = Join(all, absence(facts.ViewBefore(w.View, request), w.node, peer))
 	}
 	if w.messages == entries { // the next try waits for a timer, although the peer is back
 		all = Join(all, resetBy(w.View, request, peer))
@@ -125,8 +125,8 @@ func resetBy(v replay.View, request replay.MachineView, peer string) Causes {
 }
 
 // pastAbsences returns the faults that have kept a peer away during the wait, and have ended.
-func (w wait) pastAbsences(peer string) Causes {
-	began := facts.At(w.View, w.since)
+func (w peerWait) pastAbsences(peer string) Causes {
+	began := facts.ViewAt(w.View, w.since)
 	all := absence(began, w.node, peer)
 	for _, position := range slices.Backward(w.Commands()) {
 		if int(position) < began.Events() {

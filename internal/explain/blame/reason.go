@@ -16,11 +16,11 @@ import (
 type Reason struct {
 	Attempt replay.MachineView // the zero view for an entry without a client
 	Entry   *replay.Machine    // may be nil
-	Nodes   facts.Account
+	Nodes   facts.EntryAccount
 
 	// Causes are those of Write, with their roots. A crash or a shutdown that a user has asked for is its command.
 	Causes Causes
-	Stops  []Stop
+	Stops  []BlamedSetback
 
 	// Failure has the causes of the error that the client got.
 	Failure Causes
@@ -46,7 +46,7 @@ func (r *Reason) FirstHit(v replay.View, fault int) int {
 	}
 
 	var hits []int
-	isByFault := func(h hit) bool { return h.by.Has(fault) }
+	isByFault := func(h faultHit) bool { return h.by.Has(fault) }
 	for _, c := range r.Nodes {
 		for _, s := range c.Setbacks {
 			if slices.ContainsFunc(hitsOn(v, s.First.Op), isByFault) {
@@ -74,7 +74,7 @@ const attemptsMax = 8
 //
 // While a retry is in flight, the reason is about that attempt. Otherwise, the causes are those of the whole call, and a retry that
 // has not failed is explained by the first attempt.
-func Explain(v replay.View, attempt replay.MachineView, path []latency.Stretch) Reason {
+func Explain(v replay.View, attempt replay.MachineView, path []latency.PathStretch) Reason {
 	if !Explains(v, attempt) {
 		return Reason{}
 	}
@@ -85,7 +85,7 @@ func Explain(v replay.View, attempt replay.MachineView, path []latency.Stretch) 
 		return whole
 	}
 
-	q := inquiryOf(v, retry)
+	q := collectorFor(v, retry)
 	q.askAnswer(latency.Path(v, retry.Machine))
 	q.askFate()
 	r := q.reason()
@@ -94,7 +94,7 @@ func Explain(v replay.View, attempt replay.MachineView, path []latency.Stretch) 
 }
 
 // explainCall returns the reason for an attempt that Explains accepts, with the causes of the other attempts.
-func explainCall(v replay.View, attempt replay.MachineView, path []latency.Stretch) Reason {
+func explainCall(v replay.View, attempt replay.MachineView, path []latency.PathStretch) Reason {
 	call := facts.CallOf(v, attempt.Machine)
 	explained := attempt
 	if !hasGoneWrong(v, attempt) {
@@ -107,7 +107,7 @@ func explainCall(v replay.View, attempt replay.MachineView, path []latency.Stret
 		path = latency.Path(v, explained.Machine)
 	}
 
-	q := inquiryOf(v, explained)
+	q := collectorFor(v, explained)
 	if isHarmed(v, explained, path) {
 		q.askAnswer(path)
 		q.askFate()
@@ -145,7 +145,7 @@ func ExplainEntry(v replay.View, entry *replay.Machine) Reason {
 		return explainCall(v, write, nil)
 	}
 
-	q := inquiry{v: v, entry: facts.FirstCopy(v, entry)}
+	q := causeCollector{v: v, entry: facts.FirstCopy(v, entry)}
 	q.askFate()
 	return q.reason()
 }
@@ -156,7 +156,7 @@ func hasGoneWrong(v replay.View, attempt replay.MachineView) bool {
 
 // isHarmed reports whether an attempt has failed, or may have waited for a fault. One that a majority has served in time needs no
 // reason, even if a fault has hit the minority.
-func isHarmed(v replay.View, attempt replay.MachineView, path []latency.Stretch) bool {
+func isHarmed(v replay.View, attempt replay.MachineView, path []latency.PathStretch) bool {
 	var took, own sm.Time
 	for _, s := range path {
 		took += s.Took
@@ -165,13 +165,13 @@ func isHarmed(v replay.View, attempt replay.MachineView, path []latency.Stretch)
 		}
 	}
 
-	isUnusual := func(s latency.Stretch) bool { return s.Faulted() || s.Payload != nil }
+	isUnusual := func(s latency.PathStretch) bool { return s.Faulted() || s.Payload != nil }
 	isSlow := attempt.Since()-attempt.Born() > v.Overdue() || IsSlow(took, own) || slices.ContainsFunc(path, isUnusual)
 	isEarly := len(earlyCommit(v, v.Outcome(attempt.Machine).Entry, raftvar.MatchIndex)) > 0
 	return attempt.Open() || isSlow || len(path) == 0 || hasGoneWrong(v, attempt) || isEarly
 }
 
-func (q *inquiry) reason() Reason {
+func (q *causeCollector) reason() Reason {
 	r := Reason{Attempt: q.attempt, Entry: q.entry, Nodes: q.accountAt(q.v)}
 	r.Causes = asCommands(q.v, q.withRoots(q.causes))
 	r.Causes = slices.DeleteFunc(r.Causes, Request(q.v, q.attempt).Has) // a change of members is not its own cause
@@ -184,7 +184,7 @@ func (q *inquiry) reason() Reason {
 	for _, c := range r.Nodes {
 		for _, s := range c.Setbacks {
 			if s.Kind >= facts.FailedApply {
-				r.Aftermath = Join(r.Aftermath, behind(q.v, c.Node, s.Kind, s.First, noticeable))
+				r.Aftermath = Join(r.Aftermath, faultsBehindSetback(q.v, c.Node, s.Kind, s.First, noticeable))
 			}
 		}
 	}

@@ -13,7 +13,7 @@ import (
 const rootsMax = 32
 
 // withRoots adds why nodes have stepped down or crashed, and so on.
-func (q *inquiry) withRoots(causes Causes) Causes {
+func (q *causeCollector) withRoots(causes Causes) Causes {
 	if q.roots == nil {
 		q.roots = map[int]Causes{}
 	}
@@ -57,9 +57,9 @@ func asCommands(v replay.View, causes Causes) (all Causes) {
 		life := then.Machine(run.Event(position).Machine)
 		var asked Causes
 		if facts.IsIn(life, catalog.Crashed) {
-			asked = newest(then, func(c grammar.Crash) bool { return c.Node == life.Node() })
-		} else if facts.Is(life, catalog.Node) {
-			asked = newest(then, func(c grammar.Stop) bool { return c.Node == life.Node() && !life.Open() })
+			asked = newestFault(then, func(c grammar.Crash) bool { return c.Node == life.Node() })
+		} else if facts.IsKind(life, catalog.Node) {
+			asked = newestFault(then, func(c grammar.Stop) bool { return c.Node == life.Node() && !life.Open() })
 		}
 
 		if len(asked) > 0 && asked[0] > life.BornEvent() {

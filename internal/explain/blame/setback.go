@@ -12,15 +12,15 @@ import (
 	"raftscope/sm/raftvar"
 )
 
-// Stop is a setback of one node's copy, with the faults behind it.
-type Stop struct {
+// BlamedSetback is a setback of one node's copy, with the faults behind it.
+type BlamedSetback struct {
 	Node   string
 	Kind   facts.SetbackKind
 	Causes Causes
 }
 
 // stopsAt returns some setbacks of the entry, if faults explain them.
-func (q *inquiry) stopsAt(v replay.View, matters func(*facts.Copy, facts.SetbackKind) bool) (all []Stop) {
+func (q *causeCollector) stopsAt(v replay.View, matters func(*facts.EntryCopy, facts.SetbackKind) bool) (all []BlamedSetback) {
 	copies := q.accountAt(v)
 	for i := range copies {
 		c := &copies[i]
@@ -30,9 +30,9 @@ func (q *inquiry) stopsAt(v replay.View, matters func(*facts.Copy, facts.Setback
 			}
 
 			// A second fault can take over from the one that began a series.
-			for _, evidence := range slices.Compact([]facts.Evidence{s.First, s.Last}) {
-				if found := behind(v, c.Node, s.Kind, evidence, q.beforeRetry()+v.Now()-q.entry.Born()); len(found) > 0 {
-					all = append(all, Stop{c.Node, s.Kind, found})
+			for _, evidence := range slices.Compact([]facts.SetbackEvidence{s.First, s.Last}) {
+				if found := faultsBehindSetback(v, c.Node, s.Kind, evidence, q.beforeRetry()+v.Now()-q.entry.Born()); len(found) > 0 {
+					all = append(all, BlamedSetback{c.Node, s.Kind, found})
 				}
 			}
 		}
@@ -40,8 +40,8 @@ func (q *inquiry) stopsAt(v replay.View, matters func(*facts.Copy, facts.Setback
 	return all
 }
 
-// behind returns the faults behind one setback of a node, in a write that has taken some time.
-func behind(v replay.View, node string, kind facts.SetbackKind, e facts.Evidence, took sm.Time) Causes {
+// faultsBehindSetback returns the faults behind one setback of a node, in a write that has taken some time.
+func faultsBehindSetback(v replay.View, node string, kind facts.SetbackKind, e facts.SetbackEvidence, took sm.Time) Causes {
 	// A delay matters if it is a good part of the write's time, or if the operation is still not done.
 	slowing := func(op replay.MachineView) Causes {
 		isRunning := facts.IsOpen(op) && !facts.IsIn(op, catalog.Applied)
@@ -56,7 +56,7 @@ func behind(v replay.View, node string, kind facts.SetbackKind, e facts.Evidence
 	switch kind {
 	case facts.NotSent:
 		soon := began.Now() + sm.Time(time.Millisecond)
-		w := wait{View: facts.At(v, soon), node: sender, messages: entries, since: began.Now(), took: max(took, noticeable)}
+		w := peerWait{View: facts.ViewAt(v, soon), node: sender, messages: entries, since: began.Now(), took: max(took, noticeable)}
 		return Join(w.obstacles(node), wrongLogEnds(v, sender, node))
 	case facts.AnswerLost:
 		if facts.IsOpen(began.Newest(catalog.Node, node)) && began.IsCut(node, sender) { // it has answered, even if it is shutting down
@@ -66,7 +66,7 @@ func behind(v replay.View, node string, kind facts.SetbackKind, e facts.Evidence
 	case facts.Undelivered:
 		return lostMessage(v, e, node)
 	case facts.Unhandled:
-		if found := slowing(v.Of(facts.BlockerOf(began, node).Root.Machine)); len(found) > 0 {
+		if found := slowing(v.Of(facts.MainBlockerOf(began, node).Root.Machine)); len(found) > 0 {
 			return found
 		}
 		return lostMessage(v, e, node)
@@ -85,7 +85,7 @@ func behind(v replay.View, node string, kind facts.SetbackKind, e facts.Evidence
 }
 
 // lostMessage returns why a request to a peer, or its answer, has not arrived.
-func lostMessage(v replay.View, e facts.Evidence, peer string) Causes {
+func lostMessage(v replay.View, e facts.SetbackEvidence, peer string) Causes {
 	sender := e.Op.Node()
 	began := v.Timeline().At(e.Event + 1)
 	if found := Join(Operation(v, e.Op), absence(began, sender, peer)); len(found) > 0 {
@@ -97,7 +97,7 @@ func lostMessage(v replay.View, e facts.Evidence, peer string) Causes {
 	if !e.Op.Open() {
 		ended = v.Timeline().At(facts.LastEvent(e.Op) + 1)
 	}
-	w := wait{View: ended, node: sender, messages: entries, since: began.Now(), took: max(ended.Now()-began.Now(), noticeable)}
+	w := peerWait{View: ended, node: sender, messages: entries, since: began.Now(), took: max(ended.Now()-began.Now(), noticeable)}
 	if life := v.Of(began.Newest(catalog.Node, peer).Machine); life.Known() && !life.Open() && life.Since() <= ended.Now() {
 		return endOf(v, life)
 	}
@@ -109,7 +109,7 @@ func lostMessage(v replay.View, e facts.Evidence, peer string) Causes {
 
 // lifeOf returns the life of a node in which an operation began.
 func lifeOf(v replay.View, op replay.MachineView) replay.MachineView {
-	return v.Of(facts.Before(v, op).Newest(catalog.Node, op.Node()).Machine)
+	return v.Of(facts.ViewBefore(v, op).Newest(catalog.Node, op.Node()).Machine)
 }
 
 // refusal returns the faults that have made a node reject a request. The view ends with that.

@@ -13,16 +13,16 @@ import (
 func IsSlow(took, usual sm.Time) bool { return took-usual > usual/8 }
 
 // smallDelays returns the faults that together have made a write slow, even if each has only cost a minor part of its time.
-func smallDelays(v replay.View, write replay.MachineView, path []latency.Stretch) Causes {
-	b := billOf(v, write, path)
+func smallDelays(v replay.View, write replay.MachineView, path []latency.PathStretch) Causes {
+	b := faultCostsOf(v, write, path)
 	if !IsSlow(b.total, b.total-b.lost) {
 		return nil
 	}
 	return b.above(b.lost / minorPart)
 }
 
-// bill is what faults have cost a write on its critical path.
-type bill struct {
+// faultCosts is what faults have cost a write on its critical path.
+type faultCosts struct {
 	total sm.Time         // of the path
 	lost  sm.Time         // in the waits and delays that faults explain. Several can explain the same time
 	costs map[int]sm.Time // by fault
@@ -30,8 +30,8 @@ type bill struct {
 	sent, replicating sm.Time // when the leader could first send the entry, and how long it then waited for a majority
 }
 
-func billOf(v replay.View, write replay.MachineView, path []latency.Stretch) bill {
-	b := bill{costs: map[int]sm.Time{}}
+func faultCostsOf(v replay.View, write replay.MachineView, path []latency.PathStretch) faultCosts {
+	b := faultCosts{costs: map[int]sm.Time{}}
 	for _, s := range path {
 		if s.Cause.Resource == latency.OnKey || s.Cause.Resource == latency.OnTurn { // those writes were slow for the same reason
 			continue
@@ -58,7 +58,7 @@ func billOf(v replay.View, write replay.MachineView, path []latency.Stretch) bil
 }
 
 // above returns the faults that have cost more than some time.
-func (b bill) above(limit sm.Time) (all Causes) {
+func (b faultCosts) above(limit sm.Time) (all Causes) {
 	for position, cost := range b.costs {
 		if cost > limit {
 			all = append(all, position)

@@ -37,7 +37,7 @@ func wrongLogEnds(v replay.View, leader, peer string) Causes {
 }
 
 // blockedBy returns the change behind a blockage, which may be zero.
-func blockedBy(v replay.View, b facts.Blockage) Causes {
+func blockedBy(v replay.View, b facts.VariableBlockage) Causes {
 	if !b.Exists() {
 		return nil
 	}

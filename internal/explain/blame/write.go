@@ -22,12 +22,12 @@ import (
 
 // Write returns why an attempt has got its answer, and why its entry has got its fate.
 func Write(v replay.View, attempt replay.MachineView) Causes {
-	return WriteWith(v, attempt, new(latency.Memo))
+	return WriteWith(v, attempt, new(latency.PathCache))
 }
 
 // WriteWith is Write for a caller that traces other writes too.
-func WriteWith(v replay.View, attempt replay.MachineView, memo *latency.Memo) Causes {
-	q := inquiryOf(v, attempt)
+func WriteWith(v replay.View, attempt replay.MachineView, memo *latency.PathCache) Causes {
+	q := collectorFor(v, attempt)
 	q.askAnswer(memo.Path(v, attempt.Machine))
 	q.askFate()
 	return q.causes
@@ -36,13 +36,13 @@ func WriteWith(v replay.View, attempt replay.MachineView, memo *latency.Memo) Ca
 // Answer is the part of Write that is known when the client has its answer. It says why an attempt has taken its time, and why it
 // has failed if it has.
 func Answer(v replay.View, attempt replay.MachineView) Causes {
-	q := inquiryOf(v, attempt)
+	q := collectorFor(v, attempt)
 	q.askAnswer(latency.Path(v, attempt.Machine))
 	return q.causes
 }
 
 // askAnswer adds what has delayed the answer, or made it an error.
-func (q *inquiry) askAnswer(path []latency.Stretch) {
+func (q *causeCollector) askAnswer(path []latency.PathStretch) {
 	v, attempt := q.v, q.attempt
 	answered := v
 	if attempt.Abandoned() {
@@ -57,7 +57,7 @@ func (q *inquiry) askAnswer(path []latency.Stretch) {
 		q.add(waits(v, attempt, path, 0), q.failure)
 	case attempt.Failed():
 		// A delay that is large for a refusal is still far too small to make a write fail.
-		lease := facts.TimeoutsOf(facts.Before(v, attempt), attempt.Node()).Lease
+		lease := facts.TimeoutsOf(facts.ViewBefore(v, attempt), attempt.Node()).Lease
 		patience := cmp.Or(sm.Time(attempt.Number(catalog.AttrTimeout)), lease, v.Overdue())
 		q.failure = Error(v, attempt)
 		q.add(waits(v, attempt, path, patience), q.failure)
@@ -90,9 +90,9 @@ func (q *inquiry) askAnswer(path []latency.Stretch) {
 }
 
 // standstill returns the faults that keep an open attempt from its answer, even if they have cost it no time yet.
-func (q *inquiry) standstill() Causes {
+func (q *causeCollector) standstill() Causes {
 	v, node := q.v, q.attempt.Node()
-	all := Join(absence(v, node, node), Operation(v, facts.BlockerOf(v, node).Root))
+	all := Join(absence(v, node, node), Operation(v, facts.MainBlockerOf(v, node).Root))
 	if !facts.IsIn(v.Of(q.entry), catalog.Created) && !facts.IsIn(v.Of(q.entry), catalog.Stored) {
 		return all
 	}
@@ -104,9 +104,9 @@ func (q *inquiry) standstill() Causes {
 }
 
 // askMajority adds the setbacks that have kept the leader from answering ok. Raft tolerates those of a minority.
-func (q *inquiry) askMajority(answered replay.View) {
+func (q *causeCollector) askMajority(answered replay.View) {
 	leader := q.entry.Node()
-	stops := q.stopsAt(answered, func(c *facts.Copy, kind facts.SetbackKind) bool {
+	stops := q.stopsAt(answered, func(c *facts.EntryCopy, kind facts.SetbackKind) bool {
 		return kind <= facts.AnswerLost || c.Node == leader && kind <= facts.FailedApply
 	})
 
@@ -116,12 +116,12 @@ func (q *inquiry) askMajority(answered replay.View) {
 			blocked[s.Node] = Join(blocked[s.Node], s.Causes)
 		}
 	}
-	decisive := wait{View: answered, node: leader}.decisive(blocked)
+	decisive := peerWait{View: answered, node: leader}.decisive(blocked)
 
-	var needed []Stop
+	var needed []BlamedSetback
 	for _, s := range stops {
 		if s.Node == leader || slices.ContainsFunc(s.Causes, decisive.Has) {
-			s.Causes = preferring(decisive, s.Causes)
+			s.Causes = chooseFault(decisive, s.Causes)
 			needed = append(needed, s)
 		}
 	}
@@ -129,7 +129,7 @@ func (q *inquiry) askMajority(answered replay.View) {
 }
 
 // askSurvival adds why nobody has replaced a frozen leader that has answered ok in the end. A successor would have made the write fail.
-func (q *inquiry) askSurvival(answered replay.View) {
+func (q *causeCollector) askSurvival(answered replay.View) {
 	leader := q.entry.Node()
 	if facts.IsIn(q.attempt, catalog.Done) && slices.ContainsFunc(freeze(answered, leader), q.causes.Has) {
 		q.askCampaigns(answered, answered.Voters(leader))

@@ -63,7 +63,7 @@ func TestExplanationsAgreeOnAnyPair(t *testing.T) {
 				"%s ; advance 2s\n%s ; advance 2s", 3+2*(i%3), i+1, first.commands, second.commands)
 			end := scenariotest.Breaking(t, script).View()
 			for at := sm.Time(0); at < end.Now(); at += sm.Time(100 * time.Millisecond) {
-				checkAgreement(t, facts.At(end, at), first, second)
+				checkAgreement(t, facts.ViewAt(end, at), first, second)
 			}
 		})
 	}
@@ -91,7 +91,7 @@ func checkAgreement(t *testing.T, v replay.View, pair ...obstacle) {
 	}
 
 	// The last stretch of a wait ends with the view, so a cause that begins at that time has none yet.
-	if facts.LackOf(facts.At(v, v.Now()-1), "n1", "n3").Cause != lack.Cause {
+	if facts.LackOf(facts.ViewAt(v, v.Now()-1), "n1", "n3").Cause != lack.Cause {
 		return
 	}
 	got := latency.PendingPeer(v, "n1", "n3").Cause
@@ -101,7 +101,7 @@ func checkAgreement(t *testing.T, v replay.View, pair ...obstacle) {
 }
 
 // mayWaitFor says what the time of a replication can go to. While requests get through, each try meets any of the obstacles.
-func mayWaitFor(r latency.Resource, lack facts.Lack, pair []obstacle) bool {
+func mayWaitFor(r latency.Resource, lack facts.FollowerLack, pair []obstacle) bool {
 	if lack.Cause.Separates() {
 		return slices.ContainsFunc(pair, func(o obstacle) bool { return o.wait == r && o.cause == lack.Cause })
 	}

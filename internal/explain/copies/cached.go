@@ -15,7 +15,7 @@ import (
 //	n3   lost in a power cut at 205 ms
 
 // afterStore returns the cell Stored of a copy whose disk write has ended.
-func (r *reader) afterStore() Cell {
+func (r *cellBuilder) afterStore() Cell {
 	cell := reached(r.Stored)
 	switch r.Caching.State {
 	case replay.InCache, replay.Discarded:
@@ -35,7 +35,7 @@ func (r *reader) afterStore() Cell {
 }
 
 // forgotten returns the only cell of a copy that a power cut has taken. What the node had done with it no longer counts.
-func (r *reader) forgotten() Cell {
+func (r *cellBuilder) forgotten() Cell {
 	if facts.IsOpen(r.Write) {
 		return r.atWork(r.Write, Writing)
 	}

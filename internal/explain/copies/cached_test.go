@@ -59,7 +59,7 @@ func TestCopyWithoutASync(t *testing.T) {
 			}
 
 			var text strings.Builder
-			if err := v.Tree(table.Attempt.Machine, replay.Options{Story: true}).Text(&text, replay.Style{}); err != nil {
+			if err := v.Tree(table.Attempt.Machine, replay.Options{Story: true}).Text(&text, replay.TreeStyle{}); err != nil {
 				t.Fatal(err)
 			}
 			var states []string

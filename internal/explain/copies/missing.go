@@ -14,7 +14,7 @@ import (
 // The furthest setback counts, unless it would hide what stops the leader's next request. If a node crashed while writing an entry
 // that is lost now, then the crash is the news, even if a cut has swallowed ten resends since.
 // Among requests that have not arrived, a held one comes first, because one key lets it go on.
-func (r *reader) missing() Cell {
+func (r *cellBuilder) missing() Cell {
 	underWay, isUnderWay := r.underWay()
 	isOnlyRequest := isUnderWay && len(r.Requests) == 0 && len(r.Tries) == 1 // only its sender has given up
 	setback, hasSetback := r.furthestSetback()
@@ -39,7 +39,7 @@ func (r *reader) missing() Cell {
 }
 
 // isOutside reports whether the node was no member when the entry was made, and is none now if that matters.
-func (r *reader) isOutside() bool {
+func (r *cellBuilder) isOutside() bool {
 	isOutsideFor := func(v replay.View, leader string) bool {
 		members, _ := v.Members(leader)
 		return members != nil && members.Of(r.Node) == replay.Outside
@@ -47,11 +47,11 @@ func (r *reader) isOutside() bool {
 
 	origin := r.entry.Node()
 	isOutsideNow := isOutsideFor(r.v, cmp.Or(r.v.NewestLeader(), origin))
-	return !r.Arrived.Reached && isOutsideFor(facts.Before(r.v, r.entry), origin) && (r.isLost || isOutsideNow)
+	return !r.Arrived.Reached && isOutsideFor(facts.ViewBefore(r.v, r.entry), origin) && (r.isLost || isOutsideNow)
 }
 
 // underWay returns the cell of the oldest request that can still bring the entry, or else of a snapshot.
-func (r *reader) underWay() (_ Cell, ok bool) {
+func (r *cellBuilder) underWay() (_ Cell, ok bool) {
 	requests := r.Requests
 	if len(requests) == 0 && len(r.Tries) > 0 { // a request can outlive its timeout, and its sender
 		requests = r.Tries[:1]
@@ -82,7 +82,7 @@ func (r *reader) underWay() (_ Cell, ok bool) {
 	return Cell{}, false
 }
 
-func (r *reader) furthestSetback() (_ Cell, ok bool) {
+func (r *cellBuilder) furthestSetback() (_ Cell, ok bool) {
 	for _, s := range slices.Backward(r.Setbacks) {
 		if s.Last.HasEnded(r.v) && r.sender() != "" { // without a sender, it still says why the entry never came
 			continue
@@ -105,7 +105,7 @@ func (r *reader) furthestSetback() (_ Cell, ok bool) {
 }
 
 // failedWrite returns the cell of the last disk write, which has failed or crashed.
-func (r *reader) failedWrite() Cell {
+func (r *cellBuilder) failedWrite() Cell {
 	crash, _ := r.Setback(facts.CrashedWriting)
 	failure, _ := r.Setback(facts.DiskError)
 	switch {
@@ -118,7 +118,7 @@ func (r *reader) failedWrite() Cell {
 }
 
 // unhandled returns the cell of a request that has arrived. The node may still take it, although its sender has given up.
-func (r *reader) unhandled(s facts.Setback) Cell {
+func (r *cellBuilder) unhandled(s facts.CopySetback) Cell {
 	handler := facts.EffectAs(r.v, s.Last.Op, catalog.ArrivesAs)
 	if handler.Open() {
 		return Cell{Status: Working, Detail: Queued, Op: handler}
@@ -132,7 +132,7 @@ func (r *reader) unhandled(s facts.Setback) Cell {
 }
 
 // sender returns the leader if it has the entry, and so must bring it to this node. Otherwise, it returns "".
-func (r *reader) sender() string {
+func (r *cellBuilder) sender() string {
 	leader := r.v.NewestLeader()
 	if r.isLost || leader == "" || leader == r.Node {
 		return ""
@@ -148,7 +148,7 @@ func (r *reader) sender() string {
 
 // unlessOutdated returns the cell of a setback, unless it would hide what stops the leader's next request. It never gives that as the
 // fate of an earlier request: one that was dropped stays dropped when its receiver crashes.
-func (r *reader) unlessOutdated(setback Cell) Cell {
+func (r *cellBuilder) unlessOutdated(setback Cell) Cell {
 	sender := r.sender()
 	if sender == "" || setback.Status != Stopped {
 		return setback
@@ -177,7 +177,7 @@ func isSymptom(c facts.LackCause) bool {
 
 // causeOfLosses returns what began a series of losses, so a retry that meets another fault does not change it. If that is only a
 // symptom, the newest loss may say more.
-func (r *reader) causeOfLosses(s facts.Setback) facts.LackCause {
+func (r *cellBuilder) causeOfLosses(s facts.CopySetback) facts.LackCause {
 	began := r.firstOfSeries(s)
 	first := facts.CauseOfLoss(r.v, began)
 	if !isSymptom(first) || began.Fault().Over() {
@@ -192,20 +192,20 @@ func (r *reader) causeOfLosses(s facts.Setback) facts.LackCause {
 }
 
 // wasSeparated reports whether the ends of a request could not reach each other when it was lost.
-func (r *reader) wasSeparated(request replay.MachineView) bool {
-	then := facts.At(r.v, facts.TripOf(r.v, request).Request.To)
+func (r *cellBuilder) wasSeparated(request replay.MachineView) bool {
+	then := facts.ViewAt(r.v, facts.TripOf(r.v, request).Request.To)
 	return facts.LinkLack(then, request.Node(), r.Node).Cause.Separates()
 }
 
 // firstOfSeries returns the oldest lost request of a setback. A new leader begins a new series.
-func (r *reader) firstOfSeries(s facts.Setback) replay.MachineView {
+func (r *cellBuilder) firstOfSeries(s facts.CopySetback) replay.MachineView {
 	if s.First.HasEnded(r.v) == s.Last.HasEnded(r.v) {
 		return s.First.Op
 	}
 
 	first := s.Last.Op
 	for _, try := range r.Tries {
-		isOfSeries := !facts.Evidence{Op: try}.HasEnded(r.v) && !facts.HandlerOf(r.v, try).Known()
+		isOfSeries := !facts.SetbackEvidence{Op: try}.HasEnded(r.v) && !facts.HandlerOf(r.v, try).Known()
 		if isOfSeries && try.ID() < first.ID() {
 			first = try
 		}
@@ -214,7 +214,7 @@ func (r *reader) firstOfSeries(s facts.Setback) replay.MachineView {
 }
 
 // unsent returns the cell of a node to which no request with the entry is on its way, or has failed in this term.
-func (r *reader) unsent() Cell {
+func (r *cellBuilder) unsent() Cell {
 	origin := r.entry.Node()
 	hasAllRequests := r.v.Records().Arrivals && !r.v.Timeline().LacksTree(r.entry.ID())
 	if !hasAllRequests || r.Node == origin {
@@ -239,7 +239,7 @@ func (r *reader) unsent() Cell {
 }
 
 // lacking returns the cell for a lack. The fate of a request with other entries is not this entry's, which only waits for that.
-func lacking(d Detail, lack facts.Lack) Cell {
+func lacking(d StatusDetail, lack facts.FollowerLack) Cell {
 	switch lack.Cause {
 	case facts.LackLost, facts.LackFailure:
 		lack.Cause = lack.Wait

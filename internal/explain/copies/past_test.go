@@ -41,11 +41,11 @@ func TestLaterFaultKeepsThePast(t *testing.T) {
 					t.Fatalf("at first, it says %q, want %q", want, first.words)
 				}
 				for at := then.Now(); at <= end.Now(); at += sm.Time(50 * time.Millisecond) {
-					now := facts.At(end, at)
+					now := facts.ViewAt(end, at)
 					if got := storedWords(now, "n3"); !strings.HasPrefix(got, want) {
 						t.Fatalf("at %v, it says %q, want %q", at, got, want)
 					}
-					checkLossesStay(t, facts.At(end, at-sm.Time(50*time.Millisecond)), now)
+					checkLossesStay(t, facts.ViewAt(end, at-sm.Time(50*time.Millisecond)), now)
 				}
 			})
 		}

@@ -6,16 +6,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// reader derives the cells of one copy.
-type reader struct {
-	*facts.Copy
+// cellBuilder derives the cells of one copy.
+type cellBuilder struct {
+	*facts.EntryCopy
 	v     replay.View
 	entry replay.MachineView // the leader's; the zero view until raft has made it
 
 	isLost, isCommitted bool // in the whole cluster
 }
 
-func (r *reader) row() Row {
+func (r *cellBuilder) row() Row {
 	row := Row{Node: r.Node}
 	if !r.entry.Known() {
 		for s := range Removed {
@@ -36,7 +36,7 @@ func (r *reader) row() Row {
 func reached(m facts.Milestone) Cell { return Cell{Status: Reached, At: m.At} }
 
 // atWork returns the cell of an operation that has not ended.
-func (r *reader) atWork(op replay.MachineView, doing Detail) Cell {
+func (r *cellBuilder) atWork(op replay.MachineView, doing StatusDetail) Cell {
 	switch {
 	case op.IsHeld() && r.v.Node(op.Node()).Frozen:
 		return Cell{Status: Held, Detail: Frozen, Op: op}
@@ -47,7 +47,7 @@ func (r *reader) atWork(op replay.MachineView, doing Detail) Cell {
 }
 
 // stoppedBy returns the cell of a setback.
-func stoppedBy(s facts.Setback, d Detail) Cell {
+func stoppedBy(s facts.CopySetback, d StatusDetail) Cell {
 	cell := Cell{Status: Stopped, Detail: d, Op: s.Last.Op, Tries: s.Count}
 	if s.Varies { // the cell has the error of the last one
 		cell.Tries = 1
@@ -56,7 +56,7 @@ func stoppedBy(s facts.Setback, d Detail) Cell {
 }
 
 // unreached returns the cell of a stage on the way to the apply, for which the copy has no event.
-func (r *reader) unreached() Cell {
+func (r *cellBuilder) unreached() Cell {
 	switch {
 	case r.isLost:
 		return Cell{}
@@ -67,7 +67,7 @@ func (r *reader) unreached() Cell {
 }
 
 // hasGap reports whether the node was not recorded at some time since the entry was made. A server's last moments never are.
-func (r *reader) hasGap() bool {
+func (r *cellBuilder) hasGap() bool {
 	if !r.v.Records().Gaps {
 		return false
 	}
@@ -76,17 +76,17 @@ func (r *reader) hasGap() bool {
 }
 
 // isCovered reports whether the entry is committed, and the node has a snapshot with its index.
-func (r *reader) isCovered() bool {
+func (r *cellBuilder) isCovered() bool {
 	index := facts.IndexOf(r.entry.Machine)
 	return r.isCommitted && !r.Removed.Reached && index > 0 && r.v.Node(r.Node).Snapshot >= index
 }
 
 // isInSnapshot reports whether the node's snapshot has the entry. The index alone proves that only while raft's rules hold.
-func (r *reader) isInSnapshot() bool {
+func (r *cellBuilder) isInSnapshot() bool {
 	return r.Install.Known() || r.isCovered() && (r.Holds() || !facts.MayUnsettle(r.v))
 }
 
-func (r *reader) arrived() Cell {
+func (r *cellBuilder) arrived() Cell {
 	switch {
 	case r.Node == r.entry.Node(): // it has made the entry
 		return Cell{}
@@ -98,7 +98,7 @@ func (r *reader) arrived() Cell {
 	return r.unreached()
 }
 
-func (r *reader) stored() Cell {
+func (r *cellBuilder) stored() Cell {
 	switch {
 	case r.Install.Known() && r.Stored.At == r.Install.Since():
 		return Cell{Status: Reached, Detail: InSnapshot, At: r.Stored.At}
@@ -118,7 +118,7 @@ func (r *reader) stored() Cell {
 	return r.missing()
 }
 
-func (r *reader) confirmed() Cell {
+func (r *cellBuilder) confirmed() Cell {
 	switch {
 	case r.Node == r.entry.Node():
 		return Cell{}
@@ -130,7 +130,7 @@ func (r *reader) confirmed() Cell {
 	return r.unreached()
 }
 
-func (r *reader) committed() Cell {
+func (r *cellBuilder) committed() Cell {
 	if r.Committed.Reached && !r.v.Records().CommitIndexes { // only a later call reveals the commit
 		return Cell{Status: Reached, Detail: AtTheLatest, At: r.Committed.At}
 	}
@@ -154,7 +154,7 @@ func (r *reader) committed() Cell {
 }
 
 // unanswered returns what keeps the news of a stored copy from the leader. It is overcome once that knows, or a later term has a leader.
-func (r *reader) unanswered() Cell {
+func (r *cellBuilder) unanswered() Cell {
 	for _, request := range r.Requests {
 		if request.IsHeld() && request.StateName() == catalog.Answered {
 			return Cell{Status: Held, Detail: Answering, Op: request}
@@ -176,7 +176,7 @@ func (r *reader) unanswered() Cell {
 	return r.unreached()
 }
 
-func (r *reader) applied() Cell {
+func (r *cellBuilder) applied() Cell {
 	if r.IsSpoiled() {
 		return r.spoiled()
 	}
@@ -195,7 +195,7 @@ func (r *reader) applied() Cell {
 }
 
 // spoiled returns the cell of an apply that has gone wrong. A later life of the node may have applied the entry correctly.
-func (r *reader) spoiled() Cell {
+func (r *cellBuilder) spoiled() Cell {
 	failed, _ := r.Setback(facts.FailedApply)
 	wrong, _ := r.Setback(facts.WrongApply)
 	cell := stoppedBy(failed, ApplyError)
@@ -209,7 +209,7 @@ func (r *reader) spoiled() Cell {
 	return cell
 }
 
-func (r *reader) removed() Cell {
+func (r *cellBuilder) removed() Cell {
 	if r.Removed.Reached {
 		return reached(r.Removed)
 	}

@@ -21,12 +21,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Stage is a column.
-type Stage uint8
+// CopyStage is a column.
+type CopyStage uint8
 
 // The stages, in the order of the write path.
 const (
-	Arrived Stage = iota
+	Arrived CopyStage = iota
 	Stored
 	Confirmed // the sender has the node's answer
 	Committed
@@ -35,13 +35,13 @@ const (
 	stagesEnd
 )
 
-// Status says how far a copy is with a stage.
-type Status uint8
+// StageStatus says how far a copy is with a stage.
+type StageStatus uint8
 
 // The statuses.
 const (
-	Void    Status = iota // the stage does not apply to this copy, or no longer does
-	Pending               // nothing has happened yet
+	Void    StageStatus = iota // the stage does not apply to this copy, or no longer does
+	Pending                    // nothing has happened yet
 	Working
 	Held // by a user
 	Stopped
@@ -53,8 +53,8 @@ const (
 
 // Cell is one stage of one copy.
 type Cell struct {
-	Status Status
-	Detail Detail
+	Status StageStatus
+	Detail StatusDetail
 	Cause  facts.LackCause // of NotSent, Blocked, InFlight, NotArrived and NotTaken
 
 	At    sm.Time            // when it was Reached, Cached or Forgotten; 0 if the events do not say
@@ -104,7 +104,7 @@ func CanShow(v replay.View, m replay.MachineView) bool {
 }
 
 // Of returns the table for an attempt of a call, from the account of its entry. CanShow must hold for the attempt.
-func Of(v replay.View, call facts.Call, attempt replay.MachineView, account facts.Account) Table {
+func Of(v replay.View, call facts.ClientCall, attempt replay.MachineView, account facts.EntryAccount) Table {
 	o := v.Outcome(attempt.Machine)
 	t := Table{v: v, Attempt: attempt, Entry: o.Entry, Began: call.Attempts[0].Born()}
 	t.IsLost = o.IsGone() || o.Fate == replay.FateNeverStored
@@ -115,7 +115,7 @@ func Of(v replay.View, call facts.Call, attempt replay.MachineView, account fact
 	roster := v.Roster()
 	t.Rows = make([]Row, len(roster))
 	for i, node := range roster {
-		r := reader{Copy: account.On(node).Latest(), v: v, entry: v.Of(o.Entry), isLost: t.IsLost, isCommitted: facts.IsCommitted(o.Fate)}
+		r := cellBuilder{EntryCopy: account.On(node).Latest(), v: v, entry: v.Of(o.Entry), isLost: t.IsLost, isCommitted: facts.IsCommitted(o.Fate)}
 		t.Rows[i] = r.row()
 	}
 	return t
@@ -132,12 +132,12 @@ func (t *Table) On(node string) *Row {
 }
 
 // Stages returns the columns that apply to some copy. Unless all are asked for, it returns at most three.
-func (t *Table) Stages(all bool) []Stage {
-	applies := func(s Stage) bool {
+func (t *Table) Stages(all bool) []CopyStage {
+	applies := func(s CopyStage) bool {
 		return slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Cells[s].Status != Void })
 	}
 
-	var stages []Stage
+	var stages []CopyStage
 	for s := range stagesEnd {
 		isMinor := s == Arrived || s == Confirmed || s == Committed && applies(Applied) && applies(Removed)
 		if applies(s) && (all || !isMinor) {
@@ -148,8 +148,8 @@ func (t *Table) Stages(all bool) []Stage {
 }
 
 // Furthest returns the stage that says most about a copy, if there is only room for one.
-func (r *Row) Furthest() Stage {
-	for _, s := range [...]Stage{Removed, Applied, Committed} {
+func (r *Row) Furthest() CopyStage {
+	for _, s := range [...]CopyStage{Removed, Applied, Committed} {
 		status := r.Cells[s].Status
 		wouldLookDurable := status == Reached && s != Removed && r.Cells[Stored].Status == Cached
 		if status > Pending && status != Unknown && !wouldLookDurable {

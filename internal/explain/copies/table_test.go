@@ -45,9 +45,9 @@ func TestFurthestCell(t *testing.T) {
 	)
 	for _, c := range []struct {
 		commands, node string
-		stage          Stage
-		status         Status
-		detail         Detail
+		stage          CopyStage
+		status         StageStatus
+		detail         StatusDetail
 		cause          facts.LackCause
 	}{
 		{"advance 1ms" + sent, "n3", Applied, Reached, NoDetail, facts.NoLack},

@@ -12,12 +12,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Detail says what is behind a Status.
-type Detail uint8
+// StatusDetail says what is behind a [StageStatus].
+type StatusDetail uint8
 
 // The details, in the order of the write path.
 const (
-	NoDetail Detail = iota
+	NoDetail StatusDetail = iota
 	NotRecorded
 	NoMember
 	NotSent
@@ -78,7 +78,7 @@ var (
 	heldWords = [detailsEnd]string{Writing: "disk write held", Answering: "response held", Applying: "apply held", Removing: "removal held"}
 )
 
-func (s Stage) String() string { return stageNames[s] }
+func (s CopyStage) String() string { return stageNames[s] }
 
 // Name returns what the logs call the entry, in at most some bytes. If that is too long or not recorded, it is "write 89" or
 // "entry 6", whichever is shorter. The text can be the user's.
@@ -103,7 +103,7 @@ func (t *Table) Name(most int) string {
 
 // comingName is Name before raft has made the entry.
 func (t *Table) comingName(most int) string {
-	if facts.Is(t.Attempt, catalog.ConfigChange) {
+	if facts.IsKind(t.Attempt, catalog.ConfigChange) {
 		return logdiff.ConfigContents
 	}
 	if contents := narrate.ComingContents(t.Attempt); contents != "" && len(contents) <= most {
@@ -152,7 +152,7 @@ func (t *Table) Words(c Cell) []string {
 }
 
 // WordsAlone is Words for a cell that has no title above it.
-func (t *Table) WordsAlone(s Stage, c Cell) []string {
+func (t *Table) WordsAlone(s CopyStage, c Cell) []string {
 	switch {
 	case c.Detail == RemovalError:
 		return []string{"removal failed"}

@@ -19,11 +19,11 @@ import (
 //
 // It only says what happened. Package blame finds the faults behind it.
 
-// Account says what has become of an entry on each node, in the order of the roster. Progress has what holds for the whole cluster.
-type Account []Copy
+// EntryAccount says what has become of an entry on each node, in the order of the roster. Progress has what holds for the whole cluster.
+type EntryAccount []EntryCopy
 
-// Copy is one node's part, over all its lives. A milestone has the first time at which it was reached, so a restart changes nothing.
-type Copy struct {
+// EntryCopy is one node's part, over all its lives. A milestone has the first time at which it was reached, so a restart changes nothing.
+type EntryCopy struct {
 	Node string
 
 	Sent                                Milestone // in the first request
@@ -35,7 +35,7 @@ type Copy struct {
 	Install   replay.MachineView   // the snapshot that has brought it, or the zero view
 	Removals  []replay.MachineView // every truncation, also the failed ones
 	Tries     []replay.MachineView // the requests with the entry that have failed, the newest first
-	Setbacks  []Setback            // one of each kind, the furthest last
+	Setbacks  []CopySetback        // one of each kind, the furthest last
 
 	Newest   replay.MachineView   // the node's newest machine for the entry, or the zero view
 	Write    replay.MachineView   // its disk write, or the zero view
@@ -43,29 +43,29 @@ type Copy struct {
 	IsFound  bool                 // a start has found it on the disk, and no event has stored it. So Stored is only the latest possible time
 
 	// These are zero for a disk that has always synced.
-	Caching  replay.Caching   // of the newest stored copy
-	Lost     []LostCopy       // the oldest first
-	Renewal  *Renewal         // nil unless it has got the entry again since
-	Revivals []rules.PowerCut // that have undone a removal, the oldest first
+	Caching  replay.CachedCopy // of the newest stored copy
+	Lost     []LostCopy        // the oldest first
+	Renewal  *RenewedCopy      // nil unless it has got the entry again since
+	Revivals []rules.PowerCut  // that have undone a removal, the oldest first
 
 	oldest replay.MachineView // of the stored copies that have been added
 }
 
 // Holds reports whether the node has the entry on its disk, in its log or in a snapshot. It may only be cached.
-func (c *Copy) Holds() bool { return c.Stored.Reached && !c.Removed.Reached }
+func (c *EntryCopy) Holds() bool { return c.Stored.Reached && !c.Removed.Reached }
 
 // IsInLog reports whether the node holds the entry in its log. Only then can a leader make it remove the entry.
-func (c *Copy) IsInLog() bool {
+func (c *EntryCopy) IsInLog() bool {
 	return c.Holds() && !c.Install.Known() && !IsIn(c.Newest, catalog.Compacted)
 }
 
 // AccountOf returns the account of an entry, which may be any node's copy or nil. In a long run, load the entry's tree first.
-func AccountOf(v replay.View, entry *replay.Machine) Account {
+func AccountOf(v replay.View, entry *replay.Machine) EntryAccount {
 	if !v.Of(entry).Known() {
 		return nil
 	}
 
-	all := make(Account, len(v.Roster()))
+	all := make(EntryAccount, len(v.Roster()))
 	for i, node := range v.Roster() {
 		all[i].Node = node
 	}
@@ -99,17 +99,17 @@ func MayLackCopies(v replay.View, request replay.MachineView) bool {
 }
 
 // On returns the row of a node. That of an unknown node is empty.
-func (all Account) On(node string) *Copy {
+func (all EntryAccount) On(node string) *EntryCopy {
 	for i := range all {
 		if all[i].Node == node {
 			return &all[i]
 		}
 	}
-	return &Copy{Node: node}
+	return &EntryCopy{Node: node}
 }
 
 // Where returns the nodes whose rows pass a test.
-func (all Account) Where(test func(*Copy) bool) (nodes []string) {
+func (all EntryAccount) Where(test func(*EntryCopy) bool) (nodes []string) {
 	for i := range all {
 		if test(&all[i]) {
 			nodes = append(nodes, all[i].Node)
@@ -119,13 +119,13 @@ func (all Account) Where(test func(*Copy) bool) (nodes []string) {
 }
 
 // Holders returns the nodes that have ever stored the entry, and those that have it now.
-func (all Account) Holders() (ever, now []string) {
-	return all.Where(func(c *Copy) bool { return c.Stored.Reached }), all.Where((*Copy).Holds)
+func (all EntryAccount) Holders() (ever, now []string) {
+	return all.Where(func(c *EntryCopy) bool { return c.Stored.Reached }), all.Where((*EntryCopy).Holds)
 }
 
 // addLife adds the entry as one life of the node had it. Older copies come later, and overwrite the times.
-func (c *Copy) addLife(v replay.View, m replay.MachineView) {
-	stored := entered(m, catalog.Stored)
+func (c *EntryCopy) addLife(v replay.View, m replay.MachineView) {
+	stored := lastEntered(m, catalog.Stored)
 	if stored.Reached {
 		c.addCaching(v, m)
 	}
@@ -145,8 +145,8 @@ func (c *Copy) addLife(v replay.View, m replay.MachineView) {
 		c.Stored = stored
 		c.IsFound = isLoaded(m)
 	}
-	c.Committed = cmp.Or(entered(m, catalog.Committed), c.Committed)
-	c.Applied = cmp.Or(entered(m, catalog.Applied), c.Applied)
+	c.Committed = cmp.Or(lastEntered(m, catalog.Committed), c.Committed)
+	c.Applied = cmp.Or(lastEntered(m, catalog.Applied), c.Applied)
 
 	c.addWrite(write)
 	c.addApply(m)
@@ -158,30 +158,30 @@ func (c *Copy) addLife(v replay.View, m replay.MachineView) {
 func isLoaded(entry replay.MachineView) bool { return entry.Number(catalog.AttrLoaded) != 0 }
 
 // addArrival adds the request that has brought a copy, and its handling. Both may be the zero view.
-func (c *Copy) addArrival(m, handler, request replay.MachineView) {
+func (c *EntryCopy) addArrival(m, handler, request replay.MachineView) {
 	c.Arrived = Milestone{true, cmp.Or(handler, m).Born()}
 	if IsIn(request, catalog.Done) {
 		c.Confirmed = Milestone{true, request.Since()}
 	}
 }
 
-func (c *Copy) addDeparture(v replay.View, m replay.MachineView) {
+func (c *EntryCopy) addDeparture(v replay.View, m replay.MachineView) {
 	c.Departure = v.Departure(m.Machine)
 	if c.Departure.Way != replay.NotLeft {
 		c.Removed = Milestone{true, v.Timeline().Event(c.Departure.Event).At}
 	}
 }
 
-func (c *Copy) addInstall(install replay.MachineView) {
+func (c *EntryCopy) addInstall(install replay.MachineView) {
 	if c.Holds() || !IsIn(install, catalog.Done) {
 		return
 	}
 
 	done := Milestone{true, install.Since()}
 	if c.Departure.Way == replay.LeftByPowerCut {
-		c.Renewal = &Renewal{Stored: done, Applied: done}
+		c.Renewal = &RenewedCopy{Stored: done, Applied: done}
 	}
-	c.Caching = replay.Caching{}
+	c.Caching = replay.CachedCopy{}
 	c.Install = install
 	c.Stored = cmp.Or(c.Stored, done)
 	c.Applied = cmp.Or(c.Applied, done)

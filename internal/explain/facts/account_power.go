@@ -21,8 +21,8 @@ type LostCopy struct {
 	Cut   rules.PowerCut
 }
 
-// Renewal has the milestones of the copy that a node has got after its last LostCopy.
-type Renewal struct {
+// RenewedCopy has the milestones of the copy that a node has got after its last LostCopy.
+type RenewedCopy struct {
 	Entry                                          replay.MachineView // the zero view if it came in a snapshot
 	Arrived, Stored, Confirmed, Committed, Applied Milestone
 }
@@ -34,12 +34,12 @@ func ForgottenAt(v replay.View, m replay.MachineView) (_ sm.Time, ok bool) {
 }
 
 // IsLostIn reports whether a power cut has taken a copy from the node.
-func (c *Copy) IsLostIn(cut rules.PowerCut) bool {
+func (c *EntryCopy) IsLostIn(cut rules.PowerCut) bool {
 	return slices.ContainsFunc(c.Lost, func(lost LostCopy) bool { return lost.Cut == cut })
 }
 
 // Latest returns the row with the milestones of its Renewal, if it has one.
-func (c *Copy) Latest() *Copy {
+func (c *EntryCopy) Latest() *EntryCopy {
 	if c.Renewal == nil {
 		return c
 	}
@@ -55,7 +55,7 @@ func (c *Copy) Latest() *Copy {
 
 // Miscounted returns the voters whose lost copies a leader has needed to commit its entry, and the position of that commit.
 // Raft never lowers a match index (commitment.go, match).
-func (all Account) Miscounted(v replay.View, entry *replay.Machine) (event int, nodes []string) {
+func (all EntryAccount) Miscounted(v replay.View, entry *replay.Machine) (event int, nodes []string) {
 	event, at, isCommitted := v.Of(entry).Entered(catalog.EntryCommitted)
 	if !isCommitted || len(v.Timeline().At(event).PowerCuts()) == 0 {
 		return 0, nil
@@ -66,15 +66,15 @@ func (all Account) Miscounted(v replay.View, entry *replay.Machine) (event int, 
 	if then.Quorum(entry.Node()).Majority(func(voter string) bool { return account.On(voter).Holds() }) {
 		return 0, nil
 	}
-	return event, all.Where(func(c *Copy) bool {
+	return event, all.Where(func(c *EntryCopy) bool {
 		wasCounted := c.Confirmed.Reached && c.Confirmed.At <= at && slices.Contains(then.Voters(entry.Node()), c.Node)
 		return wasCounted && account.On(c.Node).Departure.Way == replay.LeftByPowerCut
 	})
 }
 
 // addCaching adds a stored copy to a row that only has the newer ones so far.
-func (c *Copy) addCaching(v replay.View, m replay.MachineView) {
-	caching := v.Caching(m.Machine)
+func (c *EntryCopy) addCaching(v replay.View, m replay.MachineView) {
+	caching := v.CachedCopy(m.Machine)
 	if isSameCopy := !c.Stored.Reached || c.IsFound && len(c.Lost) == 0; isSameCopy {
 		c.Caching = cmp.Or(c.Caching, caching)
 	}
@@ -90,14 +90,14 @@ func (c *Copy) addCaching(v replay.View, m replay.MachineView) {
 	c.oldest = m
 }
 
-func (c *Copy) addLoss(lost LostCopy) {
+func (c *EntryCopy) addLoss(lost LostCopy) {
 	if isReloaded := len(c.Lost) > 0 && c.Lost[0].Cut == lost.Cut; isReloaded {
 		c.Lost[0] = lost
 		return
 	}
 
 	if c.Stored.Reached && len(c.Lost) == 0 {
-		c.Renewal = &Renewal{c.oldest, c.Arrived, c.Stored, c.Confirmed, c.Committed, c.Applied}
+		c.Renewal = &RenewedCopy{c.oldest, c.Arrived, c.Stored, c.Confirmed, c.Committed, c.Applied}
 	}
 	c.Lost = slices.Insert(c.Lost, 0, lost)
 }
@@ -105,5 +105,5 @@ func (c *Copy) addLoss(lost LostCopy) {
 // undoesRemoval reports whether a copy was durable, and its removal was in the cache that a power cut has taken.
 func undoesRemoval(v replay.View, cut rules.PowerCut, m replay.MachineView) bool {
 	wasCached := m.Removed() && cut.Cache.Since < LastMove(m) && LastMove(m) < cut.Event
-	return wasCached && cut.Revives(IndexOf(m.Machine)) && v.Caching(m.Machine).State != replay.Discarded
+	return wasCached && cut.Revives(IndexOf(m.Machine)) && v.CachedCopy(m.Machine).State != replay.Discarded
 }

@@ -10,16 +10,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Setback is something that has stopped a copy of an entry, for a while or forever.
-type Setback struct {
+// CopySetback is something that has stopped a copy of an entry, for a while or forever.
+type CopySetback struct {
 	Kind        SetbackKind
-	First, Last Evidence
+	First, Last SetbackEvidence
 	Count       int
 	Varies      bool // the operations have not all failed with the same error
 }
 
-// Evidence shows a setback.
-type Evidence struct {
+// SetbackEvidence shows a setback.
+type SetbackEvidence struct {
 	Op    replay.MachineView // a request, a disk operation or a copy. For NotSent, the leader's copy
 	Event int                // when the setback began
 }
@@ -46,34 +46,34 @@ const (
 )
 
 // SpoilsData reports whether the setback leaves the FSM with other data than its log leads to.
-func (s Setback) SpoilsData() bool { return s.Kind == FailedApply || s.Kind == WrongApply }
+func (s CopySetback) SpoilsData() bool { return s.Kind == FailedApply || s.Kind == WrongApply }
 
 // HasEnded reports whether the setback belongs to a request of an earlier term than the present leader's. That leader sends its own
 // requests, so the evidence no longer says why a node lacks one of its entries.
-func (e Evidence) HasEnded(v replay.View) bool {
-	return Is(e.Op, catalog.AppendRPC) && isBefore(e.Op, v.Node(v.NewestLeader()).Term)
+func (e SetbackEvidence) HasEnded(v replay.View) bool {
+	return IsKind(e.Op, catalog.AppendRPC) && isBefore(e.Op, v.Node(v.NewestLeader()).Term)
 }
 
 // IsSpoiled reports whether an apply of the entry has failed on the node, or had a wrong result.
-func (c *Copy) IsSpoiled() bool { return slices.ContainsFunc(c.Setbacks, Setback.SpoilsData) }
+func (c *EntryCopy) IsSpoiled() bool { return slices.ContainsFunc(c.Setbacks, CopySetback.SpoilsData) }
 
 // Setback returns the copy's setback of a kind, if it has had one.
-func (c *Copy) Setback(kind SetbackKind) (_ Setback, ok bool) {
+func (c *EntryCopy) Setback(kind SetbackKind) (_ CopySetback, ok bool) {
 	if at, found := c.search(kind); found {
 		return c.Setbacks[at], true
 	}
-	return Setback{}, false
+	return CopySetback{}, false
 }
 
-func (c *Copy) search(kind SetbackKind) (at int, found bool) {
-	return slices.BinarySearchFunc(c.Setbacks, kind, func(s Setback, k SetbackKind) int { return cmp.Compare(s.Kind, k) })
+func (c *EntryCopy) search(kind SetbackKind) (at int, found bool) {
+	return slices.BinarySearchFunc(c.Setbacks, kind, func(s CopySetback, k SetbackKind) int { return cmp.Compare(s.Kind, k) })
 }
 
-func (c *Copy) add(kind SetbackKind, op replay.MachineView, event int) {
-	evidence := Evidence{op, event}
+func (c *EntryCopy) add(kind SetbackKind, op replay.MachineView, event int) {
+	evidence := SetbackEvidence{op, event}
 	at, found := c.search(kind)
 	if !found {
-		c.Setbacks = slices.Insert(c.Setbacks, at, Setback{Kind: kind, First: evidence, Last: evidence})
+		c.Setbacks = slices.Insert(c.Setbacks, at, CopySetback{Kind: kind, First: evidence, Last: evidence})
 	}
 
 	s := &c.Setbacks[at]
@@ -93,7 +93,7 @@ func wasSlowed(op replay.MachineView) bool {
 }
 
 // addWrite adds what has happened to the disk write of a copy.
-func (c *Copy) addWrite(write replay.MachineView) {
+func (c *EntryCopy) addWrite(write replay.MachineView) {
 	if !write.Known() {
 		return
 	}
@@ -111,7 +111,7 @@ func (c *Copy) addWrite(write replay.MachineView) {
 }
 
 // addApply adds what has happened to the apply of a copy. A spoiled apply ends in the same state as any other.
-func (c *Copy) addApply(m replay.MachineView) {
+func (c *EntryCopy) addApply(m replay.MachineView) {
 	if wasSlowed(m) {
 		c.add(SlowApply, m, LastMove(m))
 	}
@@ -128,7 +128,7 @@ func (c *Copy) addApply(m replay.MachineView) {
 	}
 }
 
-func (c *Copy) addRemoval(op replay.MachineView) {
+func (c *EntryCopy) addRemoval(op replay.MachineView) {
 	c.Removals = slices.Insert(c.Removals, 0, op)
 	if wasSlowed(op) {
 		c.add(SlowRemoval, op, op.BornEvent())
@@ -139,7 +139,7 @@ func (c *Copy) addRemoval(op replay.MachineView) {
 }
 
 // addRequests adds the newest requests in which a node has sent its copy.
-func (all Account) addRequests(v replay.View, m replay.MachineView) {
+func (all EntryAccount) addRequests(v replay.View, m replay.MachineView) {
 	left := requestsBack
 	for l := range m.EffectsBack {
 		if left == 0 {
@@ -147,14 +147,14 @@ func (all Account) addRequests(v replay.View, m replay.MachineView) {
 		}
 		left--
 
-		if request := v.Of(l.Machine); Is(request, catalog.AppendRPC) {
+		if request := v.Of(l.Machine); IsKind(request, catalog.AppendRPC) {
 			_, to, _ := request.Ends()
 			all.On(to).addRequest(v, request)
 		}
 	}
 }
 
-func (c *Copy) addRequest(v replay.View, request replay.MachineView) {
+func (c *EntryCopy) addRequest(v replay.View, request replay.MachineView) {
 	c.Sent = Milestone{true, request.Born()}
 	if request.Open() {
 		c.Requests = append(c.Requests, request)
@@ -198,7 +198,7 @@ func (c *Copy) addRequest(v replay.View, request replay.MachineView) {
 const sendsWithin = sm.Time(time.Millisecond)
 
 // addUnsent covers the time before the first request to each peer. first is the oldest copy.
-func (all Account) addUnsent(v replay.View, first replay.MachineView) {
+func (all EntryAccount) addUnsent(v replay.View, first replay.MachineView) {
 	event, stored, ok := first.Entered(catalog.EntryStored)
 	if !ok || !v.Records().Arrivals || !EffectAs(v, first, catalog.StoredBy).Known() {
 		return

@@ -13,7 +13,7 @@ import (
 // after its commit. Any line can be missing from a trace, so a row has no setbacks of messages.
 
 // addTraced adds the copies that a trace has.
-func (all Account) addTraced(v replay.View, entry replay.MachineView) {
+func (all EntryAccount) addTraced(v replay.View, entry replay.MachineView) {
 	for _, m := range tracedCopies(v, entry) {
 		all.On(m.Node()).addTracedLife(v, m)
 	}
@@ -40,7 +40,7 @@ func tracedCopies(v replay.View, entry replay.MachineView) []replay.MachineView 
 }
 
 // addTracedLife is addLife for a trace.
-func (c *Copy) addTracedLife(v replay.View, m replay.MachineView) {
+func (c *EntryCopy) addTracedLife(v replay.View, m replay.MachineView) {
 	handler := CauseAs(v, m, catalog.Brings)
 	write := ordinaryEffect(v, cmp.Or(handler, m), catalog.Append)
 	c.addArrival(m, handler, CauseAs(v, handler, catalog.InferArrivesAs))
@@ -61,15 +61,15 @@ func (c *Copy) addTracedLife(v replay.View, m replay.MachineView) {
 	case write.OrdinaryState() == catalog.Failed:
 		c.add(DiskError, write, LastMove(write))
 	}
-	c.Committed = cmp.Or(entered(m, catalog.DqliteCommitted), c.Committed)
-	c.Applied = cmp.Or(entered(m, catalog.Applied), c.Applied)
+	c.Committed = cmp.Or(lastEntered(m, catalog.DqliteCommitted), c.Committed)
+	c.Applied = cmp.Or(lastEntered(m, catalog.Applied), c.Applied)
 }
 
 // addTracedRemoval takes the time from the disk if it can, because the entry leaves the memory first.
-func (c *Copy) addTracedRemoval(m replay.MachineView) {
+func (c *EntryCopy) addTracedRemoval(m replay.MachineView) {
 	op := m.RemovedBy()
 	if !op.Known() {
-		c.Removed = entered(m, catalog.Truncated)
+		c.Removed = lastEntered(m, catalog.Truncated)
 		return
 	}
 

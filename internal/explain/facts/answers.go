@@ -7,8 +7,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Response is what the state machines of some nodes have returned for an entry of a test.
-type Response struct {
+// FSMResponse is what the state machines of some nodes have returned for an entry of a test.
+type FSMResponse struct {
 	Text  string
 	Nodes []string // sorted
 
@@ -20,7 +20,7 @@ type Response struct {
 
 // DifferentAnswers returns the answers for an entry so far, the most common first. It returns nil unless there are several.
 // entry is like that of replay.View.Applies.
-func DifferentAnswers(v replay.View, entry *replay.Machine) (all []Response) {
+func DifferentAnswers(v replay.View, entry *replay.Machine) (all []FSMResponse) {
 	if !v.Records().FSMResults {
 		return nil
 	}
@@ -37,10 +37,10 @@ func DifferentAnswers(v replay.View, entry *replay.Machine) (all []Response) {
 		}
 	}
 	if len(all) == 1 { // a long run has forgotten the first one
-		first := Response{Text: other.Text(catalog.AttrFirstAnswer), Nodes: []string{other.Text(catalog.AttrFirstNode)}}
-		return []Response{first, all[0]}
+		first := FSMResponse{Text: other.Text(catalog.AttrFirstAnswer), Nodes: []string{other.Text(catalog.AttrFirstNode)}}
+		return []FSMResponse{first, all[0]}
 	}
-	slices.SortStableFunc(all, func(a, b Response) int { return len(b.Nodes) - len(a.Nodes) })
+	slices.SortStableFunc(all, func(a, b FSMResponse) int { return len(b.Nodes) - len(a.Nodes) })
 	return all
 }
 
@@ -49,10 +49,10 @@ func IsOtherAnswer(apply replay.MachineView) bool {
 	return apply.Answer() != "" && apply.Text(catalog.AttrFirstNode) != ""
 }
 
-func answerOf(v replay.View, apply replay.MachineView) Response {
+func answerOf(v replay.View, apply replay.MachineView) FSMResponse {
 	then := v.Timeline().At(SetAt(apply, catalog.AttrAnswerHash))
 	restore := then.Newest(catalog.Restore, apply.Node())
-	return Response{
+	return FSMResponse{
 		Text:      apply.Answer(),
 		Nodes:     []string{apply.Node()},
 		Restarted: apply.Life() > 1,
@@ -62,8 +62,8 @@ func answerOf(v replay.View, apply replay.MachineView) Response {
 }
 
 // withAnswer adds the answer of one node.
-func withAnswer(all []Response, a Response) []Response {
-	i := slices.IndexFunc(all, func(old Response) bool { return old.hash == a.hash })
+func withAnswer(all []FSMResponse, a FSMResponse) []FSMResponse {
+	i := slices.IndexFunc(all, func(old FSMResponse) bool { return old.hash == a.hash })
 	if i < 0 {
 		return append(all, a)
 	}

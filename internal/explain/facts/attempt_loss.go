@@ -18,18 +18,18 @@ import (
 //
 // Only a client's last attempt can lose the write.
 
-// Extent says what is lost with an attempt that can no longer take effect.
-type Extent uint8
+// LossExtent says what is lost with an attempt that can no longer take effect.
+type LossExtent uint8
 
 // The extents.
 const (
-	NothingLost Extent = iota // the attempt has taken effect, or still may
-	AttemptLost               // another attempt may follow, or speaks for the write
+	NothingLost LossExtent = iota // the attempt has taken effect, or still may
+	AttemptLost                   // another attempt may follow, or speaks for the write
 	WriteLost
 )
 
 // ExtentOf returns what is lost with an attempt of a write or with a change of members, which must exist in the view.
-func ExtentOf(v replay.View, attempt replay.MachineView) Extent {
+func ExtentOf(v replay.View, attempt replay.MachineView) LossExtent {
 	switch {
 	case !isInVain(v, attempt):
 		return NothingLost

@@ -9,21 +9,21 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Answer is what a candidate has heard from a voter.
-type Answer uint8
+// VoteAnswer is what a candidate has heard from a voter.
+type VoteAnswer uint8
 
 // The answers.
 const (
-	Awaited Answer = iota // it may still come
+	Awaited VoteAnswer = iota // it may still come
 	Granted
 	Denied
 	Unanswered // the request has failed, or the candidate could not store its own vote
 )
 
-// Vote is one voter's part in a round of an election.
-type Vote struct {
+// BallotVote is one voter's part in a round of an election.
+type BallotVote struct {
 	Voter   string
-	Answer  Answer
+	Answer  VoteAnswer
 	Request replay.MachineView // zero for the candidate, and for a voter that it has not asked
 }
 
@@ -31,8 +31,8 @@ type Vote struct {
 type Ballot struct {
 	At       replay.View // the moment of the count
 	Election replay.MachineView
-	Round    *sm.Kind // of its requests: catalog.PreVoteRPC or catalog.VoteRPC
-	Votes    []Vote   // by name. The candidate only has one if it is a voter
+	Round    *sm.Kind     // of its requests: catalog.PreVoteRPC or catalog.VoteRPC
+	Votes    []BallotVote // by name. The candidate only has one if it is a voter
 }
 
 // RoundOf returns VoteRPC if an election got past its pre-votes, else PreVoteRPC.
@@ -64,18 +64,18 @@ func BallotOf(v replay.View, election replay.MachineView) Ballot {
 func CountRound(v replay.View, election replay.MachineView, round *sm.Kind) Ballot {
 	b := Ballot{At: v, Election: election, Round: round}
 	voters := v.Timeline().At(election.BornEvent() + 1).Voters(election.Node())
-	b.Votes = make([]Vote, 0, len(voters))
+	b.Votes = make([]BallotVote, 0, len(voters))
 	for _, voter := range voters {
-		b.put(Vote{Voter: voter})
+		b.put(BallotVote{Voter: voter})
 	}
 
 	if slices.Contains(voters, election.Node()) {
-		b.put(Vote{Voter: election.Node(), Answer: b.ownAnswer()})
+		b.put(BallotVote{Voter: election.Node(), Answer: b.ownAnswer()})
 	}
 	for l := range election.EffectsBack {
-		if request := v.Of(l.Machine); Is(request, round) && isOfTerm(request, election) {
+		if request := v.Of(l.Machine); IsKind(request, round) && isOfTerm(request, election) {
 			_, voter, _ := request.Ends()
-			b.put(Vote{voter, answerTo(request), request})
+			b.put(BallotVote{voter, answerTo(request), request})
 		}
 	}
 	return b
@@ -89,8 +89,8 @@ func isOfTerm(request, election replay.MachineView) bool {
 }
 
 // put adds a vote, or replaces that of the same voter.
-func (b *Ballot) put(x Vote) {
-	i := slices.IndexFunc(b.Votes, func(other Vote) bool { return other.Voter >= x.Voter })
+func (b *Ballot) put(x BallotVote) {
+	i := slices.IndexFunc(b.Votes, func(other BallotVote) bool { return other.Voter >= x.Voter })
 	switch {
 	case i < 0:
 		b.Votes = append(b.Votes, x)
@@ -101,7 +101,7 @@ func (b *Ballot) put(x Vote) {
 	}
 }
 
-func answerTo(request replay.MachineView) Answer {
+func answerTo(request replay.MachineView) VoteAnswer {
 	switch request.StateName() {
 	case catalog.Done:
 		return Granted
@@ -114,7 +114,7 @@ func answerTo(request replay.MachineView) Answer {
 }
 
 // ownAnswer returns the candidate's answer to itself. Raft only counts its vote once that is on disk (raft.go, electSelf).
-func (b Ballot) ownAnswer() Answer {
+func (b Ballot) ownAnswer() VoteAnswer {
 	if b.IsPreVote() || b.Election.StateName() == catalog.Won {
 		return Granted
 	}
@@ -133,7 +133,7 @@ func (b Ballot) ownAnswer() Answer {
 func (b Ballot) ownWrite() (last replay.MachineView) {
 	for l := range b.Election.EffectsBack {
 		write := b.At.Of(l.Machine)
-		if !Is(write, catalog.Meta) {
+		if !IsKind(write, catalog.Meta) {
 			continue
 		}
 		if catalog.ParseLabel(write.Label()).Form != catalog.LabelTerm {
@@ -154,7 +154,7 @@ func (b Ballot) IsPreVote() bool { return b.Round == catalog.PreVoteRPC }
 func (b Ballot) Needs() int { return election.Majority(len(b.Votes)) }
 
 // Count returns how many voters have given an answer.
-func (b Ballot) Count(a Answer) (n int) {
+func (b Ballot) Count(a VoteAnswer) (n int) {
 	for _, x := range b.Votes {
 		if x.Answer == a {
 			n++
@@ -164,7 +164,7 @@ func (b Ballot) Count(a Answer) (n int) {
 }
 
 // Peers returns the other voters that the candidate has asked, and that have given an answer.
-func (b Ballot) Peers(a Answer) (names []string) {
+func (b Ballot) Peers(a VoteAnswer) (names []string) {
 	for _, x := range b.Votes {
 		if x.Answer == a && x.Request.Known() {
 			names = append(names, x.Voter)
@@ -190,7 +190,7 @@ func (b Ballot) FirstNo() replay.MachineView {
 }
 
 // Handler returns what a voter does with its request, or the zero view. The answer to a second copy of the request goes nowhere.
-func (b Ballot) Handler(x Vote) (first replay.MachineView) {
+func (b Ballot) Handler(x BallotVote) (first replay.MachineView) {
 	if !x.Request.Known() {
 		return first
 	}

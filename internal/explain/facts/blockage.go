@@ -20,15 +20,15 @@ import (
 //
 // An earlier change alone proves nothing. Each function checks that the value is still in force, and that raft's rule stops at it.
 
-// Blockage is a changed variable that keeps its node from committing, sending or applying. The zero value means none.
-type Blockage struct {
+// VariableBlockage is a changed variable that keeps its node from committing, sending or applying. The zero value means none.
+type VariableBlockage struct {
 	Effect BlockageEffect
 	Change replay.Corruption
 	Index  uint64 // see the effects
 	Peer   string
 }
 
-// BlockageEffect says what a Blockage does.
+// BlockageEffect says what a [VariableBlockage] does.
 type BlockageEffect uint8
 
 // The effects.
@@ -44,7 +44,7 @@ const (
 )
 
 // Exists reports whether there is a blockage.
-func (b Blockage) Exists() bool { return b.Effect != 0 }
+func (b VariableBlockage) Exists() bool { return b.Effect != 0 }
 
 // lastChange returns the newest change of a field in a node's present life. A leader's variables end with its leadership.
 func lastChange(v replay.View, node string, variable raftvar.Variable, peer string) (_ replay.Corruption, ok bool) {
@@ -61,15 +61,15 @@ func lastChange(v replay.View, node string, variable raftvar.Variable, peer stri
 }
 
 // CommitBlockage returns what keeps a leader from committing an entry, although enough followers have answered.
-func CommitBlockage(v replay.View, leader string, index uint64) Blockage {
+func CommitBlockage(v replay.View, leader string, index uint64) VariableBlockage {
 	if c, ok := lastChange(v, leader, raftvar.StartIndex, ""); ok && index < c.New && !hasMajority(v, leader, c.New) {
-		return Blockage{Effect: BelowStart, Change: c, Index: c.New}
+		return VariableBlockage{Effect: BelowStart, Change: c, Index: c.New}
 	}
 
 	if c, ok := lastChange(v, leader, raftvar.LastLogIndex, ""); ok && c.New < index {
 		entry := EntryAt(v, leader, index)
-		if entry.Known() && entry.BornEvent() > c.Event && Before(v, entry).Node(leader).Commit >= index {
-			return Blockage{Effect: IndexReused, Change: c, Index: index}
+		if entry.Known() && entry.BornEvent() > c.Event && ViewBefore(v, entry).Node(leader).Commit >= index {
+			return VariableBlockage{Effect: IndexReused, Change: c, Index: index}
 		}
 	}
 
@@ -77,12 +77,12 @@ func CommitBlockage(v replay.View, leader string, index uint64) Blockage {
 		switch c, ok := lastChange(v, leader, raftvar.MatchIndex, peer); {
 		case !ok || v.Progress(leader, peer).Match != c.New:
 		case c.New < index && index <= c.Old && !hasMajority(v, leader, index):
-			return Blockage{MatchForgotten, c, index, peer}
+			return VariableBlockage{MatchForgotten, c, index, peer}
 		case c.Old < index && index <= c.New && !hasCountedSince(v, c):
-			return Blockage{Uncounted, c, index, peer}
+			return VariableBlockage{Uncounted, c, index, peer}
 		}
 	}
-	return Blockage{}
+	return VariableBlockage{}
 }
 
 // hasMajority reports whether a leader takes an index for stored on a majority.
@@ -92,7 +92,7 @@ func hasMajority(v replay.View, leader string, index uint64) bool {
 
 // hasCountedSince reports whether another match index has risen after a change. Only that makes raft count (commitment.go, match).
 func hasCountedSince(v replay.View, c replay.Corruption) bool {
-	then := At(v, c.At)
+	then := ViewAt(v, c.At)
 	return slices.ContainsFunc(v.Voters(c.Node), func(voter string) bool {
 		return voter != c.Field.Peer && matchOf(v, c.Node, voter) > matchOf(then, c.Node, voter)
 	})
@@ -100,36 +100,36 @@ func hasCountedSince(v replay.View, c replay.Corruption) bool {
 
 func matchOf(v replay.View, leader, voter string) uint64 {
 	if voter == leader {
-		return Stored(v, leader)
+		return LastStored(v, leader)
 	}
 	return v.Progress(leader, voter).Match
 }
 
 // SendBlockage returns what keeps a leader from sending its next entries to a peer.
-func SendBlockage(v replay.View, leader, peer string) Blockage {
+func SendBlockage(v replay.View, leader, peer string) VariableBlockage {
 	if !IsTampered(v) {
-		return Blockage{}
+		return VariableBlockage{}
 	}
 
 	next := v.Progress(leader, peer).Next
 	missing := v.MissingFor(leader, peer)
 	isInVain := missing > 0 && v.Node(leader).Snapshot == 0
 	if c, ok := lastChange(v, leader, raftvar.NextIndex, peer); ok && isInVain && next == c.New && missing < next {
-		return Blockage{EntryMissing, c, missing, peer}
+		return VariableBlockage{EntryMissing, c, missing, peer}
 	}
 
 	if c, ok := SkippedBy(v, leader, missing); ok && isInVain {
-		return Blockage{EntryMissing, c, missing, peer}
+		return VariableBlockage{EntryMissing, c, missing, peer}
 	}
 
 	if _, backsOff := v.Paused(peer); backsOff { // its retry can still have the last index from before the change
-		return Blockage{}
+		return VariableBlockage{}
 	}
 	_, last := v.RaftEnd(leader)
-	if c, ok := lastChange(v, leader, raftvar.LastLogIndex, ""); ok && last < next && next <= min(c.Old, Stored(v, leader)) {
-		return Blockage{EntryHidden, c, last, peer}
+	if c, ok := lastChange(v, leader, raftvar.LastLogIndex, ""); ok && last < next && next <= min(c.Old, LastStored(v, leader)) {
+		return VariableBlockage{EntryHidden, c, last, peer}
 	}
-	return Blockage{}
+	return VariableBlockage{}
 }
 
 // SkippedBy returns the change that has raised a node's lastLogIndex over an index. The hole that this leaves outlasts a restart.
@@ -144,17 +144,17 @@ func SkippedBy(v replay.View, node string, index uint64) (_ replay.Corruption, o
 
 // FollowerCommitBlockage returns what keeps a follower from taking over its leader's commit index. Raft limits that to its own last
 // index (raft.go, appendEntries).
-func FollowerCommitBlockage(v replay.View, node string) Blockage {
+func FollowerCommitBlockage(v replay.View, node string) VariableBlockage {
 	c, ok := lastChange(v, node, raftvar.LastLogIndex, "")
 	if _, last := v.RaftEnd(node); !ok || last != c.New || last > v.Node(node).Commit {
-		return Blockage{}
+		return VariableBlockage{}
 	}
-	return Blockage{Effect: CommitCapped, Change: c, Index: c.New}
+	return VariableBlockage{Effect: CommitCapped, Change: c, Index: c.New}
 }
 
 // ApplyBlockage returns what keeps a follower from applying a command, and the first such entry. Raft only applies when a request
 // raises the commit index (raft.go, appendEntries).
-func ApplyBlockage(v replay.View, node string) (b Blockage, first replay.MachineView) {
+func ApplyBlockage(v replay.View, node string) (b VariableBlockage, first replay.MachineView) {
 	c, ok := lastChange(v, node, raftvar.CommitIndex, "")
 	if !ok {
 		return b, first
@@ -168,7 +168,7 @@ func ApplyBlockage(v replay.View, node string) (b Blockage, first replay.Machine
 	for _, m := range v.LogBetween(node, applied+1, applied+applyingMax) {
 		entry := v.Of(m)
 		if _, isClaimed := ClaimOf(v, entry); isClaimed && entry.Text(catalog.AttrType) == catalog.TypeCommand {
-			return Blockage{Effect: AppliesSkipped, Change: c, Index: c.New + 1}, entry
+			return VariableBlockage{Effect: AppliesSkipped, Change: c, Index: c.New + 1}, entry
 		}
 	}
 	return b, first

@@ -8,8 +8,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Blocker is what a node's raft waits for. The views are zero if there is no such thing.
-type Blocker struct {
+// MainBlocker is what a node's raft waits for. The views are zero if there is no such thing.
+type MainBlocker struct {
 	// Main is what blocks the main goroutine: a disk operation, an install, or the restore of a backup.
 	Main replay.MachineView
 	// Disk is the disk operation of Main. Without one, it is a heartbeat's write of a new term, which no request can overtake.
@@ -18,9 +18,9 @@ type Blocker struct {
 	Root replay.MachineView
 }
 
-// BlockerOf returns what a node's raft waits for now. Work in the background only counts if raft is queued behind it.
+// MainBlockerOf returns what a node's raft waits for now. Work in the background only counts if raft is queued behind it.
 // See BlockingApply for a wait that has no operation.
-func BlockerOf(v replay.View, node string) (b Blocker) {
+func MainBlockerOf(v replay.View, node string) (b MainBlocker) {
 	now, life := v.Now(), v.Node(node).Life
 	MainWork(v, node, now, now+1, func(m *replay.Machine, _, _ sm.Time) {
 		// A damaged recording can lack the end of a life. A user's restore belongs to no life.
@@ -76,7 +76,7 @@ func mainWork(v replay.View, kinds []*sm.Kind, node string, from, to sm.Time, do
 		do(nil, from, to)
 		return
 	}
-	During(v, kinds[0], node, from, to, func(m *replay.Machine, from, to sm.Time) {
+	SplitByMachine(v, kinds[0], node, from, to, func(m *replay.Machine, from, to sm.Time) {
 		switch kind := kinds[0]; {
 		case m == nil, InBackground(v, m):
 			mainWork(v, kinds[1:], node, from, to, do)
@@ -99,9 +99,9 @@ func mainWork(v replay.View, kinds []*sm.Kind, node string, from, to sm.Time, do
 
 // restoring returns the part of a time in which an install or a user's restore has the main goroutine.
 func restoring(v replay.View, m *replay.Machine, from, to sm.Time) (began, ended sm.Time) {
-	began, ended = Entered(v, m, catalog.Processing), Forever
+	began, ended = FirstEntered(v, m, catalog.Processing), Forever
 	if m.Kind().Model() == catalog.UserRestore { // no state says when raft takes it
-		ended = Entered(v, m, m.Kind().StateName(catalog.UserRestoreRestored))
+		ended = FirstEntered(v, m, m.Kind().StateName(catalog.UserRestoreRestored))
 		for link := range v.Of(m).EffectsBack {
 			began = min(began, link.Machine.Born())
 		}

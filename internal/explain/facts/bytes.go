@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Shipment is a snapshot on its way from a leader's disk into a follower's state machine.
-type Shipment struct {
+// SnapshotShipment is a snapshot on its way from a leader's disk into a follower's state machine.
+type SnapshotShipment struct {
 	From, To string
 	// Step is the replication that reads it, the request that sends it, or the follower's write or restore.
 	Step replay.MachineView
@@ -19,13 +19,13 @@ type Shipment struct {
 }
 
 // ShipmentTo returns the snapshot that a follower is getting, if its bytes matter.
-func ShipmentTo(v replay.View, leader, follower string) (s Shipment, ok bool) {
+func ShipmentTo(v replay.View, leader, follower string) (s SnapshotShipment, ok bool) {
 	options := OptionsOf(v)
 	bytesMatter := options.SnapshotSize > 0 || v.Timeline().HasRates()
 	if !bytesMatter || !v.Node(follower).Up {
 		return s, false
 	}
-	s = Shipment{From: leader, To: follower, Step: shipmentStep(v, leader, follower)}
+	s = SnapshotShipment{From: leader, To: follower, Step: shipmentStep(v, leader, follower)}
 	s.Payload = s.Step.Payload()
 	return s, s.Known()
 }
@@ -36,7 +36,7 @@ func shipmentStep(v replay.View, leader, follower string) (step replay.MachineVi
 			step = m
 		}
 	}
-	if !Is(step, catalog.InstallRPC) {
+	if !IsKind(step, catalog.InstallRPC) {
 		return step
 	}
 	install := EffectAs(v, step, catalog.ArrivesAs)
@@ -49,8 +49,8 @@ func shipmentStep(v replay.View, leader, follower string) (step replay.MachineVi
 	return cmp.Or(Effect(v, install, hasBytes), step)
 }
 
-// Oversized is a batch that needs longer on its link than its deadline allows. Raft sends the same entries again, or more.
-type Oversized struct {
+// OversizedBatch is a batch that needs longer on its link than its deadline allows. Raft sends the same entries again, or more.
+type OversizedBatch struct {
 	Request replay.MachineView // the newest attempt
 	replay.Payload
 	Entries  int
@@ -58,14 +58,14 @@ type Oversized struct {
 }
 
 // OversizedFor returns the next batch for a follower, if it can never meet its deadline.
-func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool) {
+func OversizedFor(v replay.View, leader, follower string) (b OversizedBatch, ok bool) {
 	rate, all := v.Bandwidth(leader, follower), v.Requests(leader, follower)
-	if rate == 0 || len(all) == 0 || !Follows(v, v, leader, follower) {
+	if rate == 0 || len(all) == 0 || !WasFollowing(v, v, leader, follower) {
 		return b, false
 	}
 	r := v.Of(all[len(all)-1])
 	// A pipeline has two deadlines, and raft gives it up after a failure.
-	if !Is(r, catalog.AppendRPC) || r.Number(catalog.AttrPipelined) != 0 || r.Number(catalog.AttrTerm) != v.Node(leader).Term {
+	if !IsKind(r, catalog.AppendRPC) || r.Number(catalog.AttrPipelined) != 0 || r.Number(catalog.AttrTerm) != v.Node(leader).Term {
 		return b, false
 	}
 	if began := quantity.Rate(r.Number(catalog.AttrRate)); r.Open() && began > 0 {
@@ -74,7 +74,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 		return b, false
 	}
 	options, _ := v.Settings(leader)
-	b = Oversized{
+	b = OversizedBatch{
 		Request: r, Size: quantity.Size(r.Number(catalog.AttrBytes)), Rate: rate,
 		Entries: int(r.Number(catalog.AttrEntries)), Deadline: options.RPCTimeout,
 	}
@@ -83,7 +83,7 @@ func OversizedFor(v replay.View, leader, follower string) (b Oversized, ok bool)
 }
 
 // OversizedForMajority returns an oversized batch without which a leader has no majority.
-func OversizedForMajority(v replay.View, leader string) (b Oversized, ok bool) {
+func OversizedForMajority(v replay.View, leader string) (b OversizedBatch, ok bool) {
 	if !v.Timeline().HasRates() {
 		return b, false
 	}

@@ -6,8 +6,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Call is a request as its client sees it: the first attempt and all retries.
-type Call struct {
+// ClientCall is a request as its client sees it: the first attempt and all retries.
+type ClientCall struct {
 	Attempts []replay.MachineView // oldest first
 	Applied  []replay.MachineView // the attempts whose entries were applied
 	Pending  bool                 // the client waits for an answer, or is about to retry
@@ -16,21 +16,21 @@ type Call struct {
 }
 
 // CallOf returns the call that an attempt belongs to. The attempt must exist in the view.
-func CallOf(v replay.View, attempt *replay.Machine) (c Call) {
+func CallOf(v replay.View, attempt *replay.Machine) (c ClientCall) {
 	for m := v.Of(FirstAttempt(v, attempt)); m.Known(); m = v.RetriedAs(m.Machine) {
 		o := v.Outcome(m.Machine)
 		if c.Attempts, c.Told = append(c.Attempts, m), o.Told; o.Fate == replay.FateApplied {
 			c.Applied = append(c.Applied, m)
 		}
 	}
-	if c.Took, c.Pending = Waited(v, c.Attempts[0].Machine, c.Last()); c.Pending {
+	if c.Took, c.Pending = CallDuration(v, c.Attempts[0].Machine, c.Last()); c.Pending {
 		c.Told = ""
 	}
 	return c
 }
 
-// Waited returns the Took and the Pending of a call.
-func Waited(v replay.View, first *replay.Machine, last replay.MachineView) (took sm.Time, pending bool) {
+// CallDuration returns the Took and the Pending of a call.
+func CallDuration(v replay.View, first *replay.Machine, last replay.MachineView) (took sm.Time, pending bool) {
 	if last.Open() || IsRetried(last) {
 		return v.Now() - first.Born(), true
 	}
@@ -48,7 +48,7 @@ func LastAttempt(v replay.View, attempt *replay.Machine) replay.MachineView {
 }
 
 // Last returns the newest attempt.
-func (c Call) Last() replay.MachineView { return c.Attempts[len(c.Attempts)-1] }
+func (c ClientCall) Last() replay.MachineView { return c.Attempts[len(c.Attempts)-1] }
 
 // FirstAttempt returns the attempt with which a call began.
 func FirstAttempt(v replay.View, attempt *replay.Machine) *replay.Machine {
@@ -58,8 +58,8 @@ func FirstAttempt(v replay.View, attempt *replay.Machine) *replay.Machine {
 	return attempt
 }
 
-// Elapsed returns the first attempt of a call, and the time from its start to the end of a finished attempt.
-func Elapsed(v replay.View, attempt replay.MachineView) (first *replay.Machine, took sm.Time) {
+// SinceFirstAttempt returns the first attempt of a call, and the time from its start to the end of a finished attempt.
+func SinceFirstAttempt(v replay.View, attempt replay.MachineView) (first *replay.Machine, took sm.Time) {
 	first = FirstAttempt(v, attempt.Machine)
 	_, took = v.Motion(attempt)
 	return first, max(0, attempt.Born()-first.Born()+took) // times in a damaged recording can go back

@@ -29,9 +29,9 @@ type CallError struct {
 
 // ErrorOf returns the cause of a failed attempt. Stores and applications have errors of their own, so it mostly goes by what happened.
 func ErrorOf(v replay.View, m replay.MachineView) CallError {
-	_, end := around(v, LastMove(m))
+	_, end := eventsOfStep(v, LastMove(m))
 	node, then := m.Node(), v.Timeline().At(end)
-	life := then.Of(Before(v, m).Newest(catalog.Node, node).Machine)
+	life := then.Of(ViewBefore(v, m).Newest(catalog.Node, node).Machine)
 	down, _ := LastStepDown(then, node)
 	failure, kind := catalog.ParseFailure(m.Text(catalog.AttrTold)), m.Kind().Model()
 	switch {
@@ -51,7 +51,7 @@ func ErrorOf(v replay.View, m replay.MachineView) CallError {
 		return CallError{Cause: LostLeadership, StepDown: down}
 	case kind == catalog.Transfer && len(then.Voters(node)) > 1:
 		return CallError{Cause: TransferFailed}
-	case kind == catalog.Exec && failure == "" && Entered(v, m.Machine, catalog.Executed, catalog.Proposed) == Forever:
+	case kind == catalog.Exec && failure == "" && FirstEntered(v, m.Machine, catalog.Executed, catalog.Proposed) == Forever:
 		return CallError{Cause: Rejected}
 	}
 	return CallError{}
@@ -102,7 +102,7 @@ func TimeoutStageOf(v replay.View, write replay.MachineView) TimeoutStage {
 	if !apply.Known() {
 		return 0
 	}
-	taken := Entered(v, apply.Machine, catalog.Appending)
+	taken := FirstEntered(v, apply.Machine, catalog.Appending)
 	switch queued := min(taken, EndOf(v, apply.Machine), v.Now()) - apply.Born(); {
 	case queued > timeout && ApplyBuffer(v) > 0, queued > 2*timeout && !v.Records().SimulatedNetwork: // a real server's timer can be late
 		return InBuffer

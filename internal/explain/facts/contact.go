@@ -8,20 +8,20 @@ import (
 
 // Most runs have no events for heartbeats. So this file gives bounds for a node's last contact.
 
-// Bounds are the earliest and the latest time at which something happens.
-type Bounds struct{ Lo, Hi sm.Time }
+// TimeBounds are the earliest and the latest time at which something happens.
+type TimeBounds struct{ Lo, Hi sm.Time }
 
 // Exact reports whether the time is known.
-func (b Bounds) Exact() bool { return b.Lo == b.Hi }
+func (b TimeBounds) Exact() bool { return b.Lo == b.Hi }
 
 // atLeast returns the bounds of the later of two times.
-func (b Bounds) atLeast(at sm.Time) Bounds { return Bounds{max(b.Lo, at), max(b.Hi, at)} }
+func (b TimeBounds) atLeast(at sm.Time) TimeBounds { return TimeBounds{max(b.Lo, at), max(b.Hi, at)} }
 
 // contactsBack limits the search among a node's newest messages.
 const contactsBack = 64
 
 // lastContact returns when a follower last accepted a leader's request, or granted a vote. Zero is never.
-func lastContact(v replay.View, n replay.NodeState) (b Bounds) {
+func lastContact(v replay.View, n replay.NodeState) (b TimeBounds) {
 	//raftscope:covers handlingKind
 	for _, kind := range []*sm.Kind{catalog.AppendFollower, catalog.Install, catalog.Vote} {
 		for m := range v.Recent(kind, n.Name, contactsBack) {
@@ -37,7 +37,7 @@ func lastContact(v replay.View, n replay.NodeState) (b Bounds) {
 		b = b.atLeast(sureHeartbeat(v, n))
 		b.Hi = max(b.Hi, LastChance(v, n.Name, n.Leader))
 	default: // it may have had heartbeats until it forgot its leader
-		if forgot, ok := v.FieldChange(n.Name, []replay.Field{replay.FieldLeader}); ok {
+		if forgot, ok := v.FieldChange(n.Name, []replay.NodeField{replay.FieldLeader}); ok {
 			b.Hi = max(b.Hi, v.Timeline().Event(forgot.Event).At)
 		}
 	}
@@ -113,7 +113,7 @@ func getsHeartbeats(v replay.View, leader, node string) bool {
 // RefusesAfterSilence reports whether a follower refused a candidate of a later term for the sake of its leader, although that
 // leader had surely been silent for a whole HeartbeatTimeout. vote is the handler of the request.
 func RefusesAfterSilence(t *replay.Timeline, vote replay.MachineView) bool {
-	if !Is(vote, catalog.Vote) || !IsIn(vote, catalog.Rejected) || RejectionOf(vote).Cause != catalog.RejectHasLeader {
+	if !IsKind(vote, catalog.Vote) || !IsIn(vote, catalog.Rejected) || RejectionOf(vote).Cause != catalog.RejectHasLeader {
 		return false
 	}
 

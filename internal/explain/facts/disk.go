@@ -13,7 +13,7 @@ import (
 // DiskQueue divides a time by the earlier operation that a disk operation waits for. do gets nil while it waits for none.
 // A real store does not say when an operation gets its turn. But bolt and raft-wal have one writer at a time.
 func DiskQueue(v replay.View, op *replay.Machine, from, to sm.Time, do func(ahead *replay.Machine, from, to sm.Time)) {
-	turn, began := Entered(v, op, catalog.Writing, catalog.Deleting), to
+	turn, began := FirstEntered(v, op, catalog.Writing, catalog.Deleting), to
 	if v.Records().Arrivals {
 		began = min(to, turn)
 	}
@@ -24,7 +24,7 @@ func DiskQueue(v replay.View, op *replay.Machine, from, to sm.Time, do func(ahea
 	rest := from
 	for _, m := range snapshotsAhead(v, op, from) {
 		done := false
-		Overlap(rest, began, turnOf(v, m), min(EndOf(v, m), turnOf(v, op)), func(begin, end sm.Time) {
+		DuringOverlap(rest, began, turnOf(v, m), min(EndOf(v, m), turnOf(v, op)), func(begin, end sm.Time) {
 			if rest < begin {
 				behindRemovals(v, removals, op, rest, begin, do)
 			}
@@ -54,7 +54,7 @@ func behindRemovals(v replay.View, kinds []*sm.Kind, op *replay.Machine, from, t
 		do(nil, from, to)
 		return
 	}
-	During(v, kinds[0], op.Node(), from, to, func(m *replay.Machine, from, to sm.Time) {
+	SplitByMachine(v, kinds[0], op.Node(), from, to, func(m *replay.Machine, from, to sm.Time) {
 		if m != nil && m.BornEvent() < op.BornEvent() && waitsForRemoval(v, op, m) {
 			do(m, from, to)
 		} else {
@@ -98,7 +98,7 @@ func snapshotsAhead(v replay.View, op *replay.Machine, from sm.Time) (turns []*r
 	if !OptionsOf(v).SharedDisk {
 		return nil
 	}
-	all, queued := v.ByKindOn(catalog.Snapshot, op.Node()), At(v, op.Born())
+	all, queued := v.ByKindOn(catalog.Snapshot, op.Node()), ViewAt(v, op.Born())
 	n := BornBy(all, op.Born())
 	for _, m := range all[max(0, n-snapshotsBack):n] {
 		if m != op && EndOf(v, m) > from && queued.Of(m).Number(catalog.AttrIndex) > 0 {
@@ -111,7 +111,7 @@ func snapshotsAhead(v replay.View, op *replay.Machine, from sm.Time) (turns []*r
 
 // turnOf returns when an operation got the disk. A snapshot that is held has it too.
 func turnOf(v replay.View, op *replay.Machine) sm.Time {
-	began := Entered(v, op, catalog.Writing, catalog.Deleting)
+	began := FirstEntered(v, op, catalog.Writing, catalog.Deleting)
 	if holds := v.Of(op).Holds(); len(holds) > 0 && op.Kind().Model() == catalog.Snapshot {
 		return min(began, holds[0].From)
 	}

@@ -14,7 +14,7 @@ func UsesDisk(m replay.MachineView) bool {
 // there are in all. For a barrier, they are those of its removal.
 func DiskEntries(v replay.View, op replay.MachineView, limit int) (entries []*replay.Machine, count uint64) {
 	if op.Kind().Ordinary() == catalog.Append {
-		entries = appended(v, op)
+		entries = appendedEntries(v, op)
 		count = uint64(len(entries))
 		if first, last, ok := op.Range(); ok && first <= last {
 			count = max(count, last-first+1) // a window can lack some
@@ -23,14 +23,14 @@ func DiskEntries(v replay.View, op replay.MachineView, limit int) (entries []*re
 	}
 
 	first, last, ok := op.Range()
-	if Is(op, catalog.Truncate) && ok && first <= last {
+	if IsKind(op, catalog.Truncate) && ok && first <= last {
 		all := v.RemovedEntries(op.Machine)
 		for _, entry := range all[max(0, len(all)-limit):] {
 			entries = append(entries, entry.Machine)
 		}
 		return entries, last - first + 1
 	}
-	if Is(op, catalog.Snapshot) {
+	if IsKind(op, catalog.Snapshot) {
 		why := op.Text(catalog.AttrWhy)
 		first = 1
 		last = op.Number(catalog.AttrIndex)
@@ -42,11 +42,11 @@ func DiskEntries(v replay.View, op replay.MachineView, limit int) (entries []*re
 
 	count = last - first + 1
 	newest := min(count, uint64(limit))
-	return Before(v, op).LogBetween(op.Node(), last-newest+1, last), count
+	return ViewBefore(v, op).LogBetween(op.Node(), last-newest+1, last), count
 }
 
-// appended returns the entries of a disk write. On a leader, they are its causes. On a follower, its request has brought them.
-func appended(v replay.View, op replay.MachineView) (entries []*replay.Machine) {
+// appendedEntries returns the entries of a disk write. On a leader, they are its causes. On a follower, its request has brought them.
+func appendedEntries(v replay.View, op replay.MachineView) (entries []*replay.Machine) {
 	links := op.Causes()
 	if request := CauseAs(v, op, catalog.StoresBy); request.Known() {
 		links = request.Effects()
@@ -61,9 +61,9 @@ func appended(v replay.View, op replay.MachineView) (entries []*replay.Machine) 
 
 // CommittedWithout reports whether the leader had committed a write before a follower's disk write of it ended.
 func CommittedWithout(v replay.View, write *replay.Machine, op replay.MachineView) bool {
-	if !Is(op, catalog.Append) || !v.Records().Arrivals { // the clocks of real servers differ
+	if !IsKind(op, catalog.Append) || !v.Records().Arrivals { // the clocks of real servers differ
 		return false
 	}
 	entry := v.Outcome(write).Entry
-	return entry != nil && Entered(v, entry, catalog.Committed) < EndOf(v, op.Machine)
+	return entry != nil && FirstEntered(v, entry, catalog.Committed) < EndOf(v, op.Machine)
 }

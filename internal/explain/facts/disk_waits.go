@@ -64,7 +64,7 @@ func DiskAhead(v replay.View, op replay.MachineView) []DiskWait {
 	w := diskWaits{v: v}
 
 	from := requestedAt(v, op)
-	if earlier := Before(v, op).ByKindOn(catalog.Append, op.Node()); len(earlier) > aheadMax {
+	if earlier := ViewBefore(v, op).ByKindOn(catalog.Append, op.Node()); len(earlier) > aheadMax {
 		from = max(from, earlier[len(earlier)-aheadMax].Born())
 	}
 	MainWork(v, op.Node(), from, op.Born(), func(m *replay.Machine, from, to sm.Time) {
@@ -105,13 +105,13 @@ func aheadOnDisk(v replay.View, op replay.MachineView, do func(ahead *replay.Mac
 	end := lifeEnd(v, op.Machine)
 	DiskQueue(v, op.Machine, op.Born(), end, do)
 
-	hasOwnFile := Is(op, catalog.Restore) || Is(op, catalog.Snapshot) && !OptionsOf(v).SharedDisk
+	hasOwnFile := IsKind(op, catalog.Restore) || IsKind(op, catalog.Snapshot) && !OptionsOf(v).SharedDisk
 	if hasOwnFile || !v.Records().Arrivals {
 		return
 	}
 	turn := turnOf(v, op.Machine)
 	for _, kind := range [...]*sm.Kind{catalog.Append, catalog.Meta} {
-		for m := range Before(v, op).Recent(kind, op.Node(), aheadMax) {
+		for m := range ViewBefore(v, op).Recent(kind, op.Node(), aheadMax) {
 			if freed := EndOf(v, m.Machine); freed <= turn {
 				do(m.Machine, op.Born(), min(freed, end))
 			}
@@ -119,11 +119,11 @@ func aheadOnDisk(v replay.View, op replay.MachineView, do func(ahead *replay.Mac
 	}
 }
 
-// Blocking returns the operation that others wait for if they wait for op. For a barrier, that is its removal, or the zero view
+// BlockingOperation returns the operation that others wait for if they wait for op. For a barrier, that is its removal, or the zero view
 // if it lets writes pass.
-func Blocking(v replay.View, op replay.MachineView) replay.MachineView {
+func BlockingOperation(v replay.View, op replay.MachineView) replay.MachineView {
 	switch {
-	case !Is(op, catalog.DiskBarrier):
+	case !IsKind(op, catalog.DiskBarrier):
 		return op
 	case op.Number(catalog.AttrBlocks) == 0:
 		return replay.MachineView{}
@@ -170,7 +170,7 @@ func DiskBehind(v replay.View, op replay.MachineView, limit int) (_ []DiskWait, 
 	for _, kind := range catalog.HandlingKinds() {
 		for _, request := range meanwhile(kind) {
 			from := max(request.Born(), op.Born())
-			to := min(Entered(v, request, catalog.Processing), lifeEnd(v, request), end)
+			to := min(FirstEntered(v, request, catalog.Processing), lifeEnd(v, request), end)
 			if from >= to || v.BypassesMain(request) {
 				continue
 			}

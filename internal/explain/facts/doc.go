@@ -14,7 +14,7 @@
 //   - For a follower that lacks entries, change LackOf in lack.go and lackClause in internal/explain/narrate/words_lack.go.
 //   - For a step-down, change StepDownAfter in stepdown.go and whyStepsDown in internal/explain/narrate/stepdown.go.
 //   - For a client's error, change ErrorOf in callerror.go and whyError in internal/explain/narrate/headline_errors.go.
-//   - For a blocked main goroutine, change BlockerOf in blocker.go, and add a type: Blocker in internal/explain/latency/blocker.go.
+//   - For a blocked main goroutine, change MainBlockerOf in blocker.go, and add a type: Blocker in internal/explain/latency/blocker.go.
 //   - For a column or an event in the summary of a run, see internal/explain/periods/doc.go.
 //
 // If a cause looks into the past, a long run must keep the events that it reads: see replay/selection.go.

@@ -103,24 +103,24 @@ func FlushDelay(v replay.View, node string) time.Duration {
 	return cmp.Or(c.Flush, grammar.DefaultFlush)
 }
 
-// Flush is one that is still to come.
-type Flush struct {
+// PendingFlush is one that is still to come.
+type PendingFlush struct {
 	Node string
 	Due  sm.Time
 }
 
 // Flushes returns one for each cache that has writes, the soonest first.
-func Flushes(v replay.View) (all []Flush) {
+func Flushes(v replay.View) (all []PendingFlush) {
 	if !IsAnyCacheDirty(v) {
 		return nil
 	}
 
 	for _, node := range v.Roster() {
 		if c := v.Cache(node); c.IsDirty {
-			all = append(all, Flush{node, v.Timeline().Event(c.Since).At + sm.Time(FlushDelay(v, node))})
+			all = append(all, PendingFlush{node, v.Timeline().Event(c.Since).At + sm.Time(FlushDelay(v, node))})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Flush) int { return cmp.Compare(a.Due, b.Due) })
+	slices.SortStableFunc(all, func(a, b PendingFlush) int { return cmp.Compare(a.Due, b.Due) })
 	return all
 }
 

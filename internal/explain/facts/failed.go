@@ -12,13 +12,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Fate is what became of a write that failed for its client. The most surprising one is first.
-type Fate uint8
+// WriteFate is what became of a write that failed for its client. The most surprising one is first.
+type WriteFate uint8
 
 // The fates.
 const (
-	AppliedAnyway   Fate = iota
-	CommittedAnyway      // but not applied yet
+	AppliedAnyway   WriteFate = iota
+	CommittedAnyway           // but not applied yet
 	Undecided
 	NotRecorded
 	Lost // see replay.Outcome.IsGone
@@ -27,7 +27,7 @@ const (
 )
 
 // Decided reports whether a fate is final. See MayUnsettle for what can change it then.
-func (f Fate) Decided() bool { return f == AppliedAnyway || f >= Lost }
+func (f WriteFate) Decided() bool { return f == AppliedAnyway || f >= Lost }
 
 // FailedWrite is the last attempt of a write that failed.
 type FailedWrite struct {
@@ -35,7 +35,7 @@ type FailedWrite struct {
 	Event int // at which it ended
 }
 
-// FailedWrites has the writes of each Fate, in the order in which they ended. It never changes.
+// FailedWrites has the writes of each [WriteFate], in the order in which they ended. It never changes.
 type FailedWrites [fates][]FailedWrite
 
 // Fates returns the number of fates that occur.
@@ -52,26 +52,26 @@ func HasFailed(v replay.View, attempt *replay.Machine) bool {
 	return status == replay.CallFailed || status == replay.CallNever
 }
 
-// Fates follows failed writes through the parts of a run, each with a value of the caller. The zero value is ready.
+// FateTracker follows failed writes through the parts of a run, each with a value of the caller. The zero value is ready.
 // After Settle, a copy continues on its own.
-type Fates[T any] struct {
-	undecided window.Backlog[fated[T]]
-	applied   []fated[T] // a wipe can still lose them. It also has lost ones, if a node that a recovery has left out may bring them back
+type FateTracker[T any] struct {
+	undecided window.Backlog[trackedWrite[T]]
+	applied   []trackedWrite[T] // a wipe can still lose them. It also has lost ones, if a node that a recovery has left out may bring them back
 }
 
-type fated[T any] struct {
+type trackedWrite[T any] struct {
 	value T
 	write cond.Ref
-	fate  Fate
+	fate  WriteFate
 }
 
 // Add adds the last attempt of a write.
-func (f *Fates[T]) Add(last *replay.Machine, value T) {
-	f.undecided.Add(last, fated[T]{value, last.Ref(), Undecided})
+func (f *FateTracker[T]) Add(last *replay.Machine, value T) {
+	f.undecided.Add(last, trackedWrite[T]{value, last.Ref(), Undecided})
 }
 
 // Settle hands each write to take once: when its fate can no longer change, or after the last part. It fails like window.VisitMachines.
-func (f *Fates[T]) Settle(ctx context.Context, p window.Part, take func(T, Fate)) error {
+func (f *FateTracker[T]) Settle(ctx context.Context, p window.Part, take func(T, WriteFate)) error {
 	if p.Last {
 		if err := f.takeApplied(ctx, p.View, take); err != nil {
 			return err
@@ -79,10 +79,10 @@ func (f *Fates[T]) Settle(ctx context.Context, p window.Part, take func(T, Fate)
 	}
 
 	isUnsettled := MayUnsettle(p.View)
-	f.undecided.Settle(p, func(m replay.MachineView, w *fated[T]) bool {
+	f.undecided.Settle(p, func(m replay.MachineView, w *trackedWrite[T]) bool {
 		w.fate = FateOf(p.View, m.Machine)
 		return w.fate.Decided()
-	}, func(w fated[T]) {
+	}, func(w trackedWrite[T]) {
 		mayReturn := w.fate == Lost && isUnsettled
 		if mayChange := w.fate == AppliedAnyway || mayReturn; mayChange && !p.Last {
 			f.applied = append(f.applied, w)
@@ -95,9 +95,9 @@ func (f *Fates[T]) Settle(ctx context.Context, p window.Part, take func(T, Fate)
 }
 
 // takeApplied hands over the writes that earlier parts saw applied. It loads them again if they may be lost by now.
-func (f *Fates[T]) takeApplied(ctx context.Context, end replay.View, take func(T, Fate)) (err error) {
+func (f *FateTracker[T]) takeApplied(ctx context.Context, end replay.View, take func(T, WriteFate)) (err error) {
 	var writes []cond.Ref
-	final := map[cond.Ref]Fate{}
+	final := map[cond.Ref]WriteFate{}
 	for _, w := range f.applied {
 		writes, final[w.write] = append(writes, w.write), w.fate
 	}
@@ -113,15 +113,15 @@ func (f *Fates[T]) takeApplied(ctx context.Context, end replay.View, take func(T
 // FailureTracker finds the failed writes of a growing run, and reads each write once. The zero value is ready.
 type FailureTracker struct {
 	t        *replay.Timeline
-	from, to int           // the events that it has read
-	refused  []FailedWrite // they never had an entry. An outage makes thousands of these.
-	proposed []proposal    // the others
+	from, to int             // the events that it has read
+	refused  []FailedWrite   // they never had an entry. An outage makes thousands of these.
+	proposed []proposedWrite // the others
 }
 
-// proposal is a failed write whose fate depends on the moment.
-type proposal struct {
+// proposedWrite is a failed write whose fate depends on the moment.
+type proposedWrite struct {
 	FailedWrite
-	fate           Fate
+	fate           WriteFate
 	events, upsets int // of the run when the fate was derived
 }
 
@@ -153,7 +153,7 @@ func (k *FailureTracker) read(v replay.View) {
 		if o := v.Outcome(exec); o.Entry == nil && o.Fate == replay.FateNeverStored && !v.RetryOf(exec).Known() {
 			k.refused = append(k.refused, w)
 		} else {
-			k.proposed = append(k.proposed, proposal{FailedWrite: w, fate: Undecided})
+			k.proposed = append(k.proposed, proposedWrite{FailedWrite: w, fate: Undecided})
 		}
 	}
 	k.to = max(k.to, v.Events())
@@ -166,7 +166,7 @@ func countUpsets(v replay.View) int {
 }
 
 // update derives the fate for a view.
-func (p *proposal) update(v replay.View, upsets int) {
+func (p *proposedWrite) update(v replay.View, upsets int) {
 	if p.events == v.Events() || p.fate.Decided() && p.events < v.Events() && p.upsets == upsets {
 		return
 	}
@@ -176,7 +176,7 @@ func (p *proposal) update(v replay.View, upsets int) {
 }
 
 // FateOf returns the fate of a failed write, given its last attempt.
-func FateOf(v replay.View, last *replay.Machine) Fate {
+func FateOf(v replay.View, last *replay.Machine) WriteFate {
 	fate := NeverStored
 	for m := v.Of(last); m.Known(); m = v.RetryOf(m.Machine) {
 		fate = min(fate, fateOf(v.Outcome(m.Machine)))
@@ -184,7 +184,7 @@ func FateOf(v replay.View, last *replay.Machine) Fate {
 	return fate
 }
 
-func fateOf(o replay.Outcome) Fate {
+func fateOf(o replay.Outcome) WriteFate {
 	switch {
 	case o.Fate == replay.FateApplied:
 		return AppliedAnyway

@@ -17,7 +17,7 @@ cut n1 | n2 n3; write n1 set lost 1; write n1 set retried 1 retry
 advance 10s`)
 	var kept facts.FailureTracker
 	end := kept.Since(run.View(), 0)
-	for fate, want := range map[facts.Fate]string{facts.AppliedAnyway: "set applied 1", facts.Lost: "set lost 1", facts.NeverStored: "set refused 1"} {
+	for fate, want := range map[facts.WriteFate]string{facts.AppliedAnyway: "set applied 1", facts.Lost: "set lost 1", facts.NeverStored: "set refused 1"} {
 		if len(end[fate]) != 1 || end[fate][0].Command() != want {
 			t.Fatalf("fate %d has %v, want %s", fate, end[fate], want)
 		}

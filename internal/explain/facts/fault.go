@@ -8,25 +8,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Fault is what a user's command or rule has done to an operation. It is zero if there is none.
-type Fault struct {
+// OperationFault is what a user's command or rule has done to an operation. It is zero if there is none.
+type OperationFault struct {
 	Verb string       // catalog.FaultHeld, catalog.FaultDelayed and so on
 	By   catalog.Hold // a rule, a command (HoldByHand), or a frozen node
 }
 
 // Held reports whether the operation is paused.
-func (f Fault) Held() bool { return f.Verb == catalog.FaultHeld }
+func (f OperationFault) Held() bool { return f.Verb == catalog.FaultHeld }
 
 // Slows reports whether the operation is paused or delayed.
-func (f Fault) Slows() bool { return f.Held() || f.Verb == catalog.FaultDelayed }
+func (f OperationFault) Slows() bool { return f.Held() || f.Verb == catalog.FaultDelayed }
 
 // FaultOn returns what holds an operation now, or else what decides its result, or else what has delayed it. op may be the zero view.
-func FaultOn(op replay.MachineView) Fault {
+func FaultOn(op replay.MachineView) OperationFault {
 	switch {
 	case !op.Known():
-		return Fault{}
+		return OperationFault{}
 	case op.IsHeld():
-		return Fault{catalog.FaultHeld, origin(op.Text(catalog.AttrHeldBy))}
+		return OperationFault{catalog.FaultHeld, origin(op.Text(catalog.AttrHeldBy))}
 	}
 
 	hits := op.Hits()
@@ -49,10 +49,10 @@ var decisive = []string{
 }
 
 // DelayOn returns what has delayed an operation, and by how much in all. The operation must be known.
-func DelayOn(op replay.MachineView) (Fault, time.Duration) { return delayAmong(op.Hits()) }
+func DelayOn(op replay.MachineView) (OperationFault, time.Duration) { return delayAmong(op.Hits()) }
 
 // delayAmong adds up the delays among some faults. It names a rule or a command only if all others together have added at most a tenth.
-func delayAmong(hits []catalog.Fault) (delay Fault, total time.Duration) {
+func delayAmong(hits []catalog.Fault) (delay OperationFault, total time.Duration) {
 	added := map[string]time.Duration{}
 	for _, f := range hits {
 		if f.Verb == catalog.FaultDelayed {
@@ -62,31 +62,31 @@ func delayAmong(hits []catalog.Fault) (delay Fault, total time.Duration) {
 		}
 	}
 	if len(added) == 0 {
-		return Fault{}, 0
+		return OperationFault{}, 0
 	}
 
 	for by, own := range added {
 		if len(added) == 1 || own > 0 && total-own <= total/10 {
-			return Fault{catalog.FaultDelayed, origin(by)}, total
+			return OperationFault{catalog.FaultDelayed, origin(by)}, total
 		}
 	}
-	return Fault{catalog.FaultDelayed, catalog.Hold{Cause: catalog.HoldBySeveral}}, total
+	return OperationFault{catalog.FaultDelayed, catalog.Hold{Cause: catalog.HoldBySeveral}}, total
 }
 
-// Slowing is FaultOn, but only for a hold or a delay that still lasts.
-func Slowing(op replay.MachineView) Fault {
+// SlowingFault is FaultOn, but only for a hold or a delay that still lasts.
+func SlowingFault(op replay.MachineView) OperationFault {
 	if f := FaultOn(op); f.Held() || f.Slows() && op.Open() {
 		return f
 	}
-	return Fault{}
+	return OperationFault{}
 }
 
-// FaultOf returns the Fault in an attribute. It ignores a hold, which may have ended, and a loss on a cut link, which is an Absence.
-func FaultOf(f catalog.Fault) Fault {
+// FaultOf returns the [OperationFault] in an attribute. It ignores a hold, which may have ended, and a loss on a cut link, which is an [PeerAbsence].
+func FaultOf(f catalog.Fault) OperationFault {
 	if f.Verb == "" || f.Verb == catalog.FaultHeld || f.Verb == catalog.FaultLost {
-		return Fault{}
+		return OperationFault{}
 	}
-	return Fault{f.Verb, origin(f.By)}
+	return OperationFault{f.Verb, origin(f.By)}
 }
 
 // origin picks one of a fault's causes. A freeze comes first, because nothing continues until it ends.
@@ -108,9 +108,9 @@ func FailedDisk(v replay.View, handler replay.MachineView) replay.MachineView {
 
 // FaultBehind returns the fault that made an operation fail. For a request, that can be a fault of the receiver's disk, also of
 // earlier work behind which the request timed out.
-func FaultBehind(v replay.View, op replay.MachineView) Fault {
+func FaultBehind(v replay.View, op replay.MachineView) OperationFault {
 	if !op.Known() {
-		return Fault{}
+		return OperationFault{}
 	}
 	_, peer, isRequest := op.Ends()
 	if !isRequest {
@@ -118,8 +118,8 @@ func FaultBehind(v replay.View, op replay.MachineView) Fault {
 	}
 
 	failed := FailedDisk(v, EffectAs(v, op, catalog.ArrivesAs))
-	before := At(v, op.Since()-1).Of(op.Machine) // a hold ends with its request
-	blocker := BlockerOf(At(v, op.Since()), peer).Root
+	before := ViewAt(v, op.Since()-1).Of(op.Machine) // a hold ends with its request
+	blocker := MainBlockerOf(ViewAt(v, op.Since()), peer).Root
 	for _, suspect := range []replay.MachineView{op, failed, before, blocker} {
 		if f := FaultOn(suspect); f.Held() || slices.Contains(decisive, f.Verb) {
 			return f

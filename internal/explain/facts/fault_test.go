@@ -42,7 +42,7 @@ func TestFaultBehindIgnoresShortDelay(t *testing.T) {
 		"fail append n3": catalog.FaultFails, "hold append n3": catalog.FaultHeld, "delay append n3 by=20s": catalog.FaultDelayed,
 	} {
 		v := afterFaults(t, fault+"; delay append-rpc n1>n3 by=200us; write n1 set x 1; advance 4s")
-		var got facts.Fault
+		var got facts.OperationFault
 		for _, m := range v.Requests("n1", "n3") {
 			if request := v.Of(m); request.Failed() || request.StateName() == catalog.Rejected {
 				got = facts.FaultBehind(v, request)

@@ -11,7 +11,7 @@ import (
 func IsFixtureCopy(t *replay.Timeline, id sm.ID) bool {
 	end := t.View()
 	m := end.Machine(id)
-	if !Is(m, catalog.DqliteEntry) || end.Newest(catalog.Node, m.Node()).Known() {
+	if !IsKind(m, catalog.DqliteEntry) || end.Newest(catalog.Node, m.Node()).Known() {
 		return false
 	}
 

@@ -9,11 +9,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// applyingMax is among how many committed entries Applying looks. Only entries without a command come before the one it wants.
+// applyingMax is among how many committed entries [EntryInApply] looks. Only entries without a command come before the one it wants.
 const applyingMax = 256
 
-// Applying returns the entry that a running node's state machine is applying, or the zero view. It can be a catalog.FSMApply.
-func Applying(v replay.View, node string) replay.MachineView {
+// EntryInApply returns the entry that a running node's state machine is applying, or the zero view. It can be a catalog.FSMApply.
+func EntryInApply(v replay.View, node string) replay.MachineView {
 	n := v.Node(node)
 	if IsTampered(v) { // a lowered commit index takes nothing back from the FSM
 		n.Commit = n.Last
@@ -56,8 +56,8 @@ func EntryAt(v replay.View, node string, index uint64) replay.MachineView {
 	return replay.MachineView{}
 }
 
-// Capturing returns the snapshot for which a simulated node is in FSM.Snapshot, or the zero view.
-func Capturing(v replay.View, node string) replay.MachineView {
+// SnapshotInCapture returns the snapshot for which a simulated node is in FSM.Snapshot, or the zero view.
+func SnapshotInCapture(v replay.View, node string) replay.MachineView {
 	for m := range v.Recent(catalog.Snapshot, node, snapshotsBack) {
 		if m.Open() && m.Number(catalog.AttrCaptureDue) > 0 && m.Number(catalog.AttrCaptured) == 0 {
 			return m
@@ -69,7 +69,7 @@ func Capturing(v replay.View, node string) replay.MachineView {
 // BlockingApply returns the entry that a node is applying, if a request waits because the queue of its state machine is full.
 // The number of waiting entries cannot show that, because the queue holds batches.
 func BlockingApply(v replay.View, node string) replay.MachineView {
-	if n := v.Node(node); n.Commit <= n.Applied || n.Paused || BlockerOf(v, node).Main.Known() {
+	if n := v.Node(node); n.Commit <= n.Applied || n.Paused || MainBlockerOf(v, node).Main.Known() {
 		return replay.MachineView{}
 	}
 	const back = 4 // the newest request may have just arrived
@@ -77,7 +77,7 @@ func BlockingApply(v replay.View, node string) replay.MachineView {
 		for m := range v.Recent(kind, node, back) {
 			waits := m.Open() && m.Since() < v.Now() && (kind != catalog.Apply || m.StateName() == catalog.Queued)
 			if waits && FSMQueueFull(v, node, m.Since(), v.Now()) {
-				return Applying(v, node)
+				return EntryInApply(v, node)
 			}
 		}
 	}
@@ -97,7 +97,7 @@ func FSMQueueFull(v replay.View, node string, from, to sm.Time) bool {
 		return false
 	}
 	for _, at := range [...]sm.Time{from, from + (to-from)/2, max(from, to-1)} {
-		then := At(v, at)
+		then := ViewAt(v, at)
 		n := then.Node(node)
 		if n.Commit <= n.Applied+FSMQueueSize {
 			continue
@@ -131,5 +131,5 @@ func isAppliedUncommitted(v replay.View, o replay.Outcome) bool {
 
 // IsFSMBusy reports whether a simulated node is in a call of its state machine.
 func IsFSMBusy(v replay.View, node string) bool {
-	return Applying(v, node).Known() || Capturing(v, node).Known() || IsOpen(v.Newest(catalog.Restore, node))
+	return EntryInApply(v, node).Known() || SnapshotInCapture(v, node).Known() || IsOpen(v.Newest(catalog.Restore, node))
 }

@@ -8,8 +8,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Gap says that a leader's log does not reach back to the entries that a follower needs, so it must send a snapshot.
-type Gap struct {
+// LogGap says that a leader's log does not reach back to the entries that a follower needs, so it must send a snapshot.
+type LogGap struct {
 	First     uint64 // the first entry in the log; 0 if that is empty
 	Compacted bool   // TrailingLogs has decided that, and not an installed snapshot or a backup
 	Setting   string // if Compacted: TrailingLogs at that time
@@ -17,19 +17,19 @@ type Gap struct {
 
 // GapBefore returns why a leader cannot send the entries from next on. ok is false if it can. It also needs the term of the entry
 // before them, from its log or its snapshot (replication.go, setPreviousLog).
-func GapBefore(v replay.View, leader string, next uint64) (g Gap, ok bool) {
+func GapBefore(v replay.View, leader string, next uint64) (g LogGap, ok bool) {
 	log := v.LogSpan(leader)
 	g.First = cmp.Or(log.Untracked.First, log.First)
 	inLog := g.First > 0 && g.First <= max(1, next-1)
 	if next == 0 || log.Snapshot < next || inLog {
-		return Gap{}, false
+		return LogGap{}, false
 	}
 	for op := range v.Recent(catalog.Compact, leader, snapshotsBack) {
 		if op.StateName() == catalog.Done {
 			_, last, _ := op.Range()
-			afterOwnSnapshot := BlockerOf(At(v, op.Born()), leader).Disk.Machine != op.Machine
+			afterOwnSnapshot := MainBlockerOf(ViewAt(v, op.Born()), leader).Disk.Machine != op.Machine
 			g.Compacted = afterOwnSnapshot && last+1 >= max(next, g.First)
-			g.Setting = TrailingLogs(Before(v, op), leader)
+			g.Setting = TrailingLogs(ViewBefore(v, op), leader)
 			break
 		}
 	}
@@ -45,11 +45,11 @@ func TrailingLogs(v replay.View, node string) string {
 	return "TrailingLogs"
 }
 
-// Uncovered returns the entries of a compaction that its node's snapshot lacked when it began. That is zero if the snapshot had them
+// UncoveredEntries returns the entries of a compaction that its node's snapshot lacked when it began. That is zero if the snapshot had them
 // all. ok is false if the events show no snapshot.
-func Uncovered(v replay.View, compaction replay.MachineView) (lost catalog.Range, ok bool) {
+func UncoveredEntries(v replay.View, compaction replay.MachineView) (lost catalog.Range, ok bool) {
 	first, last, _ := compaction.Range()
-	covered := At(v, compaction.Born()).Node(compaction.Node()).Snapshot
+	covered := ViewAt(v, compaction.Born()).Node(compaction.Node()).Snapshot
 	if covered >= last {
 		return lost, covered > 0
 	}

@@ -17,22 +17,22 @@ import (
 // So the cause is the first thing that would stop the next request: the link, the leader's log, the follower's raft. Only if none of
 // these does, it is what has stopped the last one.
 
-// Lack says why a follower does not get its leader's next entries at one moment. Its Cause is zero if nothing is in the way.
-type Lack struct {
+// FollowerLack says why a follower does not get its leader's next entries at one moment. Its Cause is zero if nothing is in the way.
+type FollowerLack struct {
 	Leader, Node string
 	Cause        LackCause
 	Op           replay.MachineView // that shows the cause, or the zero view
 
 	// These hold whatever the cause is.
-	Absence  Absence
+	Absence  PeerAbsence
 	Wait     LackCause          // before the leader can send more: LackBackoff, LackAnswer or nothing
 	Request  replay.MachineView // the oldest one in flight, or the zero view
-	Failures Failures
+	Failures FailureStreak
 
-	Detour   replay.Detour // of LackAddress
-	Index    uint64        // of LackUnreadableEntry
-	Blockage Blockage      // of LackVariable
-	Batch    Oversized     // of LackOversized
+	Detour   replay.Detour    // of LackAddress
+	Index    uint64           // of LackUnreadableEntry
+	Blockage VariableBlockage // of LackVariable
+	Batch    OversizedBatch   // of LackOversized
 }
 
 // LackCause is what keeps entries from a follower, or has kept one request from it.
@@ -82,7 +82,7 @@ func (c LackCause) Lasts() bool { return NoLack < c && c <= LackUnreadableSnapsh
 
 // LackOf returns why a follower does not get a node's next entries. If that node no longer leads, only their link counts.
 // The cost does not grow with the run.
-func LackOf(v replay.View, leader, follower string) Lack {
+func LackOf(v replay.View, leader, follower string) FollowerLack {
 	l := LinkLack(v, leader, follower)
 	if v.Node(leader).Role != catalog.Leader {
 		return l
@@ -108,8 +108,8 @@ func LackOf(v replay.View, leader, follower string) Lack {
 }
 
 // LinkLack is the first step of LackOf, for callers that ask often. It finds the causes up to LackDeadlock, and a backoff.
-func LinkLack(v replay.View, leader, follower string) Lack {
-	l := Lack{Leader: leader, Node: follower, Absence: AbsenceOf(v, leader, follower)}
+func LinkLack(v replay.View, leader, follower string) FollowerLack {
+	l := FollowerLack{Leader: leader, Node: follower, Absence: AbsenceOf(v, leader, follower)}
 	pause, isPaused := v.Paused(follower)
 	isPaused = isPaused && pause.Leader == leader
 	if isPaused && !pause.Stuck {
@@ -139,18 +139,18 @@ func LinkLack(v replay.View, leader, follower string) Lack {
 }
 
 // SendLack is the second step of LackOf. It finds why a leader cannot build its next request, even if that could not arrive.
-func SendLack(v replay.View, leader, follower string) Lack {
-	l := Lack{Leader: leader, Node: follower}
+func SendLack(v replay.View, leader, follower string) FollowerLack {
+	l := FollowerLack{Leader: leader, Node: follower}
 	l.findOnLeader(v)
 	return l
 }
 
-func (l *Lack) blame(cause LackCause, op replay.MachineView) {
+func (l *FollowerLack) blame(cause LackCause, op replay.MachineView) {
 	l.Cause = cause
 	l.Op = op
 }
 
-func (l *Lack) findOnLeader(v replay.View) {
+func (l *FollowerLack) findOnLeader(v replay.View) {
 	if index, ok := unreadableFor(v, l.Leader, l.Node); ok {
 		l.Cause = LackUnreadableEntry
 		l.Index = index
@@ -164,15 +164,15 @@ func (l *Lack) findOnLeader(v replay.View) {
 }
 
 // findWork finds work that takes too long, or fails. Requests then time out, but that is only the symptom.
-func (l *Lack) findWork(v replay.View) {
+func (l *FollowerLack) findWork(v replay.View) {
 	if batch, ok := OversizedFor(v, l.Leader, l.Node); ok {
 		l.blame(LackOversized, batch.Request)
 		l.Batch = batch
 		return
 	}
 
-	disk := BlockerOf(v, l.Node).Root
-	isArriving := Is(disk, catalog.Snapshot) && disk.State() == catalog.SnapshotStart // it waits for its bytes, and the disk is idle
+	disk := MainBlockerOf(v, l.Node).Root
+	isArriving := IsKind(disk, catalog.Snapshot) && disk.State() == catalog.SnapshotStart // it waits for its bytes, and the disk is idle
 	hangs := disk.Known() && (disk.IsHeld() || !isArriving && v.Now()-disk.Born() >= v.Overdue()/2)
 	entry := BlockingApply(v, l.Node)
 	read := StoppedAtRead(v, l.Leader, l.Node)
@@ -181,16 +181,16 @@ func (l *Lack) findWork(v replay.View) {
 		l.blame(LackBusyDisk, disk)
 	case entry.Known():
 		l.blame(LackFullQueue, entry)
-	case IsReading(read) && Slowing(read).Slows():
+	case IsReading(read) && SlowingFault(read).Slows():
 		l.blame(LackSnapshotRead, read)
 	case ReadError(read) != "":
 		l.blame(LackUnreadableSnapshot, read)
-	case Slowing(disk).Slows() && !l.Failures.Last.Known():
+	case SlowingFault(disk).Slows() && !l.Failures.Last.Known():
 		l.blame(LackBusyDisk, disk)
 	}
 }
 
-func (l *Lack) findInRequests(v replay.View, open []*replay.Machine) {
+func (l *FollowerLack) findInRequests(v replay.View, open []*replay.Machine) {
 	lost := lostRequest(v, open)
 	switch {
 	case lost.Known():
@@ -205,9 +205,9 @@ func (l *Lack) findInRequests(v replay.View, open []*replay.Machine) {
 }
 
 // awaitsSnapshot reports whether the follower needs a snapshot, and no failure says more than that.
-func (l *Lack) awaitsSnapshot(v replay.View) bool {
+func (l *FollowerLack) awaitsSnapshot(v replay.View) bool {
 	failed := l.Failures.Last
-	if Is(l.Request, catalog.InstallRPC) {
+	if IsKind(l.Request, catalog.InstallRPC) {
 		// A rejection is how the leader finds out. The deadline of a large snapshot is hours away, so no earlier failure matters.
 		return !failed.Known() || IsIn(failed, catalog.Rejected) || l.Request.Payload().Known()
 	}

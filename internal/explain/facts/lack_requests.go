@@ -7,14 +7,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Failures are a leader's requests to a follower that have failed in a row, in its present term.
-type Failures struct {
+// FailureStreak are a leader's requests to a follower that have failed in a row, in its present term.
+type FailureStreak struct {
 	Last       replay.MachineView // that has a cause of its own. It is the zero view if the last request has succeeded
 	AreSeveral bool
 }
 
 // FailuresOf returns the failures since the last request that has succeeded.
-func FailuresOf(v replay.View, leader, follower string) (f Failures) {
+func FailuresOf(v replay.View, leader, follower string) (f FailureStreak) {
 	term := v.Node(leader).Term
 	all := v.Requests(leader, follower)
 	for _, m := range slices.Backward(all[max(0, len(all)-requestsBack):]) {
@@ -65,7 +65,7 @@ func CauseOfLoss(v replay.View, request replay.MachineView) LackCause {
 	sender, receiver, _ := request.Ends()
 	trip := TripOf(v, request)
 	leg := trip.Request
-	then := At(v, max(leg.From, leg.To-1))
+	then := ViewAt(v, max(leg.From, leg.To-1))
 	fault := request.Fault().Verb
 	reason, _, _ := request.Failure()
 	disconnect := catalog.ParseDisconnect(reason).Cause

@@ -27,18 +27,18 @@ func SetsStage(v replay.View, f *faultlist.Origin) bool {
 	})
 }
 
-// Cited returns the cause of a fault as an explanation may cite it. In a lesson, a rule has no number.
-func Cited(v replay.View, by catalog.Hold) catalog.Hold {
+// CitableCause returns the cause of a fault as an explanation may cite it. In a lesson, a rule has no number.
+func CitableCause(v replay.View, by catalog.Hold) catalog.Hold {
 	if InLesson(v) {
 		by.Rule = 0
 	}
 	return by
 }
 
-// CitesRule reports whether a result of Cited is a rule with its number.
+// CitesRule reports whether a result of [CitableCause] is a rule with its number.
 func CitesRule(by catalog.Hold) bool { return by.Cause == catalog.HoldByRule && by.Rule > 0 }
 
-// CauseWords names a result of Cited: "rule 2", or "a fault".
+// CauseWords names a result of [CitableCause]: "rule 2", or "a fault".
 func CauseWords(by catalog.Hold) string {
 	if by.Cause == catalog.HoldByRule && !CitesRule(by) {
 		return "a fault"

@@ -166,7 +166,7 @@ func checkOnlyDerived(t *testing.T, tree *replay.Tree) {
 		Children, Derived []branch
 	}
 	var text strings.Builder
-	if err := tree.JSON(&text, replay.Style{}); err != nil {
+	if err := tree.JSON(&text, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	all := make([]branch, 1)

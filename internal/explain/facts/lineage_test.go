@@ -102,7 +102,7 @@ func storedCopies(v replay.View, write *replay.Machine) (all []replay.MachineVie
 
 func textOf(t *testing.T, tree *replay.Tree) string {
 	var b strings.Builder
-	if err := tree.Text(&b, replay.Style{}); err != nil {
+	if err := tree.Text(&b, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()
@@ -170,9 +170,9 @@ func checkWipes(t *testing.T, v replay.View, write *replay.Machine) {
 	isEmpty := map[string]bool{}
 	for _, machine := range v.Machines() {
 		switch m := v.Of(machine); {
-		case facts.Is(m, catalog.Node):
+		case facts.IsKind(m, catalog.Node):
 			isEmpty[m.Node()] = m.Text(catalog.AttrForged) != ""
-		case facts.Is(m, catalog.Install) && facts.IsIn(m, catalog.Done) && isEmpty[m.Node()]:
+		case facts.IsKind(m, catalog.Install) && facts.IsIn(m, catalog.Done) && isEmpty[m.Node()]:
 			isEmpty[m.Node()] = false
 			covers := m.Number(catalog.AttrLastIndex) >= facts.IndexOf(o.Entry)
 			if covers != strings.Contains(story, m.Name()+" ") {
@@ -194,7 +194,7 @@ func checkInstalls(t *testing.T, v replay.View, write *replay.Machine) {
 		if !strings.Contains(up, write.Name()+" ") || !strings.Contains(up, "snapshot#") {
 			t.Fatalf("%s does not lead back to %s:\n%s", install.Name(), write.Name(), up)
 		}
-		if first := facts.Origin(v, v.Of(install), write.ID())[0]; first != write {
+		if first := facts.CauseChain(v, v.Of(install), write.ID())[0]; first != write {
 			t.Fatalf("the path to %s begins at %s, want %s", install.Name(), first.Name(), write.Name())
 		}
 	}
@@ -293,7 +293,7 @@ func TestSnapshotBringsAWriteBackToARealServer(t *testing.T) {
 	}
 	for write, wasLost := range map[int]bool{2: false, 9: true} {
 		var text strings.Builder
-		if err := v.Tree(v.Exec(write).Machine, replay.Options{Story: true}).Text(&text, replay.Style{}); err != nil {
+		if err := v.Tree(v.Exec(write).Machine, replay.Options{Story: true}).Text(&text, replay.TreeStyle{}); err != nil {
 			t.Fatal(err)
 		}
 		if strings.Contains(text.String(), "install#") != wasLost {

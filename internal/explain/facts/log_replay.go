@@ -10,12 +10,12 @@ import (
 // passes it the whole log after the snapshot again. The result is Forever while that lasts, and 0 for a first life.
 func ReplaysUntil(v replay.View, life replay.MachineView) sm.Time {
 	node := life.Node()
-	previous := Before(v, life).Newest(catalog.Node, node)
+	previous := ViewBefore(v, life).Newest(catalog.Node, node)
 	if !previous.Known() || previous.Machine == life.Machine {
 		return 0
 	}
 
-	found := Stored(v.Timeline().At(LastMove(previous)), node)
+	found := LastStored(v.Timeline().At(LastMove(previous)), node)
 	isOver := func(then replay.View) bool {
 		n := then.Node(node)
 		applied := max(n.Applied, n.Snapshot)
@@ -26,5 +26,5 @@ func ReplaysUntil(v replay.View, life replay.MachineView) sm.Time {
 	if !isOver(v) {
 		return Forever
 	}
-	return First(v, life.BornEvent()+1, isOver).Now()
+	return FirstView(v, life.BornEvent()+1, isOver).Now()
 }

@@ -8,8 +8,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Is reports whether a machine exists, and is of a kind.
-func Is(m replay.MachineView, kind *sm.Kind) bool { return m.Known() && m.Kind().Model() == kind }
+// IsKind reports whether a machine exists, and is of a kind.
+func IsKind(m replay.MachineView, kind *sm.Kind) bool { return m.Known() && m.Kind().Model() == kind }
 
 // IsIn reports whether a machine exists, and is in a state.
 func IsIn(m replay.MachineView, state string) bool { return m.Known() && m.StateName() == state }
@@ -17,8 +17,10 @@ func IsIn(m replay.MachineView, state string) bool { return m.Known() && m.State
 // IsOpen reports whether a machine exists, and has not finished.
 func IsOpen(m replay.MachineView) bool { return m.Known() && m.Open() }
 
-// Before returns the view just before a machine was born.
-func Before(v replay.View, m replay.MachineView) replay.View { return v.Timeline().At(m.BornEvent()) }
+// ViewBefore returns the view just before a machine was born.
+func ViewBefore(v replay.View, m replay.MachineView) replay.View {
+	return v.Timeline().At(m.BornEvent())
+}
 
 // AfterInstant returns the view at the end of an event's instant. That can be after v.
 func AfterInstant(v replay.View, event int) replay.View {
@@ -107,7 +109,7 @@ func LastIndexOf(request replay.MachineView) uint64 {
 
 // IsPartOfInstall reports whether a disk operation belongs to the install of a leader's snapshot.
 func IsPartOfInstall(v replay.View, op replay.MachineView) bool {
-	return op.Text(catalog.AttrWhy) == catalog.WhyInstall || Is(CauseAs(v, op, catalog.CompactsBy), catalog.Install)
+	return op.Text(catalog.AttrWhy) == catalog.WhyInstall || IsKind(CauseAs(v, op, catalog.CompactsBy), catalog.Install)
 }
 
 // RejectionOf returns why a node rejected the request that m handles.
@@ -121,5 +123,5 @@ func IsMove(t sm.EventType) bool { return t == sm.Born || t == sm.Moved || t == 
 // SpreadsEntry reports whether an effect of an entry has stored it somewhere. An entry has few of these, among any number of
 // attempts that have failed.
 func SpreadsEntry(entry, effect replay.MachineView) bool {
-	return Is(entry, catalog.Entry) && (Is(effect, catalog.Entry) || IsIn(effect, catalog.Done))
+	return IsKind(entry, catalog.Entry) && (IsKind(effect, catalog.Entry) || IsIn(effect, catalog.Done))
 }

@@ -8,8 +8,8 @@ import (
 	"raftscope/sm"
 )
 
-// Matches is how often a fault rule has matched.
-type Matches struct {
+// RuleMatches is how often a fault rule has matched.
+type RuleMatches struct {
 	Least   uint64
 	IsExact bool // otherwise it may have had more matches, which no event shows
 
@@ -19,11 +19,11 @@ type Matches struct {
 }
 
 // MatchesOf counts the matches of a rule. To those with an event, it adds what other events imply, and what the cluster has reported.
-func MatchesOf(v replay.View, rule *faultlist.Fault) Matches {
+func MatchesOf(v replay.View, rule *faultlist.Fault) RuleMatches {
 	faults := v.Injected()
 	seen := faults.Hits(rule)
 	if faults.IsSpent(rule) {
-		return Matches{Least: seen, IsExact: true, IsSpent: true}
+		return RuleMatches{Least: seen, IsExact: true, IsSpent: true}
 	}
 
 	unseen := window.RunOf(v.Timeline()).Reports().Unseen(faults, v.Now(), rule)
@@ -35,7 +35,7 @@ func MatchesOf(v replay.View, rule *faultlist.Fault) Matches {
 		unseen.Most = min(unseen.Most, implied.Most)
 	}
 
-	m := Matches{Least: seen + unseen.Least, IsExact: unseen.Most <= unseen.Least, LastUnseen: unseen.By}
+	m := RuleMatches{Least: seen + unseen.Least, IsExact: unseen.Most <= unseen.Least, LastUnseen: unseen.By}
 	switch count := rule.Command.(grammar.Fault).Count; {
 	case count == 0:
 	case m.Least >= count:

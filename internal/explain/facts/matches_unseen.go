@@ -96,7 +96,7 @@ func (c *unseenCount) isNear(ended sm.Time) bool {
 
 func (c *unseenCount) addLife(life replay.MachineView, ended sm.Time) {
 	selectsQuiet := selectsKind(c.rule, catalog.Heartbeat) || selectsKind(c.rule, catalog.AppendRPC)
-	mayBeQuiet := selectsQuiet && OptionsOf(c.v).Quiet && Entered(c.v, life.Machine, catalog.Leader) != Forever
+	mayBeQuiet := selectsQuiet && OptionsOf(c.v).Quiet && FirstEntered(c.v, life.Machine, catalog.Leader) != Forever
 	mayBeForgotten := !c.v.Timeline().IsLoaded(LastMove(life))
 	if (mayBeQuiet || mayBeForgotten) && c.isNear(ended) {
 		c.doubt()
@@ -124,7 +124,7 @@ func (c *unseenCount) isOrphan(request replay.MachineView) bool {
 	}
 
 	_, to, _ := request.Ends()
-	return isNamedBy(c.rule.Ops.To, to) && Entered(c.v, request.Machine, catalog.Answered) == Forever
+	return isNamedBy(c.rule.Ops.To, to) && FirstEntered(c.v, request.Machine, catalog.Answered) == Forever
 }
 
 // addOrphan adds the response to a request whose sender went down at a time.

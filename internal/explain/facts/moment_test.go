@@ -22,7 +22,7 @@ func after(t *testing.T, options, commands string) replay.View {
 // The leader needs n3. The forecast must say what raft then does.
 func TestAbsenceForetellsStepDown(t *testing.T) {
 	tier.Slow(t)
-	for fault, want := range map[string]facts.Absence{
+	for fault, want := range map[string]facts.PeerAbsence{
 		"advance 1ms": facts.Present, "crash n3": facts.Down, "freeze n3": facts.Frozen,
 		"cut n1 | n3": facts.CutOff, "cut n1 > n3": facts.Unreachable, "cut n3 > n1": facts.Unheard,
 		"stop n3; address n3 10.0.0.7; restart n3": facts.Misplaced,
@@ -32,7 +32,7 @@ func TestAbsenceForetellsStepDown(t *testing.T) {
 		if got := facts.AbsenceOf(v, "n1", "n3"); got != want {
 			t.Errorf("%s: absence %d, want %d", fault, got, want)
 		}
-		foretold := slices.ContainsFunc(narrate.Coming(v, 20), func(n narrate.Next) bool { return strings.HasPrefix(n.Text, "n1 steps down") })
+		foretold := slices.ContainsFunc(narrate.Forecast(v, 20), func(n narrate.ForecastItem) bool { return strings.HasPrefix(n.Text, "n1 steps down") })
 		leads := after(t, "", commands+"; advance 1s").Node("n1").Role == catalog.Leader
 		if reaches := v.Quorum("n1").Reaches("n3"); reaches != leads || foretold == leads {
 			t.Errorf("%s: reaches n3: %v, step-down foretold: %v, keeps leading: %v", fault, reaches, foretold, leads)
@@ -42,7 +42,7 @@ func TestAbsenceForetellsStepDown(t *testing.T) {
 
 func TestLagIgnoresConflictingEntries(t *testing.T) {
 	v := after(t, "", "cut n1 | n2 n3; write n1 set a 1 x9; advance 6s")
-	if got, want := facts.LagOf(v, v.NewestLeader(), "n1"), (facts.Lag{Has: 2, Goal: 3}); got != want {
+	if got, want := facts.LagOf(v, v.NewestLeader(), "n1"), (facts.FollowerLag{Has: 2, Goal: 3}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
@@ -50,7 +50,7 @@ func TestLagIgnoresConflictingEntries(t *testing.T) {
 func TestLagIgnoresLostCommits(t *testing.T) {
 	v := after(t, "nodes=5", "disk n1 nosync; cut n2 n3 | n1 n4 n5; write n1 set a 1 x9 wait; advance 1s; "+
 		"crash n1 power; freeze n4 n5 fully; heal; restart n1; advance 6s; expect violation")
-	if got, want := facts.LagOf(v, v.NewestLeader(), "n4"), (facts.Lag{Has: 2, Goal: 3}); got != want {
+	if got, want := facts.LagOf(v, v.NewestLeader(), "n4"), (facts.FollowerLag{Has: 2, Goal: 3}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
@@ -71,7 +71,7 @@ func TestMajorityAgreesWithPhases(t *testing.T) {
 			}
 			compared++
 			group, _ := facts.MajorityOf(v, v.Of(end.Outcome(write).Entry)).Deciding()
-			if !slices.ContainsFunc(group, func(x facts.Voter) bool { return x.Node == peer }) {
+			if !slices.ContainsFunc(group, func(x facts.PeerVoter) bool { return x.Node == peer }) {
 				t.Errorf("%s: after event %d, only Phases waits for %s", fault, n, peer)
 			}
 		}

@@ -26,8 +26,8 @@ func EffectAs(v replay.View, op replay.MachineView, role string) replay.MachineV
 	return Effect(v, op, func(_ replay.MachineView, is string) bool { return is == role })
 }
 
-// At returns the view at a time, but none after v.
-func At(v replay.View, at sm.Time) replay.View {
+// ViewAt returns the view at a time, but none after v.
+func ViewAt(v replay.View, at sm.Time) replay.View {
 	if then := v.Timeline().AtTime(at); then.Events() < v.Events() {
 		return then
 	}
@@ -46,8 +46,8 @@ func EndOf(v replay.View, m *replay.Machine) sm.Time {
 	return m.Born() + took
 }
 
-// Entered returns when a machine first entered one of some states, or Forever.
-func Entered(v replay.View, m *replay.Machine, states ...string) sm.Time {
+// FirstEntered returns when a machine first entered one of some states, or Forever.
+func FirstEntered(v replay.View, m *replay.Machine, states ...string) sm.Time {
 	for mv := range v.Of(m).EachMove {
 		if slices.Contains(states, m.Kind().StateName(mv.State)) {
 			return mv.At
@@ -56,10 +56,16 @@ func Entered(v replay.View, m *replay.Machine, states ...string) sm.Time {
 	return Forever
 }
 
-// During divides a time by the machine of a kind that is open on a node. do gets nil for the times without one. The machines
-// must end in the order of their births, and the oldest one counts.
-func During(v replay.View, kind *sm.Kind, node string, from, to sm.Time, do func(m *replay.Machine, from, to sm.Time)) {
+// SplitByMachine splits the time between from and to into intervals, and calls do for each in order. do gets the machine of a kind that
+// is open on the node in that interval, or nil if none is. If several are open, it gets the oldest. If from equals to, do is
+// called once.
+//
+// The machines of the kind must end in the order in which they began. Those that bypass raft's main goroutine do not count.
+func SplitByMachine(v replay.View, kind *sm.Kind, node string, from, to sm.Time, do func(m *replay.Machine, from, to sm.Time)) {
 	all := v.ByKindOn(kind, node)
+
+	// Begin with the oldest machine that is open at from, or else with the next one to begin. Usually at most one is open, so
+	// only search if the one before it is open too.
 	i := BornBy(all, from)
 	if i > 0 && EndOf(v, all[i-1]) > from {
 		if i--; i > 0 && EndOf(v, all[i-1]) > from {
@@ -86,8 +92,8 @@ func During(v replay.View, kind *sm.Kind, node string, from, to sm.Time, do func
 	do(nil, from, to)
 }
 
-// Overlap calls do with the part of a time that is between two others. An empty time counts where it is.
-func Overlap(from, to, begin, end sm.Time, do func(from, to sm.Time)) {
+// DuringOverlap calls do with the part of a time that is between two others. An empty time counts where it is.
+func DuringOverlap(from, to, begin, end sm.Time, do func(from, to sm.Time)) {
 	if a, b := max(from, begin), min(to, end); a < b || from == to && begin <= from && from < end {
 		do(a, b)
 	}

@@ -8,19 +8,19 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// originMax limits the length of an Origin.
+// originMax limits the length of an [CauseChain].
 const originMax = replay.DepthMax
 
-// Origin returns the chain of causes that ends with a machine. It begins with a client's request if one has led to it.
+// CauseChain returns the chain of causes that ends with a machine. It begins with a client's request if one has led to it.
 //
 // A batch has many requests. The chain leads to preferred if that is one of them, and else to the first.
 // A snapshot only leads to preferred. So does a removal of its entry, or the request for that, in one step.
-func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*replay.Machine) {
+func CauseChain(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*replay.Machine) {
 	var about catalog.Range // the entries that the chain follows through a batch
 	for m.Known() && len(chain) < originMax && !slices.Contains(chain, m.Machine) {
 		chain = append(chain, m.Machine)
 
-		if first, last, ok := m.Range(); ok && Is(m, catalog.Append) {
+		if first, last, ok := m.Range(); ok && IsKind(m, catalog.Append) {
 			about = catalog.Range{First: first, Last: last}
 		}
 		if _, index, ok := m.Position(); ok {
@@ -42,9 +42,9 @@ func Origin(v replay.View, m replay.MachineView, preferred sm.ID) (chain []*repl
 // truncation, so that the chain has both.
 func removalOf(v replay.View, m replay.MachineView) replay.MachineView {
 	switch {
-	case Is(m, catalog.AppendFollower):
+	case IsKind(m, catalog.AppendFollower):
 		return Truncation(v, m)
-	case m.Known() && catalog.IsRemoval(m.Kind().Model()) && !Is(CauseAs(v, m, catalog.TruncatesBy), catalog.AppendFollower):
+	case m.Known() && catalog.IsRemoval(m.Kind().Model()) && !IsKind(CauseAs(v, m, catalog.TruncatesBy), catalog.AppendFollower):
 		return m
 	}
 	return replay.MachineView{}
@@ -77,17 +77,17 @@ func removesEntry(v replay.View, removal replay.MachineView, entry *replay.Machi
 	}
 
 	first, last, ok := removal.Range()
-	if !ok || !Is(removal, catalog.Truncate) || !(catalog.Range{First: first, Last: last}).Has(IndexOf(entry)) {
+	if !ok || !IsKind(removal, catalog.Truncate) || !(catalog.Range{First: first, Last: last}).Has(IndexOf(entry)) {
 		return false
 	}
-	stored := Before(v, removal).CopyOn(removal.Node(), entry)
+	stored := ViewBefore(v, removal).CopyOn(removal.Node(), entry)
 	return stored.Known() && !stored.Removed()
 }
 
-// mainCause returns the cause through which an Origin continues, or the zero view.
+// mainCause returns the cause through which an [CauseChain] continues, or the zero view.
 func mainCause(v replay.View, m replay.MachineView, about catalog.Range, preferred sm.ID) (best replay.MachineView) {
 	var entry *replay.Machine
-	if write := v.Machine(preferred); Is(m, catalog.InstallRPC) && Is(write, catalog.Exec) {
+	if write := v.Machine(preferred); IsKind(m, catalog.InstallRPC) && IsKind(write, catalog.Exec) {
 		entry = v.Outcome(write.Machine).Entry
 	}
 

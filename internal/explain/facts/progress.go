@@ -17,9 +17,9 @@ type Milestone struct {
 	At      sm.Time // 0 if the events do not say when
 }
 
-// Progress says how far a write has got. After a change of the leader, the milestones can come in any order, and
+// WriteProgress says how far a write has got. After a change of the leader, the milestones can come in any order, and
 // an entry that a majority has stored can still be lost.
-type Progress struct {
+type WriteProgress struct {
 	replay.Outcome
 	Leader string // the node that took the write
 
@@ -31,7 +31,7 @@ type Progress struct {
 	Applied   Milestone // by the leader. If that has gone down or dropped its entry, by any node
 	Ended     Milestone // the client has its answer
 
-	Risk    Risk            // now. For a committed entry, see RiskAfterCommit
+	Risk    LossRisk        // now. For a committed entry, see RiskAfterCommit
 	Alone   bool            // the leader needs no other node, so Sent is no step on the way
 	Voters  int             // at the Majority, or else now
 	Copies  int             // voters that have the entry on disk, at the same moment
@@ -42,13 +42,13 @@ type Progress struct {
 	Synced    []string   // the voters with a durable copy at Safe, if there were weak copies until then
 	Flusher   string     // the node whose flush has made it safe, or ""
 
-	Extent Extent // of its loss. Only ProgressOfCall sets it
+	Extent LossExtent // of its loss. Only ProgressOfCall sets it
 
 	HasLostMajority bool // a power cut or a wipe has taken a copy, and the others are no majority
 }
 
 // ProgressOf returns the progress of a write or a configuration change. ok is false for other machines.
-func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
+func ProgressOf(v replay.View, call replay.MachineView) (p WriteProgress, ok bool) {
 	isWrite := call.Known() && catalog.IsProposing(call.Kind().Model())
 	if !isWrite || !v.Records().Raft {
 		return p, false
@@ -80,8 +80,8 @@ func ProgressOf(v replay.View, call replay.MachineView) (p Progress, ok bool) {
 }
 
 // followEntry sets the milestones of an entry, from its copies in all lives of all nodes.
-func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
-	p.Stored = entered(entry, catalog.Stored)
+func (p *WriteProgress) followEntry(v replay.View, entry replay.MachineView) {
+	p.Stored = lastEntered(entry, catalog.Stored)
 	if event, _, ok := entry.Entered(catalog.EntryStored); ok {
 		p.SkipsSync = v.Timeline().At(event).Cache(p.Leader).NoSync
 	}
@@ -90,7 +90,7 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 			p.Sent.Reached = true
 		}
 		// A write can reach the disk although it fails or its node crashes. Then a later life finds the entry.
-		if c.Node() == p.Leader && entered(c, catalog.Stored).Reached {
+		if c.Node() == p.Leader && lastEntered(c, catalog.Stored).Reached {
 			p.Stored.Reached = true
 		}
 	}
@@ -99,8 +99,8 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 
 	if p.Fate != replay.FateCommitted && p.Fate != replay.FateApplied {
 		if v.HasLostStorage() { // a power cut or a wipe can take the entry, but not what the leader has done with it
-			p.Committed = entered(entry, catalog.Committed)
-			p.Applied = entered(entry, catalog.Applied)
+			p.Committed = lastEntered(entry, catalog.Committed)
+			p.Applied = lastEntered(entry, catalog.Applied)
 		}
 		return
 	}
@@ -116,7 +116,7 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 		p.Committed.At = v.Timeline().At(event + 1).Now()
 	}
 
-	p.Applied = entered(entry, catalog.Applied)
+	p.Applied = lastEntered(entry, catalog.Applied)
 	leaderWillApply := entry.StateName() == catalog.Stored || entry.StateName() == catalog.Committed || entry.StateName() == catalog.Applying
 	if !leaderWillApply || !v.Node(p.Leader).Up || v.Node(p.Leader).Life != entry.Life() {
 		p.Applied.Reached = p.Applied.Reached || p.Fate == replay.FateApplied
@@ -124,7 +124,7 @@ func (p *Progress) followEntry(v replay.View, entry replay.MachineView) {
 }
 
 // findMajority looks for the first moment at which a majority of the voters had an entry.
-func (p *Progress) findMajority(v replay.View, entry replay.MachineView) {
+func (p *WriteProgress) findMajority(v replay.View, entry replay.MachineView) {
 	t := v.Timeline()
 	for _, c := range p.countsOf(v, entry) {
 		before, after := t.At(c.event), t.At(c.event+1)
@@ -154,12 +154,12 @@ type copyCount struct {
 
 // countsOf returns the events that can give an entry its majority, in order: each disk write, and the commit. A change of members
 // can lead to the commit without a new copy.
-func (p *Progress) countsOf(v replay.View, entry replay.MachineView) (all []copyCount) {
+func (p *WriteProgress) countsOf(v replay.View, entry replay.MachineView) (all []copyCount) {
 	t := v.Timeline()
 	for _, s := range storingsOf(v, entry) {
 		// A leader counts its own copy of a configuration before it uses it (raft.go, appendConfigurationEntry).
 		if s.copy.Machine == entry.Machine {
-			all = append(all, copyCount{s.event, Before(v, entry).Voters(p.Leader)})
+			all = append(all, copyCount{s.event, ViewBefore(v, entry).Voters(p.Leader)})
 		}
 		all = append(all, copyCount{s.event, t.At(s.event + 1).Voters(p.Leader)})
 	}
@@ -174,14 +174,14 @@ func (p *Progress) countsOf(v replay.View, entry replay.MachineView) (all []copy
 
 // findDecider sets Decider, given the point of no return. It stays nil if no new copy has made the entry safe, but a flush, an election
 // or an entry of a later term.
-func (p *Progress) findDecider(v, point replay.View) {
+func (p *WriteProgress) findDecider(v, point replay.View) {
 	t := v.Timeline()
 	before := t.At(point.Events() - 1)
 	term, index, _ := p.Entry.Position()
 
 	for _, s := range storingsOf(v, v.Of(p.Entry)) {
 		node := s.copy.Node()
-		isNew := !stores(before, node, term, index) && stores(point, node, term, index) // several writes can end in one instant
+		isNew := !hasOnDisk(before, node, term, index) && hasOnDisk(point, node, term, index) // several writes can end in one instant
 		if isNew && t.At(s.event+1).Now() == point.Now() {
 			p.Decider = diskWriteOf(v, s.copy)
 		}
@@ -192,7 +192,7 @@ func (p *Progress) findDecider(v, point replay.View) {
 func copiesOf(v replay.View, entry replay.MachineView) iter.Seq[replay.MachineView] {
 	term, index, _ := entry.Position()
 	older := func(c replay.MachineView) replay.MachineView {
-		return v.Of(Before(v, c).Entry("", term, index).Machine)
+		return v.Of(ViewBefore(v, c).Entry("", term, index).Machine)
 	}
 	return func(yield func(replay.MachineView) bool) {
 		for c := v.Entry("", term, index); c.Known(); c = older(c) {
@@ -206,28 +206,28 @@ func copiesOf(v replay.View, entry replay.MachineView) iter.Seq[replay.MachineVi
 // wasSent reports whether a node has put its copy of an entry into a message.
 func wasSent(v replay.View, entry replay.MachineView) bool {
 	for l := range entry.EffectsBack {
-		if Is(v.Of(l.Machine), catalog.AppendRPC) {
+		if IsKind(v.Of(l.Machine), catalog.AppendRPC) {
 			return true
 		}
 	}
 	return false
 }
 
-// storing is the moment at which a node had an entry on its disk.
-type storing struct {
+// storedCopy is the moment at which a node had an entry on its disk.
+type storedCopy struct {
 	copy  replay.MachineView
 	event int
 }
 
 // storingsOf returns when nodes have stored an entry, in order. A restart that finds it on the disk counts too.
-func storingsOf(v replay.View, entry replay.MachineView) (all []storing) {
+func storingsOf(v replay.View, entry replay.MachineView) (all []storedCopy) {
 	for c := range copiesOf(v, entry) {
 		stored, _ := c.Kind().State(catalog.Stored)
 		if event, _, ok := c.Entered(stored); ok {
-			all = append(all, storing{c, event})
+			all = append(all, storedCopy{c, event})
 		}
 	}
-	slices.SortFunc(all, func(a, b storing) int { return cmp.Compare(a.event, b.event) })
+	slices.SortFunc(all, func(a, b storedCopy) int { return cmp.Compare(a.event, b.event) })
 	return all
 }
 
@@ -237,7 +237,7 @@ func copiesAmong(v replay.View, voters []string, entry replay.MachineView) (copi
 	complete = true
 	for _, name := range voters {
 		switch {
-		case stores(v, name, term, index) && !hasTwin(v, name, entry):
+		case hasOnDisk(v, name, term, index) && !hasTwin(v, name, entry):
 			copies++
 		case v.Unseen(name):
 			complete = false
@@ -262,7 +262,7 @@ func diskWriteOf(v replay.View, entry replay.MachineView) *replay.Machine {
 		return own
 	}
 	for _, l := range entry.Causes() { // on a follower, the request has both the entries and their write
-		if request := v.Of(l.Machine); Is(request, catalog.AppendFollower) {
+		if request := v.Of(l.Machine); IsKind(request, catalog.AppendFollower) {
 			return newestAppend(v, request)
 		}
 	}
@@ -272,15 +272,15 @@ func diskWriteOf(v replay.View, entry replay.MachineView) *replay.Machine {
 // newestAppend returns the newest disk write that a machine has caused, or nil.
 func newestAppend(v replay.View, m replay.MachineView) *replay.Machine {
 	for l := range m.EffectsBack {
-		if Is(v.Of(l.Machine), catalog.Append) {
+		if IsKind(v.Of(l.Machine), catalog.Append) {
 			return l.Machine
 		}
 	}
 	return nil
 }
 
-// entered returns whether a machine has been in a state, and when it last entered it.
-func entered(m replay.MachineView, state string) Milestone {
+// lastEntered returns whether a machine has been in a state, and when it last entered it.
+func lastEntered(m replay.MachineView, state string) Milestone {
 	s, exists := m.Kind().State(state)
 	_, at, ok := m.Entered(s)
 	if !exists || !ok {

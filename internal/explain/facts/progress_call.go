@@ -8,8 +8,8 @@ import (
 
 // ProgressOfCall returns the progress of the attempt that has got furthest, and its number from 1. The client's answer is that
 // of the whole call. The newest attempt alone would deny the copies of an earlier one, which may still be committed.
-func ProgressOfCall(v replay.View, call Call) (best Progress, attempt int, ok bool) {
-	var last Progress
+func ProgressOfCall(v replay.View, call ClientCall) (best WriteProgress, attempt int, ok bool) {
+	var last WriteProgress
 	for i, m := range call.Attempts {
 		if isRefused := i < len(call.Attempts)-1 && v.Outcome(m.Machine).Entry == nil; isRefused {
 			continue
@@ -34,7 +34,7 @@ func ProgressOfCall(v replay.View, call Call) (best Progress, attempt int, ok bo
 }
 
 // rank orders attempts by how close they are to taking effect.
-func (p *Progress) rank() int {
+func (p *WriteProgress) rank() int {
 	isSafe := p.Risk == Safe // without syncs, a retry can be applied but only cached, while an earlier attempt is safe
 	switch {
 	case p.Fate == replay.FateApplied && isSafe:

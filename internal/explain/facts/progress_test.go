@@ -96,7 +96,7 @@ func TestMajorityAcrossChangesOfMembers(t *testing.T) {
 	}
 }
 
-func checkProgress(t *testing.T, v replay.View, write *replay.Machine) facts.Progress {
+func checkProgress(t *testing.T, v replay.View, write *replay.Machine) facts.WriteProgress {
 	t.Helper()
 	p, ok := facts.ProgressOf(v, v.Of(write))
 	if !ok || p.Ended.Reached == v.Of(write).Open() {

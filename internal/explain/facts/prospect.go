@@ -5,18 +5,18 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Prospect is what can become of an entry whose fate is undecided. The disks settle that before any node commits.
-type Prospect uint8
+// EntryProspect is what can become of an entry whose fate is undecided. The disks settle that before any node commits.
+type EntryProspect uint8
 
 // The prospects.
 const (
-	MayTakeEffect    Prospect = iota // neither of the others is proven
-	WillTakeEffect                   // it is safe
-	CannotTakeEffect                 // a conflicting entry is safe. Its fate turns to lost once that one is committed
+	MayTakeEffect    EntryProspect = iota // neither of the others is proven
+	WillTakeEffect                        // it is safe
+	CannotTakeEffect                      // a conflicting entry is safe. Its fate turns to lost once that one is committed
 )
 
 // ProspectOf returns the prospect of an undecided entry, which may be any node's copy. entry is nil if a write has none yet.
-func ProspectOf(v replay.View, entry *replay.Machine) Prospect {
+func ProspectOf(v replay.View, entry *replay.Machine) EntryProspect {
 	if entry == nil {
 		return MayTakeEffect
 	}
@@ -33,7 +33,7 @@ func ProspectOf(v replay.View, entry *replay.Machine) Prospect {
 }
 
 // ProspectOfCall returns the best prospect among the undecided attempts of a call. It must have some.
-func ProspectOfCall(v replay.View, call Call) Prospect {
+func ProspectOfCall(v replay.View, call ClientCall) EntryProspect {
 	best := CannotTakeEffect
 	for _, attempt := range call.Attempts {
 		o := v.Outcome(attempt.Machine)

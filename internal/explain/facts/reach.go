@@ -7,27 +7,27 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Absence is why a node gets no answers from a peer.
-type Absence uint8
+// PeerAbsence is why a node gets no answers from a peer.
+type PeerAbsence uint8
 
 // The absences.
 const (
-	Present Absence = iota
+	Present PeerAbsence = iota
 	Down
 	Frozen      // by the command freeze
 	CutOff      // in both directions
 	Unreachable // no request reaches it
 	Unheard     // no answer comes back
 	Misplaced   // the sender has a wrong address for it
-	Deadlocked  // the leader sends it no more entries; only a Voter has this
+	Deadlocked  // the leader sends it no more entries; only a [PeerVoter] has this
 )
 
 // IsCut reports whether the link is cut in at least one direction.
-func (a Absence) IsCut() bool { return a == CutOff || a == Unreachable || a == Unheard }
+func (a PeerAbsence) IsCut() bool { return a == CutOff || a == Unreachable || a == Unheard }
 
 // AbsenceOf returns why Quorum.Reaches is false for a peer. It returns Present if the only reason is the state of the node itself,
 // or that the peer is not recorded.
-func AbsenceOf(v replay.View, node, peer string) Absence {
+func AbsenceOf(v replay.View, node, peer string) PeerAbsence {
 	if v.Quorum(node).Reaches(peer) || v.Unseen(peer) {
 		return Present
 	}

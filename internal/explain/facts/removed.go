@@ -7,12 +7,12 @@ import (
 
 // Truncation returns the removal of entries that a machine is, or that a request has caused. It may be the zero view.
 func Truncation(v replay.View, m replay.MachineView) replay.MachineView {
-	if Is(m, catalog.Truncate) {
+	if IsKind(m, catalog.Truncate) {
 		return m
 	}
-	if Is(m, catalog.AppendFollower) {
+	if IsKind(m, catalog.AppendFollower) {
 		for l := range m.EffectsBack {
-			if effect := v.Of(l.Machine); Is(effect, catalog.Truncate) {
+			if effect := v.Of(l.Machine); IsKind(effect, catalog.Truncate) {
 				return effect
 			}
 		}
@@ -30,7 +30,7 @@ func AppendRemoved(dst []*replay.Machine, v replay.View, truncation replay.Machi
 			}
 		}
 	}
-	return Before(v, truncation).AppendLog(dst, truncation.Node(), r.First, r.Last)
+	return ViewBefore(v, truncation).AppendLog(dst, truncation.Node(), r.First, r.Last)
 }
 
 // FirstRemoved returns the entry at the first index of a truncation, or the zero view.
@@ -79,7 +79,7 @@ func Requester(v replay.View, entry *replay.Machine) replay.MachineView {
 		return write
 	}
 	for _, l := range v.Of(FirstCopy(v, entry)).Causes() {
-		if change := v.Of(l.Machine); Is(change, catalog.ConfigChange) {
+		if change := v.Of(l.Machine); IsKind(change, catalog.ConfigChange) {
 			return change
 		}
 	}

@@ -21,24 +21,24 @@ import (
 //
 // All of this only depends on earlier events, so a live cluster and its recording agree.
 
-// ending is how a request has ended.
-type ending struct {
+// requestEnding is how a request has ended.
+type requestEnding struct {
 	isSnapshot bool
 	hasFailed  bool
 	reason     string
 }
 
 // accepted is the ending of entries that a follower has taken.
-var accepted ending
+var accepted requestEnding
 
-func endingOf(request replay.MachineView) ending {
+func endingOf(request replay.MachineView) requestEnding {
 	reason, _, _ := request.Failure()
-	return ending{isSnapshot: Is(request, catalog.InstallRPC), hasFailed: request.Failed(), reason: reason}
+	return requestEnding{isSnapshot: IsKind(request, catalog.InstallRPC), hasFailed: request.Failed(), reason: reason}
 }
 
 // endings yields how the requests on a link have ended between two events, the newest first. It stops after accepted entries.
-func endings(v replay.View, leader, follower string, since, until int) iter.Seq[ending] {
-	return func(yield func(ending) bool) {
+func endings(v replay.View, leader, follower string, since, until int) iter.Seq[requestEnding] {
+	return func(yield func(requestEnding) bool) {
 		for _, m := range slices.Backward(v.Timeline().At(until).Requests(leader, follower)) {
 			request := v.Of(m)
 			switch {
@@ -56,8 +56,8 @@ func endings(v replay.View, leader, follower string, since, until int) iter.Seq[
 	}
 }
 
-// follows reports whether one of the endings on a request's link between two events passes a test.
-func follows(v replay.View, request replay.MachineView, since, until int, test func(ending) bool) bool {
+// anyEnding reports whether one of the endings on a request's link between two events passes a test.
+func anyEnding(v replay.View, request replay.MachineView, since, until int, test func(requestEnding) bool) bool {
 	leader, follower, _ := request.Ends()
 	for e := range endings(v, leader, follower, since, until) {
 		if test(e) {
@@ -75,18 +75,18 @@ func IsReplication(m replay.MachineView) bool {
 // EndsAlike reports whether a finished request has ended like an earlier one since an event.
 func EndsAlike(v replay.View, request replay.MachineView, since int) bool {
 	own := endingOf(request)
-	return follows(v, request, since, LastMove(request), func(e ending) bool { return e == own })
+	return anyEnding(v, request, since, LastMove(request), func(e requestEnding) bool { return e == own })
 }
 
 // IsResent reports whether a request tries again what has not helped since an event. A first snapshot is something new.
 func IsResent(v replay.View, request replay.MachineView, since int) bool {
-	if Is(request, catalog.InstallRPC) {
-		return follows(v, request, since, request.BornEvent(), func(e ending) bool { return e.isSnapshot })
+	if IsKind(request, catalog.InstallRPC) {
+		return anyEnding(v, request, since, request.BornEvent(), func(e requestEnding) bool { return e.isSnapshot })
 	}
 
 	leader, follower, _ := request.Ends()
 	for last := range endings(v, leader, follower, since, request.BornEvent()) {
-		return last.hasFailed || LoopsOnSnapshot(Before(v, request), leader, follower, since)
+		return last.hasFailed || LoopsOnSnapshot(ViewBefore(v, request), leader, follower, since)
 	}
 	return false
 }
@@ -111,15 +111,15 @@ func IsRepeat(v replay.View, e *sm.Event, since int) bool {
 		return EndsAlike(v, request, since)
 	case !IsResent(v, request, since):
 		return false
-	case Is(op, catalog.Entry): // once it is stored, it has a life of its own
-		return e.Type == sm.Born || e.Type == sm.Linked || !entered(op, catalog.Stored).Reached
-	case hasSucceeded && Is(request, catalog.InstallRPC):
-		return follows(v, request, since, request.BornEvent(), isInstalled)
+	case IsKind(op, catalog.Entry): // once it is stored, it has a life of its own
+		return e.Type == sm.Born || e.Type == sm.Linked || !lastEntered(op, catalog.Stored).Reached
+	case hasSucceeded && IsKind(request, catalog.InstallRPC):
+		return anyEnding(v, request, since, request.BornEvent(), isInstalled)
 	}
 	return !hasSucceeded
 }
 
-func isInstalled(e ending) bool { return e.isSnapshot && !e.hasFailed }
+func isInstalled(e requestEnding) bool { return e.isSnapshot && !e.hasFailed }
 
 // LoopsOnSnapshot reports whether a follower has installed a snapshot since an event, and has then failed to take the next entries.
 func LoopsOnSnapshot(v replay.View, leader, follower string, since int) bool {
@@ -136,12 +136,12 @@ func LoopsOnSnapshot(v replay.View, leader, follower string, since int) bool {
 // requestBehind returns the leader's request that an operation is or serves, or the zero view.
 func requestBehind(v replay.View, op replay.MachineView) replay.MachineView {
 	switch {
-	case Is(op, catalog.Entry):
+	case IsKind(op, catalog.Entry):
 		op = CauseAs(v, op, catalog.Brings)
-	case Is(op, catalog.Append):
+	case IsKind(op, catalog.Append):
 		op = CauseAs(v, op, catalog.StoresBy)
 	}
-	if Is(op, catalog.AppendFollower) || Is(op, catalog.Install) {
+	if IsKind(op, catalog.AppendFollower) || IsKind(op, catalog.Install) {
 		op = CauseAs(v, op, catalog.ArrivesAs)
 	}
 

@@ -22,10 +22,10 @@ func RootOf(v replay.View, m replay.MachineView) replay.MachineView {
 }
 
 // ZeroOf returns the machine from whose birth the moments of another one are counted: the first attempt of its request, or else what
-// has begun its Origin. So a moment has the same number in every tree that shows it.
+// has begun its [CauseChain]. So a moment has the same number in every tree that shows it.
 func ZeroOf(v replay.View, m replay.MachineView, preferred sm.ID) replay.MachineView {
 	zero := m
-	for _, cause := range slices.Backward(Origin(v, m, preferred)) {
+	for _, cause := range slices.Backward(CauseChain(v, m, preferred)) {
 		c := v.Of(cause)
 		lastsForMostOfRun := c.Known() && catalog.IsLongLived(c.Kind().Model())
 		if lastsForMostOfRun || c.Born() > zero.Born() { // the clocks of real servers can differ
@@ -50,7 +50,7 @@ func WithItsDiskWrite(v replay.View, entry replay.MachineView) []replay.MachineV
 	}
 
 	for l := range writer.EffectsBack {
-		if effect := v.Of(l.Machine); Is(effect, catalog.Append) {
+		if effect := v.Of(l.Machine); IsKind(effect, catalog.Append) {
 			return append(all, effect)
 		}
 	}

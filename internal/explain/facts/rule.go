@@ -38,7 +38,7 @@ func RuleActsUntil(v replay.View, op replay.MachineView) sm.Time {
 
 // OpsOf returns what a rule selects, or what a rule would have to select to hit the operation of a single fault. The view ends
 // before the command.
-func OpsOf(before replay.View, c grammar.Fault) grammar.Ops {
+func OpsOf(before replay.View, c grammar.Fault) grammar.OpSelector {
 	event := before.Events()
 	if f := before.Timeline().At(event + 1).Injected().BegunAt(event); f != nil {
 		return f.Ops

@@ -181,7 +181,7 @@ func doubtAbout(v replay.View, entry *replay.Machine) string {
 		return ""
 	}
 	_, index, _ := entry.Position()
-	from, to := narrate.Bounds(v.Timeline(), v.Events()-1)
+	from, to := narrate.StepBounds(v.Timeline(), v.Events()-1)
 	caption := narrate.TellInstant(v.Timeline(), from, to)
 	if strings.Contains(caption, fmt.Sprintf("entry %d was not committed yet, and may still be lost", index)) {
 		return caption

@@ -24,7 +24,7 @@ const (
 func TestRiskOfTwoCopies(t *testing.T) {
 	for name, c := range map[string]struct {
 		scenario string
-		risk     facts.Risk
+		risk     facts.LossRisk
 		nodes    string // the blockers or the rivals
 	}{
 		"two of three":                       {twoOfThree, facts.Safe, "n1 n2"},
@@ -86,7 +86,7 @@ func TestFailedWriteIsCalledSafe(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if saw := v.Saw(truncated); !strings.HasSuffix(saw, "is undecided (safe)") {
+	if saw := v.DescribeActual(truncated); !strings.HasSuffix(saw, "is undecided (safe)") {
 		t.Errorf("a failed condition says %q", saw)
 	}
 }

@@ -9,7 +9,7 @@ import (
 
 // IsReading reports whether a machine is a replication that is reading the snapshot that it will send.
 func IsReading(m replay.MachineView) bool {
-	return Is(m, catalog.Replication) && m.Open() && m.Number(catalog.AttrReading) > 0
+	return IsKind(m, catalog.Replication) && m.Open() && m.Number(catalog.AttrReading) > 0
 }
 
 // StoppedAtRead returns a leader's replication to a peer, if its last try has not got past the read of a snapshot: that is still

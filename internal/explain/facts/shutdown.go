@@ -34,7 +34,7 @@ func ShutdownWait(v replay.View, n replay.NodeState) (last replay.MachineView) {
 			all = append(all, m)
 		}
 	}
-	all = append(all, Applying(v, n.Name), Capturing(v, n.Name), awaitedRequest(v, n))
+	all = append(all, EntryInApply(v, n.Name), SnapshotInCapture(v, n.Name), awaitedRequest(v, n))
 	for _, m := range slices.DeleteFunc(all, func(m replay.MachineView) bool { return !m.Known() }) {
 		if !last.Known() || !last.IsHeld() && (m.IsHeld() || dueOf(m) > dueOf(last)) {
 			last = m

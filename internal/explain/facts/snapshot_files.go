@@ -20,7 +20,7 @@ const (
 func SnapshotFilesOf(v replay.View, m replay.MachineView) SnapshotFiles {
 	options, isSimulated := v.Timeline().Options()
 	switch {
-	case !Is(m, catalog.Snapshot) || !isSimulated || options.App != "":
+	case !IsKind(m, catalog.Snapshot) || !isSimulated || options.App != "":
 		return FilesUnknown
 	case tookEffect(m):
 		return FilesComplete

@@ -8,8 +8,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Missed is the acknowledged writes of a key that a node had not applied when it answered a read.
-type Missed struct {
+// MissedWrites is the acknowledged writes of a key that a node had not applied when it answered a read.
+type MissedWrites struct {
 	Writes      int
 	More        bool               // there may be older ones
 	First, Last *replay.Machine    // their entries with the lowest and the highest index
@@ -21,8 +21,8 @@ type Missed struct {
 const missedBack = 8192
 
 // MissedBy returns what a read has missed. It is zero for a read without a result, and for other machines.
-func MissedBy(v replay.View, read replay.MachineView) (m Missed) {
-	for write, entry := range missedWrites(v, read, &m.More) {
+func MissedBy(v replay.View, read replay.MachineView) (m MissedWrites) {
+	for write, entry := range findMissedWrites(v, read, &m.More) {
 		if m.Writes++; m.First == nil || IndexOf(entry) < IndexOf(m.First) {
 			m.First = entry
 		}
@@ -39,15 +39,15 @@ func MissedBy(v replay.View, read replay.MachineView) (m Missed) {
 // IsStale reports whether the client asked for a stale read, and MissedBy has a write. It is much cheaper.
 func IsStale(v replay.View, read replay.MachineView) bool {
 	if read.Text(catalog.AttrPath) == catalog.PathStale {
-		for range missedWrites(v, read, new(bool)) {
+		for range findMissedWrites(v, read, new(bool)) {
 			return true
 		}
 	}
 	return false
 }
 
-// missedWrites yields the writes of Missed with their entries, the newest request first. It sets more if it stops at missedBack.
-func missedWrites(v replay.View, read replay.MachineView, more *bool) iter.Seq2[replay.MachineView, *replay.Machine] {
+// findMissedWrites yields the writes of [MissedWrites] with their entries, the newest request first. It sets more if it stops at missedBack.
+func findMissedWrites(v replay.View, read replay.MachineView, more *bool) iter.Seq2[replay.MachineView, *replay.Machine] {
 	// Concurrent writes enter the log in any order, so the first write that the node has applied does not end the search.
 	const appliedInRow = 32
 	return func(yield func(replay.MachineView, *replay.Machine) bool) {
@@ -95,7 +95,7 @@ func AppliedAfter(v replay.View, node string, entry *replay.Machine, event int) 
 			end = AtEnd(v, m)
 		}
 		if end.Events() > event && has(end) {
-			return First(end, max(event, life.BornEvent()+1), has).Now(), true
+			return FirstView(end, max(event, life.BornEvent()+1), has).Now(), true
 		}
 	}
 	return 0, false

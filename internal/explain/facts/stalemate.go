@@ -9,15 +9,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Stalemate proves that no node can win an election until a fault ends. It only counts faults that leave raft no chance. So
+// ElectionStalemate proves that no node can win an election until a fault ends. It only counts faults that leave raft no chance. So
 // elections can also fail forever without one, for example if a rule drops the requests.
-type Stalemate struct {
+type ElectionStalemate struct {
 	Out  []VoteReason // of the voters that can neither campaign nor vote: VoterDown, NodeFrozen, or MainBlocked by a held operation
 	Cuts bool         // enough voters are left, but cuts keep them apart
 }
 
 // StalemateOf returns why nobody can win. ok is false if there is a leader, if somebody may win, or if no election has ever begun.
-func StalemateOf(v replay.View) (s Stalemate, ok bool) {
+func StalemateOf(v replay.View) (s ElectionStalemate, ok bool) {
 	if !IsLeaderless(v) || MayLackAnswers(v) || !v.Newest(catalog.Election, "").Known() || mayChangeVoters(v) {
 		return s, false
 	}
@@ -25,7 +25,7 @@ func StalemateOf(v replay.View) (s Stalemate, ok bool) {
 	var voters []string
 	for _, node := range v.Roster() {
 		if n := v.Node(node); n.Unseen { // it may be winning right now
-			return Stalemate{}, false
+			return ElectionStalemate{}, false
 		} else if n.Life > 0 {
 			voters = append(voters, v.Voters(node)...)
 		}
@@ -44,7 +44,7 @@ func StalemateOf(v replay.View) (s Stalemate, ok bool) {
 			continue
 		}
 		if q.Majority(func(voter string) bool { return s.mayGrant(v, node, voter) }) {
-			return Stalemate{}, false
+			return ElectionStalemate{}, false
 		}
 		s.Cuts = s.Cuts || q.Majority(func(voter string) bool { return !s.isOut(voter) })
 	}
@@ -82,12 +82,12 @@ func WhyOut(v replay.View, node string) VoteReason {
 	return VoteReason{}
 }
 
-func (s Stalemate) isOut(voter string) bool {
+func (s ElectionStalemate) isOut(voter string) bool {
 	return slices.ContainsFunc(s.Out, func(r VoteReason) bool { return r.Node == voter })
 }
 
 // mayGrant reports whether a candidate can get a voter's vote, in its present election or in a later one.
-func (s Stalemate) mayGrant(v replay.View, candidate, voter string) bool {
+func (s ElectionStalemate) mayGrant(v replay.View, candidate, voter string) bool {
 	if detour, wrong := v.Detour(candidate, voter); voter == candidate || wrong && detour.Reaches != "" {
 		return true // raft counts the answer of any node at the voter's address
 	}
@@ -101,7 +101,7 @@ func hasPromised(v replay.View, candidate, voter string) bool {
 		return false
 	}
 	b := BallotOf(v, election)
-	i := slices.IndexFunc(b.Votes, func(x Vote) bool { return x.Voter == voter })
+	i := slices.IndexFunc(b.Votes, func(x BallotVote) bool { return x.Voter == voter })
 	if i < 0 || b.Votes[i].Answer != Awaited {
 		return i >= 0 && b.Votes[i].Answer == Granted
 	}
@@ -112,7 +112,7 @@ func hasPromised(v replay.View, candidate, voter string) bool {
 }
 
 // Obstacle returns why a candidate gets no answer from a voter as long as the stalemate lasts. It is zero if it can get one.
-func (s Stalemate) Obstacle(v replay.View, candidate, voter string) VoteReason {
+func (s ElectionStalemate) Obstacle(v replay.View, candidate, voter string) VoteReason {
 	for _, r := range s.Out {
 		if r.Node == voter {
 			return r

@@ -46,14 +46,14 @@ type StepDown struct {
 	Detour     replay.Detour // of OwnRequest
 	DoneAnyway bool          // StoreError: the disk has the entries
 
-	Lease  sm.Time   // zero if it is not recorded
-	Silent []Silence // the voters that let the lease expire
+	Lease  sm.Time       // zero if it is not recorded
+	Silent []PeerSilence // the voters that let the lease expire
 
 	InLesson bool `json:"-"` // its reader does not know raft's settings
 }
 
-// Silence is how long a leader has not heard from a peer, according to raft's log.
-type Silence struct {
+// PeerSilence is how long a leader has not heard from a peer, according to raft's log.
+type PeerSilence struct {
 	Peer string
 	For  time.Duration
 }
@@ -98,7 +98,7 @@ func stepDownAt(v replay.View, node string, event int, next string) (s StepDown,
 		s.Cause = NodeCrashed
 		return s, true
 	}
-	from, to := around(v, event)
+	from, to := eventsOfStep(v, event)
 	then := t.At(to)
 	for i := from; i < to; i++ {
 		if e := t.Event(i); e.Node == node && s.Cause == 0 {
@@ -127,8 +127,8 @@ func isRemoved(v replay.View, node string) bool {
 	return committed != nil && !slices.Contains(committed.Voters, node)
 }
 
-// around returns the events that belong to the same step of raft as one event. On a real clock, their times differ slightly.
-func around(v replay.View, event int) (from, to int) {
+// eventsOfStep returns the events that belong to the same step of raft as one event. On a real clock, their times differ slightly.
+func eventsOfStep(v replay.View, event int) (from, to int) {
 	const eventsMax = 2048 // on each side
 	t, slack := v.Timeline(), sm.Time(0)
 	if !t.Records().Repeatable {
@@ -153,7 +153,7 @@ func (s *StepDown) read(v replay.View, e *sm.Event) {
 			s.readAnswer(m)
 		case state == catalog.Processing:
 			s.readRequest(v, m)
-		case state == catalog.Failed && Is(m, catalog.Append):
+		case state == catalog.Failed && IsKind(m, catalog.Append):
 			s.Cause, s.By, s.DoneAnyway = StoreError, m, m.DoneAnyway()
 		}
 	}
@@ -164,7 +164,7 @@ func (s *StepDown) readLog(line string) {
 	case silent:
 		peer, after, _ := strings.Cut(rest, " time=")
 		if d, err := time.ParseDuration(after); err == nil {
-			s.Silent = append(s.Silent, Silence{peer, d})
+			s.Silent = append(s.Silent, PeerSilence{peer, d})
 		}
 	case strings.HasPrefix(line, "failed to contact quorum of nodes"):
 		s.Cause = LeaseExpired
@@ -175,7 +175,7 @@ func (s *StepDown) readLog(line string) {
 
 func (s *StepDown) readAnswer(m replay.MachineView) {
 	asked := s.Term
-	if Is(m, catalog.PreVoteRPC) { // raft asks for, and compares with, the next term
+	if IsKind(m, catalog.PreVoteRPC) { // raft asks for, and compares with, the next term
 		asked++
 	}
 	if r := catalog.ParseRefusal(m.Text(catalog.AttrReason)); r.Term > asked {

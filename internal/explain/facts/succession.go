@@ -15,9 +15,9 @@ type Successor struct {
 	RivalTerm uint64 // of the other entry that it has at that index, or 0
 }
 
-// Decision returns the first moment at which the fate of an entry was decided. It is v if that is still open, or if no event shows it.
+// ViewAtDecision returns the first moment at which the fate of an entry was decided. It is v if that is still open, or if no event shows it.
 // An entry whose rival was already committed is decided at its birth.
-func Decision(v replay.View, entry *replay.Machine) replay.View {
+func ViewAtDecision(v replay.View, entry *replay.Machine) replay.View {
 	o := replay.Outcome{Entry: entry, Fate: v.Fate(entry)}
 	hasLostItsCommit := IsCommitted(o.Fate) && isOverruled(v, entry)
 	isRivaled := (o.IsGone() || hasLostItsCommit) && v.CommittedInstead(entry) != nil
@@ -48,17 +48,17 @@ func isBornLost(v replay.View, entry *replay.Machine) bool {
 //
 // Say that entry 14 of term 2 is cut off. The commit of entry 3 in term 3 rules it out, although later leaders commit rivals too.
 func firstRival(v replay.View, entry *replay.Machine, from int) int {
-	return First(v, from, func(then replay.View) bool { return then.CommittedInstead(entry) != nil }).Events() - 1
+	return FirstView(v, from, func(then replay.View) bool { return then.CommittedInstead(entry) != nil }).Events() - 1
 }
 
 // isOverruled reports whether a later leader lacks an entry. If that was committed, one of raft's rules is broken, and the commit has
 // decided nothing.
 func isOverruled(v replay.View, entry *replay.Machine) bool {
 	s, ok := SuccessorOf(v, entry)
-	return ok && !s.HadEntry && (s.RivalTerm != 0 || Stored(v, s.Node) < IndexOf(entry))
+	return ok && !s.HadEntry && (s.RivalTerm != 0 || LastStored(v, s.Node) < IndexOf(entry))
 }
 
-// SuccessorOf returns the successor for an entry, at its Decision. ok is false if nobody leads in a later term.
+// SuccessorOf returns the successor for an entry, at its [ViewAtDecision]. ok is false if nobody leads in a later term.
 func SuccessorOf(decided replay.View, entry *replay.Machine) (s Successor, ok bool) {
 	if !IsCommitted(decided.Fate(entry)) && isBornLost(decided, entry) { // the winner may be gone by the birth
 		before := decided.Timeline().At(entry.BornEvent())

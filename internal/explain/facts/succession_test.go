@@ -40,7 +40,7 @@ func TestFirstRivalDecides(t *testing.T) {
 					continue
 				}
 
-				decided := facts.Decision(v, entry)
+				decided := facts.ViewAtDecision(v, entry)
 				successor, _ := facts.SuccessorOf(decided, entry)
 				won := v.Timeline().Event(successor.Event).At
 				if latest := max(entry.Born(), won+sm.Time(100*time.Millisecond)); successor.Term != 3 || decided.Now() > latest {
@@ -54,7 +54,7 @@ func TestFirstRivalDecides(t *testing.T) {
 func TestLeaderWithALoweredTermIsNotItsOwnSuccessor(t *testing.T) {
 	v := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; advance 200ms\ncorrupt raft n1 currentTerm=1 ; write n1 set x 1 ; advance 5ms").View()
 	entry := v.Outcome(v.LastExec().Machine).Entry
-	if s, ok := facts.SuccessorOf(facts.Decision(v, entry), entry); ok {
+	if s, ok := facts.SuccessorOf(facts.ViewAtDecision(v, entry), entry); ok {
 		t.Errorf("got %+v", s)
 	}
 }

@@ -17,15 +17,15 @@ type Takeover struct {
 	Losers     []string // the running members that will have the entry, and then remove it
 }
 
-// Obstacle is why there is no takeover. Package truncation words it.
-type Obstacle struct {
+// TakeoverObstacle is why there is no takeover. Package truncation words it.
+type TakeoverObstacle struct {
 	Kind   ObstacleKind
-	Safety Safety   // for EntryCommitted and EntrySafe
-	Nodes  []Unable // for ElectorUnable and HolderUnable: all that must be able again
+	Safety EntrySafety       // for EntryCommitted and EntrySafe
+	Nodes  []UnavailableNode // for ElectorUnable and HolderUnable: all that must be able again
 }
 
-// Unable is a node that can neither vote nor truncate. At least one reason is set.
-type Unable struct {
+// UnavailableNode is a node that can neither vote nor truncate. At least one reason is set.
+type UnavailableNode struct {
 	Node               string
 	Down, Frozen, Full bool
 }
@@ -50,20 +50,20 @@ const (
 
 // TakeoverOf returns the takeover with the fewest crashes. Where it has the choice, the node of the given copy keeps it, so that
 // this node truncates. The obstacle is nil if there is a takeover.
-func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
+func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *TakeoverObstacle) {
 	safety := SafetyOf(v, entry)
 	c := v.Electorate(entry)
 	switch {
 	case safety.NeedsPowerCut():
-		return Takeover{}, &Obstacle{Kind: OnlyPowerCut}
+		return Takeover{}, &TakeoverObstacle{Kind: OnlyPowerCut}
 	case IsCommitted(v.Fate(entry)) && safety.Risk == UnknownRisk && !v.TrustsCommits():
-		return Takeover{}, &Obstacle{Kind: CommitInDoubt}
+		return Takeover{}, &TakeoverObstacle{Kind: CommitInDoubt}
 	case IsCommitted(v.Fate(entry)):
-		return Takeover{}, &Obstacle{Kind: EntryCommitted, Safety: safety}
+		return Takeover{}, &TakeoverObstacle{Kind: EntryCommitted, Safety: safety}
 	case safety.Risk == Safe:
-		return Takeover{}, &Obstacle{Kind: EntrySafe, Safety: safety}
+		return Takeover{}, &TakeoverObstacle{Kind: EntrySafe, Safety: safety}
 	case c.Incomplete:
-		return Takeover{}, &Obstacle{Kind: LogUnknown}
+		return Takeover{}, &TakeoverObstacle{Kind: LogUnknown}
 	}
 
 	// The best plan works whichever of the leader's configurations stays, and whichever node restarts.
@@ -95,7 +95,7 @@ func TakeoverOf(v replay.View, entry *replay.Machine) (Takeover, *Obstacle) {
 }
 
 // takeoverBehindChange plans for an entry whose holders are only members if the newest configuration is lost with it.
-func takeoverBehindChange(v replay.View, all []contender, entry *replay.Machine) (t Takeover, ok bool) {
+func takeoverBehindChange(v replay.View, all []takeoverNode, entry *replay.Machine) (t Takeover, ok bool) {
 	members := v.Configuration()
 	if !members.Pending() {
 		return t, false
@@ -115,10 +115,10 @@ func GetsNewestConfiguration(v replay.View, node string) bool {
 }
 
 // takeoverBy plans for a rival that only wins by its own configuration, or because raft does not know what is on a disk.
-func takeoverBy(v replay.View, rival election.Winner, all []contender, entry *replay.Machine) (Takeover, *Obstacle) {
+func takeoverBy(v replay.View, rival election.Winner, all []takeoverNode, entry *replay.Machine) (Takeover, *TakeoverObstacle) {
 	members, _ := v.Members(rival.Name)
 	if members == nil {
-		return Takeover{}, &Obstacle{Kind: NoRival}
+		return Takeover{}, &TakeoverObstacle{Kind: NoRival}
 	}
 
 	all = slices.Clone(all)
@@ -131,7 +131,7 @@ func takeoverBy(v replay.View, rival election.Winner, all []contender, entry *re
 }
 
 // takeoverAmong looks for a majority of the newest configuration, and also of the committed one while that can come back.
-func takeoverAmong(all []contender, members replay.Configuration, entry *replay.Machine) (t Takeover, obstacle *Obstacle) {
+func takeoverAmong(all []takeoverNode, members replay.Configuration, entry *replay.Machine) (t Takeover, obstacle *TakeoverObstacle) {
 	electors, obstacle := completeMajority(nil, all, members.Newest.Voters, entry.Node())
 	if obstacle == nil && members.Pending() {
 		electors, obstacle = completeMajority(electors, all, members.Committed.Voters, entry.Node())
@@ -140,7 +140,7 @@ func takeoverAmong(all []contender, members replay.Configuration, entry *replay.
 		return t, obstacle
 	}
 
-	noLoser := Obstacle{Kind: NoMemberHasIt}
+	noLoser := TakeoverObstacle{Kind: NoMemberHasIt}
 	for _, x := range all {
 		elects := hasNode(electors, x.Name)
 		if elects {
@@ -152,7 +152,7 @@ func takeoverAmong(all []contender, members replay.Configuration, entry *replay.
 		switch keeps := x.Has || x.busy && !elects; {
 		case !keeps || !staysMember(members, x.Name, entry):
 		case !x.isAble():
-			noLoser = Obstacle{Kind: HolderUnable, Nodes: []Unable{x.unable()}}
+			noLoser = TakeoverObstacle{Kind: HolderUnable, Nodes: []UnavailableNode{x.unable()}}
 		default:
 			t.Losers = append(t.Losers, x.Name)
 		}
@@ -164,7 +164,7 @@ func takeoverAmong(all []contender, members replay.Configuration, entry *replay.
 	return t, nil
 }
 
-func (t *Takeover) addElector(x contender) {
+func (t *Takeover) addElector(x takeoverNode) {
 	t.Electors = append(t.Electors, x.Name)
 	if !x.Has {
 		t.Candidates = append(t.Candidates, x.Name)
@@ -185,8 +185,8 @@ func staysMember(c replay.Configuration, node string, entry *replay.Machine) boo
 	return c.Committed.Of(node) != replay.Outside && (isRolledBack || c.Of(node) != replay.Outside)
 }
 
-// contender is a node that may take part in the election.
-type contender struct {
+// takeoverNode is a node that may take part in the election.
+type takeoverNode struct {
 	replay.NodeState
 	election.Log // that the plan counts on
 	cached       election.Log
@@ -195,10 +195,10 @@ type contender struct {
 }
 
 // contenders returns all nodes with the logs on their disks.
-func contenders(v replay.View, c *election.Cluster, entry *replay.Machine) (all []contender) {
+func contenders(v replay.View, c *election.Cluster, entry *replay.Machine) (all []takeoverNode) {
 	for _, name := range v.Roster() {
 		n := c.Node(name)
-		x := contender{NodeState: v.Node(name), Log: n.Disk, cached: n.Cached}
+		x := takeoverNode{NodeState: v.Node(name), Log: n.Disk, cached: n.Cached}
 
 		// It has won already, and only its own disk stands between it and an entry of its term.
 		awaitsNoOp := n.Leads && x.Term > max(x.End.Term, c.Entry.Term)
@@ -213,7 +213,7 @@ func contenders(v replay.View, c *election.Cluster, entry *replay.Machine) (all 
 }
 
 // bestWithout returns the most up-to-date log that lacks the entry.
-func bestWithout(all []contender) (best contender, found bool) {
+func bestWithout(all []takeoverNode) (best takeoverNode, found bool) {
 	for _, x := range all {
 		if !x.Has && (!found || !election.UpToDate(best.End, x.End)) {
 			best = x
@@ -224,13 +224,13 @@ func bestWithout(all []contender) (best contender, found bool) {
 }
 
 // isAble reports whether a node can vote and truncate.
-func (x contender) isAble() bool { return x.unable() == Unable{Node: x.Name} }
+func (x takeoverNode) isAble() bool { return x.unable() == UnavailableNode{Node: x.Name} }
 
-func (x contender) unable() Unable {
-	return Unable{Node: x.Name, Down: !x.Up || x.Stopping || x.Role == catalog.Alone, Frozen: x.Frozen, Full: x.full}
+func (x takeoverNode) unable() UnavailableNode {
+	return UnavailableNode{Node: x.Name, Down: !x.Up || x.Stopping || x.Role == catalog.Alone, Frozen: x.Frozen, Full: x.full}
 }
 
-func isBusy(v replay.View, c *election.Cluster, x contender, entry *replay.Machine) bool {
+func isBusy(v replay.View, c *election.Cluster, x takeoverNode, entry *replay.Machine) bool {
 	if !x.Up {
 		return false
 	}
@@ -265,24 +265,24 @@ func isWriting(v replay.View, node string, entry *replay.Machine) bool {
 //
 // A voter with the entry only joins while a vote is missing. So the winner then needs the vote of the best log without the entry,
 // which no node with the entry gets.
-func completeMajority(electors []contender, all []contender, voters []string, spared string) ([]contender, *Obstacle) {
-	rest := slices.DeleteFunc(slices.Clone(all), func(x contender) bool {
+func completeMajority(electors []takeoverNode, all []takeoverNode, voters []string, spared string) ([]takeoverNode, *TakeoverObstacle) {
+	rest := slices.DeleteFunc(slices.Clone(all), func(x takeoverNode) bool {
 		return !slices.Contains(voters, x.Name) || hasNode(electors, x.Name)
 	})
-	slices.SortStableFunc(rest, func(a, b contender) int { return a.cost(spared) - b.cost(spared) })
+	slices.SortStableFunc(rest, func(a, b takeoverNode) int { return a.cost(spared) - b.cost(spared) })
 
-	var needed []Unable // the electors that would have to be able again
+	var needed []UnavailableNode // the electors that would have to be able again
 	for {
 		rival, hasRival := bestWithout(electors)
-		helps := func(x contender) bool {
+		helps := func(x takeoverNode) bool {
 			isOnlyCopy := !x.Has && x.busy && x.Role == catalog.Leader // after a crash, there would be nothing to truncate
 			return !isOnlyCopy && (!x.Has || hasRival && election.UpToDate(rival.End, x.End))
 		}
 
-		next := slices.IndexFunc(rest, func(x contender) bool { return helps(x) && x.isAble() })
+		next := slices.IndexFunc(rest, func(x takeoverNode) bool { return helps(x) && x.isAble() })
 		isMajority := len(voters)-len(rest) >= election.Majority(len(voters))
 		if isMajority && len(needed) > 0 {
-			return nil, &Obstacle{Kind: ElectorUnable, Nodes: needed}
+			return nil, &TakeoverObstacle{Kind: ElectorUnable, Nodes: needed}
 		}
 		if isMajority && (next < 0 || rest[next].cost(spared) > 0) {
 			return electors, nil
@@ -292,7 +292,7 @@ func completeMajority(electors []contender, all []contender, voters []string, sp
 			next = slices.IndexFunc(rest, helps)
 		}
 		if next < 0 {
-			return nil, &Obstacle{Kind: NoRival}
+			return nil, &TakeoverObstacle{Kind: NoRival}
 		}
 		if !rest[next].isAble() {
 			needed = append(needed, rest[next].unable())
@@ -303,7 +303,7 @@ func completeMajority(electors []contender, all []contender, voters []string, sp
 }
 
 // cost orders the voters by how much it takes to get their votes.
-func (x contender) cost(spared string) int {
+func (x takeoverNode) cost(spared string) int {
 	switch {
 	case x.busy && x.Name == spared:
 		return 3
@@ -315,6 +315,6 @@ func (x contender) cost(spared string) int {
 	return 0
 }
 
-func hasNode(all []contender, name string) bool {
-	return slices.ContainsFunc(all, func(x contender) bool { return x.Name == name })
+func hasNode(all []takeoverNode, name string) bool {
+	return slices.ContainsFunc(all, func(x takeoverNode) bool { return x.Name == name })
 }

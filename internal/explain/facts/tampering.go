@@ -39,7 +39,7 @@ func IsTampered(v replay.View) bool { return len(v.Corruptions()) > 0 }
 
 // IsForcedTimeout reports whether an election began because a user made its node's timer expire.
 func IsForcedTimeout(v replay.View, election replay.MachineView) bool {
-	life := Before(v, election).Newest(catalog.Node, election.Node())
+	life := ViewBefore(v, election).Newest(catalog.Node, election.Node())
 	if !life.Known() || life.Number(catalog.AttrTimedOut) == 0 {
 		return false
 	}

@@ -18,8 +18,8 @@ func TermsInLog(v replay.View, node string, r catalog.Range) (terms TermSpan) {
 // TermsOf returns the terms of some entries that an operation writes, removes or carries. They come from its own entries,
 // because a log can have others at these indexes by now.
 func TermsOf(v replay.View, op replay.MachineView, r catalog.Range) (terms TermSpan) {
-	if Is(op, catalog.Compact) { // it has no links to its entries
-		return TermsInLog(Before(v, op), op.Node(), r)
+	if IsKind(op, catalog.Compact) { // it has no links to its entries
+		return TermsInLog(ViewBefore(v, op), op.Node(), r)
 	}
 
 	for _, entry := range entriesOf(v, op) {
@@ -42,7 +42,7 @@ func entriesOf(v replay.View, op replay.MachineView) (entries []*replay.Machine)
 
 	switch op.Kind().Ordinary() {
 	case catalog.Append:
-		return appended(v, op)
+		return appendedEntries(v, op)
 	case catalog.AppendFollower:
 		return entriesOf(v, CauseAs(v, op, catalog.ArrivesAs))
 	case catalog.Truncate:
@@ -51,7 +51,7 @@ func entriesOf(v replay.View, op replay.MachineView) (entries []*replay.Machine)
 		}
 	case catalog.AppendRPC:
 		for _, l := range op.Causes() {
-			if l.Role == catalog.SentBy && Is(v.Of(l.Machine), catalog.Entry) {
+			if l.Role == catalog.SentBy && IsKind(v.Of(l.Machine), catalog.Entry) {
 				entries = append(entries, l.Machine)
 			}
 		}

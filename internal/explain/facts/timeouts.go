@@ -11,20 +11,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Timeouts are a node's HeartbeatTimeout, ElectionTimeout and LeaderLeaseTimeout.
-type Timeouts struct{ Heartbeat, Election, Lease sm.Time }
+// NodeTimeouts are a node's HeartbeatTimeout, ElectionTimeout and LeaderLeaseTimeout.
+type NodeTimeouts struct{ Heartbeat, Election, Lease sm.Time }
 
 // TimeoutsOf returns the timeouts of a node, after the commands reload and timeouts. They are zero if the run does not record them.
-func TimeoutsOf(v replay.View, node string) Timeouts {
+func TimeoutsOf(v replay.View, node string) NodeTimeouts {
 	c, ok := v.Settings(node)
 	life := v.Newest(catalog.Node, node)
 	if !ok || !life.Known() {
-		return Timeouts{}
+		return NodeTimeouts{}
 	}
 	// Raft only reads the lease when it starts, and it must not exceed the HeartbeatTimeout.
 	first, _ := v.Timeline().At(life.BornEvent()).Settings(node)
 	lease := min(sm.Time(c.LeaderLeaseTimeout), scaled(first.HeartbeatTimeout, life.AtBirth()))
-	return Timeouts{scaled(c.HeartbeatTimeout, life), scaled(c.ElectionTimeout, life), lease}
+	return NodeTimeouts{scaled(c.HeartbeatTimeout, life), scaled(c.ElectionTimeout, life), lease}
 }
 
 // ShortenedLease returns the LeaderLeaseTimeout with which a node would start now. ok is false if that is the cluster's own.
@@ -52,7 +52,7 @@ func HeartbeatInterval(v replay.View, leader string) sm.Time {
 	if leader == "" || !r.Known() {
 		return 0
 	}
-	if now := TimeoutsOf(v, leader).Heartbeat; now != TimeoutsOf(Before(v, r), leader).Heartbeat {
+	if now := TimeoutsOf(v, leader).Heartbeat; now != TimeoutsOf(ViewBefore(v, r), leader).Heartbeat {
 		return now / 10 // the attribute is from before a reload
 	}
 	return sm.Time(r.Number(catalog.AttrHeartbeatEvery))

@@ -6,25 +6,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Timer says when a follower or a candidate starts its next election, if nothing reaches it before.
+// ElectionTimer says when a follower or a candidate starts its next election, if nothing reaches it before.
 //
 // Unlike in the Raft paper, a heartbeat does not restart a follower's timer. That fires every one to two HeartbeatTimeouts, and
 // only then does raft check whether the last contact is one HeartbeatTimeout old (raft.go, runFollower). A candidate's
 // timer fires after one to two ElectionTimeouts (runCandidate). No event has these random deadlines.
-type Timer struct {
+type ElectionTimer struct {
 	Candidate bool
 	Timeout   sm.Time
-	Contact   Bounds  // a follower's last one; zero is never
-	Campaigns Bounds  // raft is late if its main goroutine is blocked then
-	Fires     sm.Time // next; zero without a Reading
+	Contact   TimeBounds // a follower's last one; zero is never
+	Campaigns TimeBounds // raft is late if its main goroutine is blocked then
+	Fires     sm.Time    // next; zero without a [TimerReading]
 
 	since sm.Time // when the node entered its role, or its round of the election
 }
 
-// Reading is what raft's memory held at a moment.
-type Reading struct {
+// TimerReading is what raft's memory held at a moment.
+type TimerReading struct {
 	At, Fires, Contact sm.Time
-	Timeout            sm.Time // of the Timer then
+	Timeout            sm.Time // of the [ElectionTimer] then
 }
 
 // CanTimeOut reports whether a timer can make a node campaign, and the run records its timeouts.
@@ -48,9 +48,9 @@ func MissesHeartbeats(v replay.View, n replay.NodeState) bool {
 }
 
 // TimerOf returns what the events say about the timer of a follower or a candidate.
-func TimerOf(v replay.View, n replay.NodeState) Timer {
+func TimerOf(v replay.View, n replay.NodeState) ElectionTimer {
 	run, life := v.Timeline(), v.Newest(catalog.Node, n.Name)
-	t := Timer{Candidate: n.Role == catalog.Candidate, since: life.Since()}
+	t := ElectionTimer{Candidate: n.Role == catalog.Candidate, since: life.Since()}
 	if e := v.Newest(catalog.Election, n.Name); t.Candidate && e.Known() {
 		t.since = max(t.since, e.Since())
 	}
@@ -62,7 +62,7 @@ func TimerOf(v replay.View, n replay.NodeState) Timer {
 	}
 	t.Timeout = timeout(v)
 	first := timeout(run.At(max(life.BornEvent()+1, run.AtTime(t.since-1).Events()))) // a longer timeout does not restart the timer
-	t.Campaigns = Bounds{t.since + min(first, t.Timeout), max(t.since, setupEnd(v, n.Name)) + 2*t.Timeout}
+	t.Campaigns = TimeBounds{t.since + min(first, t.Timeout), max(t.since, setupEnd(v, n.Name)) + 2*t.Timeout}
 	if t.Candidate {
 		if first != t.Timeout { // raft may have kept the old timer, or restarted it at the change
 			t.Campaigns.Hi = max(t.Campaigns.Hi+2*(first-t.Timeout), v.Now()+2*t.Timeout)
@@ -91,7 +91,7 @@ func setupEnd(v replay.View, node string) (at sm.Time) {
 }
 
 // With returns the timer of the time now, narrowed by a reading. It ignores a reading of another timer.
-func (t Timer) With(r Reading, now sm.Time) Timer {
+func (t ElectionTimer) With(r TimerReading, now sm.Time) ElectionTimer {
 	if r.Fires == 0 || r.At < t.since || r.At > now || r.Timeout != t.Timeout {
 		return t
 	}
@@ -99,18 +99,18 @@ func (t Timer) With(r Reading, now sm.Time) Timer {
 		t.Fires = r.Fires
 	}
 	if t.Contact.Hi <= r.At {
-		t.Contact = Bounds{r.Contact, r.Contact}
+		t.Contact = TimeBounds{r.Contact, r.Contact}
 	}
 	t.Contact = t.Contact.atLeast(r.Contact)
 	tooOld := func(contact sm.Time) bool { return contact == 0 || r.Fires-contact >= t.Timeout }
 	switch {
 	case t.Candidate, tooOld(t.Contact.Hi):
-		t.Campaigns = Bounds{r.Fires, r.Fires}
+		t.Campaigns = TimeBounds{r.Fires, r.Fires}
 	case t.Contact.Hi > r.Fires: // it may have fired many times
 	case tooOld(t.Contact.Lo):
-		t.Campaigns = Bounds{r.Fires, min(t.Campaigns.Hi, r.Fires+2*t.Timeout)}
+		t.Campaigns = TimeBounds{r.Fires, min(t.Campaigns.Hi, r.Fires+2*t.Timeout)}
 	default:
-		t.Campaigns = Bounds{r.Fires + t.Timeout, r.Fires + 2*t.Timeout}
+		t.Campaigns = TimeBounds{r.Fires + t.Timeout, r.Fires + 2*t.Timeout}
 	}
 	return t
 }

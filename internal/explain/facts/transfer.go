@@ -6,8 +6,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Transfer is how far a leadership transfer has got. The views are zero for steps that have not begun.
-type Transfer struct {
+// TransferProgress is how far a leadership transfer has got. The views are zero for steps that have not begun.
+type TransferProgress struct {
 	Target   string             // empty if raft picks it, and has not sent it the Request
 	Request  replay.MachineView // TimeoutNow, which the leader sends once the target has all entries
 	Election replay.MachineView // of the target; it can outlast the transfer
@@ -15,7 +15,7 @@ type Transfer struct {
 }
 
 // TransferOf returns the steps of a transfer.
-func TransferOf(v replay.View, transfer replay.MachineView) (x Transfer) {
+func TransferOf(v replay.View, transfer replay.MachineView) (x TransferProgress) {
 	if transfer.Label() != catalog.LabelAnyPeer {
 		x.Target = catalog.ParseRequest(transfer.Label()).Args // "to n2"
 	}

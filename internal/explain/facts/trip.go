@@ -14,15 +14,15 @@ import (
 //
 // A trip also reads the receiver's events, the faults and the links.
 
-// Trip is what became of a request and its answer. A duplicate does not change it.
-type Trip struct{ Request, Answer Leg }
+// RoundTrip is what became of a request and its answer. A duplicate does not change it.
+type RoundTrip struct{ Request, Answer TripLeg }
 
-// Leg is one direction of a trip.
-type Leg struct {
+// TripLeg is one direction of a trip.
+type TripLeg struct {
 	Fate     LegFate
-	From, To sm.Time     // when the message left, and when it met its fate. That is the present while it is in flight or held
-	Due      sm.Time     // of a message in flight; 0 if unknown
-	Loss     replay.Loss // why it was dropped
+	From, To sm.Time            // when the message left, and when it met its fate. That is the present while it is in flight or held
+	Due      sm.Time            // of a message in flight; 0 if unknown
+	Loss     replay.MessageLoss // why it was dropped
 
 	Refusal catalog.DisconnectCause // of ReceiverDown. The node itself may run, at another address or in a new life
 }
@@ -47,16 +47,16 @@ const (
 func (f LegFate) IsLost() bool { return f == LegDropped || f == ReceiverDown || f == ReceiverCrashed }
 
 // IsLost reports whether the request or its answer is lost.
-func (t Trip) IsLost() bool { return t.Request.Fate.IsLost() || t.Answer.Fate.IsLost() }
+func (t RoundTrip) IsLost() bool { return t.Request.Fate.IsLost() || t.Answer.Fate.IsLost() }
 
 // IsLike reports whether two trips have the same fates.
-func (t Trip) IsLike(other Trip) bool {
+func (t RoundTrip) IsLike(other RoundTrip) bool {
 	return t.Request.Fate == other.Request.Fate && t.Answer.Fate == other.Answer.Fate && t.Request.Refusal == other.Request.Refusal
 }
 
 // TripOf returns the trip of a message of any kind.
-func TripOf(v replay.View, m replay.MachineView) Trip {
-	return Trip{requestLeg(v, m), answerLeg(v, m)}
+func TripOf(v replay.View, m replay.MachineView) RoundTrip {
+	return RoundTrip{requestLeg(v, m), answerLeg(v, m)}
 }
 
 // HandlerOf returns what a request became at its receiver, or the zero view. A duplicate has another handler.
@@ -68,54 +68,54 @@ func HandlerOf(v replay.View, request replay.MachineView) replay.MachineView {
 
 func hasAnswer(m replay.MachineView) bool { return IsIn(m, catalog.Done) || IsIn(m, catalog.Rejected) }
 
-func requestLeg(v replay.View, m replay.MachineView) Leg {
-	if at := Entered(v, m.Machine, catalog.Delivered); at != Forever {
-		return Leg{Fate: LegArrived, From: m.Born(), To: at}
+func requestLeg(v replay.View, m replay.MachineView) TripLeg {
+	if at := FirstEntered(v, m.Machine, catalog.Delivered); at != Forever {
+		return TripLeg{Fate: LegArrived, From: m.Born(), To: at}
 	}
 	if handler := HandlerOf(v, m); handler.Known() { // the sender has given up or gone down, so its machine does not show it
-		return Leg{Fate: LegArrived, From: m.Born(), To: handler.Born()}
+		return TripLeg{Fate: LegArrived, From: m.Born(), To: handler.Born()}
 	}
 
 	from, to, _ := m.Ends()
 	if hasAnswer(m) || v.Unseen(to) {
-		return Leg{Fate: LegUnrecorded, From: m.Born(), To: min(EndOf(v, m.Machine), v.Now())}
+		return TripLeg{Fate: LegUnrecorded, From: m.Born(), To: min(EndOf(v, m.Machine), v.Now())}
 	}
-	return flight{v: v, m: m, from: from, to: to, left: m.Born()}.leg()
+	return messageInFlight{v: v, m: m, from: from, to: to, left: m.Born()}.leg()
 }
 
-func answerLeg(v replay.View, m replay.MachineView) Leg {
-	left := Entered(v, m.Machine, catalog.Answered)
+func answerLeg(v replay.View, m replay.MachineView) TripLeg {
+	left := FirstEntered(v, m.Machine, catalog.Answered)
 	if hasAnswer(m) { // a real network does not say when the answer left
-		return Leg{Fate: LegArrived, From: min(left, m.Since()), To: m.Since()}
+		return TripLeg{Fate: LegArrived, From: min(left, m.Since()), To: m.Since()}
 	}
 
 	sender, receiver, _ := m.Ends()
 	if left != Forever {
-		return flight{v: v, m: m, from: receiver, to: sender, left: left, isAnswer: true}.leg()
+		return messageInFlight{v: v, m: m, from: receiver, to: sender, left: left, isAnswer: true}.leg()
 	}
 
 	handler := HandlerOf(v, m)
 	if !handler.Known() || handler.Open() || !v.Records().Arrivals {
-		return Leg{}
+		return TripLeg{}
 	}
 	switch end := EndOf(v, handler.Machine); {
 	case handler.Interrupted():
 	case handler.Abandoned():
-		return Leg{Fate: ReceiverCrashed, From: end, To: end}
+		return TripLeg{Fate: ReceiverCrashed, From: end, To: end}
 	case cutLoses(v, m) && AtEnd(v, handler).IsCut(handler.Node(), sender): // a pipelined request then stays delivered
-		return Leg{Fate: LegDropped, From: end, To: end, Loss: replay.Loss{Cause: replay.CutLink}}
+		return TripLeg{Fate: LegDropped, From: end, To: end, Loss: replay.MessageLoss{Cause: replay.CutLink}}
 	}
-	return Leg{}
+	return TripLeg{}
 }
 
 // cutLoses reports whether a cut link loses a message. TCP's retransmissions and a streamed snapshot outlast a cut.
 func cutLoses(v replay.View, m replay.MachineView) bool {
-	isStreamed := Is(m, catalog.InstallRPC) && m.Number(catalog.AttrRate) > 0
+	isStreamed := IsKind(m, catalog.InstallRPC) && m.Number(catalog.AttrRate) > 0
 	return !isStreamed && !OptionsOf(v).Retransmits()
 }
 
-// flight is a request or an answer that has left, and whose machine shows no arrival.
-type flight struct {
+// messageInFlight is a request or an answer that has left, and whose machine shows no arrival.
+type messageInFlight struct {
 	v        replay.View
 	m        replay.MachineView
 	from, to string
@@ -123,11 +123,11 @@ type flight struct {
 	isAnswer bool
 }
 
-func (f flight) leg() Leg {
+func (f messageInFlight) leg() TripLeg {
 	now := f.v.Now()
 	end := min(EndOf(f.v, f.m.Machine), now)
 	if f.m.IsHeld() {
-		return Leg{Fate: LegHeld, From: f.left, To: now}
+		return TripLeg{Fate: LegHeld, From: f.left, To: now}
 	}
 
 	waiting := f.whileWaiting()
@@ -137,46 +137,46 @@ func (f flight) leg() Leg {
 	}
 	if f.v.Records().Arrivals {
 		if loss, at := f.drop(waiting, pending.Due); loss.Cause != replay.NotLost {
-			return Leg{Fate: LegDropped, From: f.left, To: max(at, f.left), Loss: loss}
+			return TripLeg{Fate: LegDropped, From: f.left, To: max(at, f.left), Loss: loss}
 		}
 		if at, isRefused := f.refusal(pending.Due); isRefused {
-			return Leg{Fate: ReceiverDown, From: f.left, To: at, Refusal: f.refusalCause(at)}
+			return TripLeg{Fate: ReceiverDown, From: f.left, To: at, Refusal: f.refusalCause(at)}
 		}
 	}
 
 	outlivesSender := f.m.Abandoned() && !f.isAnswer && pending.Due > now
 	switch {
 	case f.m.Interrupted():
-		return Leg{Fate: LegUnrecorded, From: f.left, To: end}
+		return TripLeg{Fate: LegUnrecorded, From: f.left, To: end}
 	case f.m.Open(), isLate, outlivesSender:
-		return Leg{Fate: LegInFlight, From: f.left, To: now, Due: pending.Due}
+		return TripLeg{Fate: LegInFlight, From: f.left, To: now, Due: pending.Due}
 	case f.isAnswer && f.hasBroughtError():
-		return Leg{Fate: LegArrived, From: f.left, To: end}
+		return TripLeg{Fate: LegArrived, From: f.left, To: end}
 	}
-	return Leg{Fate: LegMissing, From: f.left, To: end}
+	return TripLeg{Fate: LegMissing, From: f.left, To: end}
 }
 
 // whileWaiting returns the last view in which the sender waited. The requests of a broken pipeline fail in one instant, so it is
 // before that instant if possible.
-func (f flight) whileWaiting() replay.View {
+func (f messageInFlight) whileWaiting() replay.View {
 	switch end := EndOf(f.v, f.m.Machine); {
 	case end == Forever:
 		return f.v
 	case end > f.left:
-		return At(f.v, end-1)
+		return ViewAt(f.v, end-1)
 	}
 	return f.v.Timeline().At(LastEvent(f.m))
 }
 
 // drop returns why and when the network has lost the message, if it has.
-func (f flight) drop(waiting replay.View, due sm.Time) (replay.Loss, sm.Time) {
-	cut := replay.Loss{Cause: replay.CutLink}
+func (f messageInFlight) drop(waiting replay.View, due sm.Time) (replay.MessageLoss, sm.Time) {
+	cut := replay.MessageLoss{Cause: replay.CutLink}
 	if fault := f.m.Fault(); fault.Over() || fault.Verb == catalog.FaultLost {
 		at := f.v.Timeline().At(SetAt(f.m, catalog.AttrFault) + 1).Now()
 		if fault.Error == catalog.LinkIsCut {
 			return cut, at
 		}
-		return replay.Loss{Cause: replay.InjectedFault, Fault: fault}, at
+		return replay.MessageLoss{Cause: replay.InjectedFault, Fault: fault}, at
 	}
 
 	switch loss := waiting.Loss(f.m.Machine); {
@@ -185,14 +185,14 @@ func (f flight) drop(waiting replay.View, due sm.Time) (replay.Loss, sm.Time) {
 	case !cutLoses(f.v, f.m):
 	case loss.Cause == replay.CutLink:
 		return cut, f.left
-	case f.isOverdue(due) && At(f.v, due-1).IsCut(f.from, f.to): // no event says that it has met a cut on its way
+	case f.isOverdue(due) && ViewAt(f.v, due-1).IsCut(f.from, f.to): // no event says that it has met a cut on its way
 		return cut, due
 	}
-	return replay.Loss{}, 0
+	return replay.MessageLoss{}, 0
 }
 
 // refusal returns when a request has found its receiver down. The sender only learns that one latency later.
-func (f flight) refusal(due sm.Time) (at sm.Time, isRefused bool) {
+func (f messageInFlight) refusal(due sm.Time) (at sm.Time, isRefused bool) {
 	err, _, _ := f.m.Failure()
 	cause := catalog.ParseDisconnect(err).Cause
 	isRefused = cause == catalog.PeerUnknown || cause == catalog.PeerDown || cause == catalog.PeerRestarted
@@ -200,15 +200,15 @@ func (f flight) refusal(due sm.Time) (at sm.Time, isRefused bool) {
 		return f.m.Since(), isRefused
 	}
 
-	then := At(f.v, due-1)
+	then := ViewAt(f.v, due-1)
 	return due, isRefused || !then.Node(f.to).Up && !then.IsCut(f.from, f.to)
 }
 
 // refusalCause returns why nobody took a request at a time. A wrong address comes first, because it also stops the retries.
-func (f flight) refusalCause(at sm.Time) catalog.DisconnectCause {
+func (f messageInFlight) refusalCause(at sm.Time) catalog.DisconnectCause {
 	err, _, _ := f.m.Failure()
 	cause := catalog.ParseDisconnect(err).Cause
-	then := At(f.v, at)
+	then := ViewAt(f.v, at)
 	_, isAstray := then.Detour(f.from, f.to)
 
 	switch isUp := then.Node(f.to).Up; {
@@ -221,14 +221,14 @@ func (f flight) refusalCause(at sm.Time) catalog.DisconnectCause {
 }
 
 // isOverdue reports whether the message should have reached its receiver by now. On the wall clock, it may just be late.
-func (f flight) isOverdue(due sm.Time) bool {
+func (f messageInFlight) isOverdue(due sm.Time) bool {
 	_, isAstray := f.m.Detour()
 	return due != 0 && due <= f.v.Now() && !isAstray && f.v.Records().Repeatable
 }
 
 // hasBroughtError reports whether the call has failed with its receiver's error. Only a failed install answers with one.
-func (f flight) hasBroughtError() bool {
+func (f messageInFlight) hasBroughtError() bool {
 	err, _, hasFailed := f.m.Failure()
 	install := HandlerOf(f.v, f.m)
-	return hasFailed && !catalog.IsTimeout(err) && Is(install, catalog.Install) && IsIn(install, catalog.Failed)
+	return hasFailed && !catalog.IsTimeout(err) && IsKind(install, catalog.Install) && IsIn(install, catalog.Failed)
 }

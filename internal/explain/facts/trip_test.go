@@ -65,6 +65,6 @@ func TestNoFateIsTakenBack(t *testing.T) {
 	}
 }
 
-func isTakenBack(then, last facts.Leg) bool {
+func isTakenBack(then, last facts.TripLeg) bool {
 	return then.Fate.IsLost() && !last.Fate.IsLost() || then.Fate == facts.LegArrived && last != then
 }

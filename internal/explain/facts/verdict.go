@@ -5,7 +5,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Verdict answers one question about a request: can it still be lost? What its client was told is another fact.
+// LossVerdict answers one question about a request: can it still be lost? What its client was told is another fact.
 //
 // On three healthy nodes, a write passes through these:
 //
@@ -17,11 +17,11 @@ import (
 //
 //	a rival entry is on two disks  VerdictNoEffect   its fate is still undecided
 //	the rival is committed         VerdictLost
-type Verdict uint8
+type LossVerdict uint8
 
 // The verdicts.
 const (
-	NoVerdict Verdict = iota // it is no request, or its source does not show raft's logs
+	NoVerdict LossVerdict = iota // it is no request, or its source does not show raft's logs
 	VerdictNeverStored
 	VerdictAtRisk
 	VerdictSafe
@@ -38,7 +38,7 @@ const (
 )
 
 // VerdictOf returns the verdict about all attempts of a call. p is their progress: see ProgressOfCall.
-func VerdictOf(v replay.View, call Call, p *Progress) Verdict {
+func VerdictOf(v replay.View, call ClientCall, p *WriteProgress) LossVerdict {
 	verdict := verdictOfAttempts(v, call, p)
 
 	// A client that retries can get its command into another entry.
@@ -49,7 +49,7 @@ func VerdictOf(v replay.View, call Call, p *Progress) Verdict {
 	return verdict
 }
 
-func verdictOfAttempts(v replay.View, call Call, p *Progress) Verdict {
+func verdictOfAttempts(v replay.View, call ClientCall, p *WriteProgress) LossVerdict {
 	// A node that is cut off can still have an entry as applied, although the only leader has forgotten it.
 	mayBeTakenBack := p.Told == catalog.ToldOK && v.HasLostStorage() && len(call.Applied) <= 1
 
@@ -77,7 +77,7 @@ func verdictOfAttempts(v replay.View, call Call, p *Progress) Verdict {
 	return VerdictAtRisk
 }
 
-func verdictAfterCommit(p *Progress) Verdict {
+func verdictAfterCommit(p *WriteProgress) LossVerdict {
 	switch {
 	case p.Risk == Safe:
 		return VerdictCommitted

@@ -149,7 +149,7 @@ func TestProspectFollowsTheRival(t *testing.T) {
 	const unconfirmed = "run until last n3 = 3 ; freeze n2 fully ; advance 3s"
 	for name, c := range map[string]struct {
 		sequel string
-		want   facts.Prospect
+		want   facts.EntryProspect
 	}{
 		"on one disk":  {"hold append n3 ; advance 3s", facts.MayTakeEffect},
 		"on two disks": {unconfirmed, facts.CannotTakeEffect},
@@ -174,7 +174,7 @@ func TestRestoreLeavesTheProspectOpen(t *testing.T) {
 	const storedOnAll = "cluster leader=n1 snapshot-size=50MB disk-rate=100MB/s\n" +
 		"run until leader ; write n1 set a 1 wait ; advance 200ms ; snapshot n2 wait ; " +
 		"hold append-rpc n1>all answers ; write n1 set x 1 ; advance 20ms"
-	for sequel, want := range map[string]facts.Prospect{"": facts.WillTakeEffect, " ; restore from=n2 ; advance 100ms": facts.MayTakeEffect} {
+	for sequel, want := range map[string]facts.EntryProspect{"": facts.WillTakeEffect, " ; restore from=n2 ; advance 100ms": facts.MayTakeEffect} {
 		v := scenariotest.Lines(t, storedOnAll+sequel).View()
 		if got := facts.ProspectOf(v, v.Outcome(v.LastExec().Machine).Entry); got != want {
 			t.Errorf("%q: got the prospect %d, want %d", sequel, got, want)

@@ -10,18 +10,18 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Voter is another voter, as a leader or candidate that needs its answer sees it.
-type Voter struct {
+// PeerVoter is another voter, as a leader or candidate that needs its answer sees it.
+type PeerVoter struct {
 	Node     string
 	Match    uint64 // the index that it has confirmed
-	Absence  Absence
+	Absence  PeerAbsence
 	BacksOff bool // the leader waits before it sends anything
 
-	// The other fields are about one entry, so only a Majority has them.
+	// The other fields are about one entry, so only a [MajorityProgress] has them.
 	Request replay.MachineView // the newest one with the entry; may be the zero view
 	Stage   AnswerStage
-	Fault   Fault   // that slows this stage down
-	Busy    sm.Time // for how long a real server's disk has been writing, if that is unusually long
+	Fault   OperationFault // that slows this stage down
+	Busy    sm.Time        // for how long a real server's disk has been writing, if that is unusually long
 
 	IsBehind bool // its answer needs earlier entries first, or another request. Its Stage can then be that of an older one
 }
@@ -40,7 +40,7 @@ const (
 )
 
 // VotersOf returns the other voters of a node, and how many of them it needs for a majority.
-func VotersOf(v replay.View, leader string) (all []Voter, needed int) {
+func VotersOf(v replay.View, leader string) (all []PeerVoter, needed int) {
 	needed = v.Quorum(leader).Needs()
 	for _, name := range v.Voters(leader) {
 		if name == leader {
@@ -49,7 +49,7 @@ func VotersOf(v replay.View, leader string) (all []Voter, needed int) {
 		}
 
 		lack := LinkLack(v, leader, name)
-		x := Voter{Node: name, Match: v.Progress(leader, name).Match, Absence: lack.Absence, BacksOff: lack.Wait == LackBackoff}
+		x := PeerVoter{Node: name, Match: v.Progress(leader, name).Match, Absence: lack.Absence, BacksOff: lack.Wait == LackBackoff}
 		if lack.Cause == LackDeadlock {
 			x.Absence = Deadlocked
 			x.BacksOff = true
@@ -69,16 +69,16 @@ func IsNewVoter(v replay.View, leader, peer string) bool {
 }
 
 // Compare puts the voter first that is likely to answer first.
-func (x Voter) Compare(other Voter) int { return x.answer().Compare(other.answer()) }
+func (x PeerVoter) Compare(other PeerVoter) int { return x.answer().Compare(other.answer()) }
 
-func (x Voter) answer() election.Nearness {
+func (x PeerVoter) answer() election.Nearness {
 	gone := x.Absence != Present && x.Absence != Deadlocked // a deadlock counts as a backoff, so that it gets the blame
 	return election.Nearness{Lost: gone, Held: x.Fault.Held(), Behind: x.IsBehind, Delayed: x.Fault.Slows() || x.BacksOff, Steps: int(x.Stage)}
 }
 
 // isBehind reports whether a located voter has more to do than to answer one request with a leader's entry. committed is the
 // leader's commit index when it made the entry.
-func (x Voter) isBehind(v replay.View, entry replay.MachineView, committed uint64) bool {
+func (x PeerVoter) isBehind(v replay.View, entry replay.MachineView, committed uint64) bool {
 	switch {
 	case x.Stage == Answering, IsOpen(x.Request) && v.CopyOn(x.Node, entry.Machine).Known():
 		return false
@@ -90,7 +90,7 @@ func (x Voter) isBehind(v replay.View, entry replay.MachineView, committed uint6
 
 	// The entry only leaves after the requests in flight.
 	earlier := v.Progress(entry.Node(), x.Node).Requests
-	isSlowed := func(m *replay.Machine) bool { return Slowing(v.Of(m)).Slows() }
+	isSlowed := func(m *replay.Machine) bool { return SlowingFault(v.Of(m)).Slows() }
 	return x.BacksOff || x.Fault.Slows() || lostRequest(v, earlier).Known() || slices.ContainsFunc(earlier, isSlowed)
 }
 
@@ -98,7 +98,7 @@ func (x Voter) isBehind(v replay.View, entry replay.MachineView, committed uint6
 const slowDiskMin = sm.Time(20 * time.Millisecond)
 
 // locate finds out where the request is.
-func (x *Voter) locate(v replay.View) {
+func (x *PeerVoter) locate(v replay.View) {
 	r := x.Request
 	_, lost := v.Lost(r.Machine)
 	switch {
@@ -107,16 +107,16 @@ func (x *Voter) locate(v replay.View) {
 	case !r.Open(), lost:
 		x.Stage, lost = Resending, lost || r.Fault().Over()
 	case r.StateName() == catalog.Answered:
-		x.Stage, x.Fault = Answering, Slowing(r)
+		x.Stage, x.Fault = Answering, SlowingFault(r)
 		return
 	case r.StateName() == catalog.Delivered, v.Unseen(x.Node): // it may have arrived
-		x.Stage, x.Fault = Handling, Slowing(r)
+		x.Stage, x.Fault = Handling, SlowingFault(r)
 	default:
-		x.Stage, x.Fault = Sending, Slowing(r)
+		x.Stage, x.Fault = Sending, SlowingFault(r)
 	}
 	// If a disk is busy for long, requests time out. The entry really waits for the disk, unless the request never arrived.
 	arrived := x.Stage == Handling || x.Stage == Resending && !lost
-	disk := BlockerOf(v, x.Node).Root
+	disk := MainBlockerOf(v, x.Node).Root
 	if !disk.Known() {
 		return
 	}
@@ -125,7 +125,7 @@ func (x *Voter) locate(v replay.View) {
 	if busy := v.Now() - disk.Born(); v.Timeline().Joined() && busy >= slowDiskMin {
 		x.Busy = busy
 	}
-	if arrived || x.Busy > 0 || Slowing(disk).Slows() {
-		x.Stage, x.Fault = Storing, Slowing(disk)
+	if arrived || x.Busy > 0 || SlowingFault(disk).Slows() {
+		x.Stage, x.Fault = Storing, SlowingFault(disk)
 	}
 }

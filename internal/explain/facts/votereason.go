@@ -41,14 +41,14 @@ type VoteReason struct {
 	At         replay.View // when it held
 	Op         replay.MachineView
 	Since      sm.Time
-	Fault      Fault
+	Fault      OperationFault
 	Node, Peer string
 	Response   bool // the voter has answered, so the cause is about the way back
 }
 
 // LogEnd returns the last entry that a voter had when it answered, or else at the moment of the count. ok is false if that is not
 // recorded.
-func (b Ballot) LogEnd(x Vote) (end catalog.Position, ok bool) {
+func (b Ballot) LogEnd(x BallotVote) (end catalog.Position, ok bool) {
 	if x.Voter == b.Candidate() {
 		return b.candidateEnd()
 	}
@@ -85,7 +85,7 @@ func hasAnswered(handler replay.MachineView) bool {
 }
 
 // ReasonFor returns why a voter has given its answer, or why the candidate has none.
-func (b Ballot) ReasonFor(x Vote) VoteReason {
+func (b Ballot) ReasonFor(x BallotVote) VoteReason {
 	handler := b.Handler(x)
 	switch {
 	case x.Voter == b.Candidate():
@@ -106,7 +106,7 @@ func (b Ballot) ReasonFor(x Vote) VoteReason {
 	return VoteReason{Cause: b.whyGranted(x), At: b.At}
 }
 
-func (b Ballot) ownReason(x Vote) VoteReason {
+func (b Ballot) ownReason(x BallotVote) VoteReason {
 	switch {
 	case x.Answer != Granted && b.Election.Abandoned():
 		return downReason(b.At, x.Voter)
@@ -121,7 +121,7 @@ func (b Ballot) ownReason(x Vote) VoteReason {
 	return VoteReason{Cause: OwnVote, At: b.At}
 }
 
-func (b Ballot) whyGranted(x Vote) VoteCause {
+func (b Ballot) whyGranted(x BallotVote) VoteCause {
 	if RejectionOf(b.Handler(x)).Cause == catalog.RejectVoted {
 		return SameVote
 	}
@@ -139,7 +139,7 @@ func (b Ballot) whyGranted(x Vote) VoteCause {
 }
 
 // whySilent follows a request to where it is, or to where it was when it failed.
-func (b Ballot) whySilent(x Vote) VoteReason {
+func (b Ballot) whySilent(x BallotVote) VoteReason {
 	v := b.At
 	if x.Answer == Unanswered {
 		v = v.Timeline().At(LastMove(x.Request))
@@ -153,7 +153,7 @@ func (b Ballot) whySilent(x Vote) VoteReason {
 	keepsItsTime := v.Records().Repeatable && request.Text(catalog.AttrFault) == "" && len(request.Holds()) == 0
 	isOverdue := keepsItsTime && request.Due() > 0 && request.Due() < v.Now()
 	if r.Cause == 0 && !r.Response && isOverdue { // it may have arrived before a restart
-		r = downReason(At(v, request.Due()), x.Voter)
+		r = downReason(ViewAt(v, request.Due()), x.Voter)
 	}
 	if r.Cause != 0 {
 		return r
@@ -161,8 +161,8 @@ func (b Ballot) whySilent(x Vote) VoteReason {
 
 	isOnItsWay := v.Records().Arrivals && request.StateName() != catalog.Delivered && !isOverdue && !MayLackAnswers(v)
 	switch {
-	case isOnItsWay && Slowing(request).Slows():
-		return VoteReason{Cause: MessageFault, At: v, Op: request, Fault: Slowing(request), Response: request.StateName() == catalog.Answered}
+	case isOnItsWay && SlowingFault(request).Slows():
+		return VoteReason{Cause: MessageFault, At: v, Op: request, Fault: SlowingFault(request), Response: request.StateName() == catalog.Answered}
 	case x.Answer == Unanswered:
 		return VoteReason{Cause: RequestFailed, At: b.At, Op: x.Request}
 	case isOnItsWay && request.Open():
@@ -236,11 +236,11 @@ func downReason(v replay.View, node string) VoteReason {
 
 // diskReason returns a cause with the disk operation that a node waits for. It is zero if there is none.
 func diskReason(v replay.View, node string, cause VoteCause) VoteReason {
-	blocker := BlockerOf(v, node)
+	blocker := MainBlockerOf(v, node)
 	if !blocker.Root.Known() {
 		return VoteReason{}
 	}
-	fault := Slowing(blocker.Root)
+	fault := SlowingFault(blocker.Root)
 	if fault.By.Cause == catalog.HoldFreeze {
 		return VoteReason{Cause: NodeFrozen, At: v, Node: node}
 	}

@@ -29,7 +29,7 @@ func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
 		return w
 	}
 
-	lostBy := map[string]replay.Way{} // the newest loss of each node
+	lostBy := map[string]replay.DepartureWay{} // the newest loss of each node
 	for c := range copiesOf(v, v.Of(entry)) {
 		if _, isKnown := lostBy[c.Node()]; isKnown || !v.HasLostStorage() {
 			continue
@@ -52,7 +52,7 @@ func WeakCopiesOf(v replay.View, entry *replay.Machine) (w WeakCopies) {
 }
 
 // findWeakCopies sets Weak and HasLostMajority.
-func (p *Progress) findWeakCopies(v replay.View) {
+func (p *WriteProgress) findWeakCopies(v replay.View) {
 	p.Weak = WeakCopiesOf(v, p.Entry)
 	if len(p.Weak.Forgotten)+len(p.Weak.Erased) > 0 {
 		s := SafetyOf(v, p.Entry)
@@ -61,7 +61,7 @@ func (p *Progress) findWeakCopies(v replay.View) {
 }
 
 // findSyncs sets Synced and Flusher, given the point of no return.
-func (p *Progress) findSyncs(point replay.View) {
+func (p *WriteProgress) findSyncs(point replay.View) {
 	before := point.Timeline().At(point.Events() - 1)
 	if !WeakCopiesOf(before, p.Entry).Exist() {
 		return

@@ -11,10 +11,5 @@
 // A run of any length comes in parts, and a short one is a single part. What outlives a part must be a value, because a machine or
 // a view keeps its whole part in memory. [StateAt] only says what is wrong at one moment.
 //
-// # Files
-//
-//   - survey*.go read a run, and lay it out as text.
-//   - incident*.go list the changes of the leader and the downtimes for JSON, and summary.go words them.
-//   - figures_*.go reduce a survey to a few numbers, and put those of several runs into a [Table].
-//   - traffic_*.go say how a cluster under load has done lately, for the live view: [TrafficWindow].
+// A [FiguresTable] compares the figures of several runs. A [TrafficWindow] has those of the last seconds, for the live view.
 package health

@@ -38,7 +38,7 @@ func TestLostWriteStaysLost(t *testing.T) {
 	for name, c := range map[string]struct {
 		fault  string
 		isLost bool
-		onN1   replay.Way
+		onN1   replay.DepartureWay
 	}{
 		"forge":            {"crash all ; forge n1 n2 n3 terms=1,2 ; start all", true, replay.LeftByForge},
 		"forge same term":  {"crash all ; forge n1 n2 n3 terms=1 ; start all", true, replay.LeftByForge},
@@ -165,7 +165,7 @@ var columnGap = regexp.MustCompile(`  +`)
 
 // printedFates counts the writes with an error in the table of outcomes, and optionally those that never get an answer.
 func printedFates(v replay.View, withUnanswered bool) (counts latency.FateCounts) {
-	byFirstWord := map[string]facts.Fate{
+	byFirstWord := map[string]facts.WriteFate{
 		"applied": facts.AppliedAnyway, "committed": facts.CommittedAnyway, "undecided": facts.Undecided, "never": facts.NeverStored,
 		"lost": facts.Lost, "truncated": facts.Lost, "replaced": facts.Lost, "overwritten": facts.Lost, "not": facts.NotRecorded,
 	}

@@ -25,8 +25,8 @@ type RunFigures struct {
 
 	// These are about the writes that succeeded. They are zero if none did.
 	P50, P99, Average sm.Time
-	Parts             []latency.Part // of an average write; they add up to Average
-	Rough             bool           // see latency.Summary
+	Parts             []latency.WritePart // of an average write; they add up to Average
+	Rough             bool                // see latency.Summary
 
 	Leaderless   sm.Time // after the first election, or the whole run if nobody won that
 	LeadersKnown bool    // the recording shows when each leadership began and ended
@@ -34,17 +34,17 @@ type RunFigures struct {
 	Installs int // snapshots that followers have installed
 	Behind   int // entries that the slowest running follower lacks at the end; 0 if none of them is overdue
 
-	Outcome outcome.JSON
-	Cause   Cause
+	Outcome outcome.OutcomeJSON
+	Cause   MainCause
 
 	Violation string // the first one, even if the scenario expects it
 
 	// From only sets Broke. The caller that ran the scenario knows the rest, and which violations it expects.
-	Result
+	RunResult
 }
 
-// Result says which run it was, and what went wrong with its scenario. Each text is one line, or empty.
-type Result struct {
+// RunResult says which run it was, and what went wrong with its scenario. Each text is one line, or empty.
+type RunResult struct {
 	Seed    uint64 `json:"seed"`
 	Digest  string `json:"digest,omitempty"`
 	Stopped string `json:"stopped,omitempty"` // why it ended early. Its figures then count for nothing
@@ -54,10 +54,10 @@ type Result struct {
 	Undecided string `json:"undecided,omitempty"` // why the check for linearizability gave up
 }
 
-// Cause is what best explains the figures of a run.
-type Cause struct {
+// MainCause is what best explains the figures of a run.
+type MainCause struct {
 	Stuck bool   `json:"stuck,omitempty"` // it has not ended when the run does
-	Kind  string `json:"kind"`            // a stuck.Kind, an outcome.Kind, Failover, or one of the kinds below
+	Kind  string `json:"kind"`            // a stuck.Kind, an outcome.ItemKind, Failover, or one of the kinds below
 	Text  string `json:"text"`            // sentences that are safe to print
 }
 
@@ -85,7 +85,7 @@ func (r RunFigures) hasLoad() bool {
 }
 
 // Passed reports whether the run reached its end, broke no rule and met its expectations.
-func (o Result) Passed() bool { return o.Stopped == "" && o.Broke == "" && o.Missed == "" }
+func (o RunResult) Passed() bool { return o.Stopped == "" && o.Broke == "" && o.Missed == "" }
 
 // byHarm orders runs from the best to the worst.
 func byHarm(a, b RunFigures) int {
@@ -108,7 +108,7 @@ func byTruth(a, b bool) int {
 }
 
 // standsOut reports whether something has happened that needs a cause.
-func (c Cause) standsOut() bool { return c.Kind != usualWrites && c.Kind != noWrites }
+func (c MainCause) standsOut() bool { return c.Kind != usualWrites && c.Kind != noWrites }
 
 // FiguresOf selects the figures from a survey that has ended with a view.
 func FiguresOf(v replay.View, all *Survey) RunFigures {
@@ -116,7 +116,7 @@ func FiguresOf(v replay.View, all *Survey) RunFigures {
 	total := all.sheet.Total()
 	r := RunFigures{
 		OK: total.OK, Failed: total.Failed, Unanswered: total.Never + all.Overdue,
-		Loaded: table.Loaded(),
+		Loaded: table.TimeUnderLoad(),
 		P50:    s.Median, P99: s.P99, Average: s.Took, Parts: s.Parts, Rough: s.Rough,
 		Installs: v.Count(catalog.Install, catalog.Done), Behind: behind(stuck.End(v)),
 		Outcome: all.Outcome.JSON(), Cause: causeOf(all),
@@ -149,26 +149,26 @@ func behind(v replay.View) (most int) {
 }
 
 // causeOf returns the item of the outcome that explains the figures of the writes, with its kind in JSON.
-func causeOf(s *Survey) Cause {
+func causeOf(s *Survey) MainCause {
 	if all := s.Findings.Of(Stuck); len(all) > 0 {
-		return Cause{Stuck: true, Kind: string(all[0].Stuck.Kind), Text: all[0].Text}
+		return MainCause{Stuck: true, Kind: string(all[0].Stuck.Kind), Text: all[0].Text}
 	}
 
 	for _, kind := range [...]string{string(outcome.Lost), string(Failover), string(outcome.Stall), string(outcome.Slow), string(outcome.Failed)} {
 		for _, x := range s.Outcome.Items {
 			if s.causeKind(x) == kind {
-				return Cause{Kind: kind, Text: x.Text()}
+				return MainCause{Kind: kind, Text: x.Text()}
 			}
 		}
 	}
 
 	switch {
 	case s.Outcome.Counts.All() == 0:
-		return Cause{Kind: noWrites, Text: s.Outcome.Totals()}
+		return MainCause{Kind: noWrites, Text: s.Outcome.Totals()}
 	case s.Writes.Finished() == 0:
-		return Cause{Kind: noWrites, Text: "No write has finished."}
+		return MainCause{Kind: noWrites, Text: "No write has finished."}
 	}
-	return Cause{Kind: usualWrites, Text: cmp.Or(s.Outcome.Usual(), s.Outcome.Totals())}
+	return MainCause{Kind: usualWrites, Text: cmp.Or(s.Outcome.Usual(), s.Outcome.Totals())}
 }
 
 // causeKind returns the word that Cause has for an item.
@@ -176,7 +176,7 @@ func (s *Survey) causeKind(x outcome.Item) string {
 	isAboutAnswers := x.Kind == outcome.Stall || x.Kind == outcome.Failed || x.Kind == outcome.Slow
 	end := max(x.To, x.From+1) // a refusal takes no time
 	switch {
-	case isAboutAnswers && s.log.Leaderless(latency.Span{From: x.From, To: end}) > (end-x.From)/2:
+	case isAboutAnswers && s.log.Leaderless(latency.TimeSpan{From: x.From, To: end}) > (end-x.From)/2:
 		return string(Failover)
 	case isAboutAnswers && len(x.Writes) > 0 && end-x.From >= periods.StallMin:
 		return string(outcome.Stall)

@@ -5,32 +5,32 @@ import "slices"
 // runsMin is how many runs make a range. With two runs each, one in three pairs of equal rows would not overlap.
 const runsMin = 3
 
-// advantage says that all runs of some rows are better than all runs of some others.
-type advantage struct {
+// rowAdvantage says that all runs of some rows are better than all runs of some others.
+type rowAdvantage struct {
 	better, worse []int // positions of rows
-	in            []figure
+	in            []figureColumn
 }
 
 // hasRange reports whether a row can be compared with others.
-func (r Row) hasRange() bool { return len(r.where(finished).Runs) >= runsMin }
+func (r FiguresRow) hasRange() bool { return len(r.where(finished).Runs) >= runsMin }
 
 // isTainted reports whether the figures of a row hide something. The latency of a stuck run only counts the writes before that.
-func (r Row) isTainted() bool {
+func (r FiguresRow) isTainted() bool {
 	return slices.ContainsFunc(r.Runs, func(run RunFigures) bool { return stopped(run) || broke(run) || run.Violation != "" || run.Cause.Stuck })
 }
 
-func (r Row) mayWin() bool { return r.hasRange() && !r.isTainted() }
+func (r FiguresRow) mayWin() bool { return r.hasRange() && !r.isTainted() }
 
 // advantages returns what separates the rows. Figures that separate the same rows share one.
-func (t Table) advantages() (all []advantage) {
+func (t FiguresTable) advantages() (all []rowAdvantage) {
 	for _, f := range t.shown() {
 		better, worse := t.split(f)
 		if len(worse) == 0 {
 			continue
 		}
-		i := slices.IndexFunc(all, func(a advantage) bool { return slices.Equal(a.better, better) && slices.Equal(a.worse, worse) })
+		i := slices.IndexFunc(all, func(a rowAdvantage) bool { return slices.Equal(a.better, better) && slices.Equal(a.worse, worse) })
 		if i < 0 {
-			i, all = len(all), append(all, advantage{better: better, worse: worse})
+			i, all = len(all), append(all, rowAdvantage{better: better, worse: worse})
 		}
 		all[i].in = append(all[i].in, f)
 	}
@@ -38,8 +38,8 @@ func (t Table) advantages() (all []advantage) {
 }
 
 // split returns the most rows that any row beats in a figure, and the rows that beat all of these.
-func (t Table) split(f figure) (better, worse []int) {
-	spreads := make([]spread, len(t))
+func (t FiguresTable) split(f figureColumn) (better, worse []int) {
+	spreads := make([]figureSpread, len(t))
 	for i, row := range t {
 		if row.hasRange() {
 			spreads[i] = f.over(row.Runs)

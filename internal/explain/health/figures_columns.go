@@ -10,8 +10,8 @@ import (
 	"raftscope/sm"
 )
 
-// figure is a column of a table.
-type figure struct {
+// figureColumn is a column of a table.
+type figureColumn struct {
 	key    string // in JSON
 	header string
 	noun   string // follows "better in"
@@ -26,7 +26,7 @@ type figure struct {
 // never is the latency of a run in which no write succeeded. It is the worst, so that such a run cannot improve a median.
 var never = math.Inf(1)
 
-var columns = []figure{
+var columns = []figureColumn{
 	{key: "rate", header: "writes/s", noun: "rate", text: threeDigits, higherIsBetter: true, of: RunFigures.Rate, matters: RunFigures.hasLoad},
 	{key: "p50", header: "p50", noun: "p50", text: duration,
 		of: func(r RunFigures) (float64, bool) { return r.latency(r.P50) }},
@@ -57,14 +57,14 @@ func (r RunFigures) latency(took sm.Time) (value float64, known bool) {
 	return float64(took), true
 }
 
-// spread is a figure over several runs.
-type spread struct {
+// figureSpread is a figure over several runs.
+type figureSpread struct {
 	runs              int // that have the figure
 	low, median, high float64
 }
 
 // over returns the spread of the runs that reached their end. Of two middle values, the median is the worse one, so some run has it.
-func (f figure) over(runs []RunFigures) spread {
+func (f figureColumn) over(runs []RunFigures) figureSpread {
 	var all []float64
 	for _, r := range runs {
 		if value, known := f.of(r); known && r.Stopped == "" {
@@ -72,18 +72,18 @@ func (f figure) over(runs []RunFigures) spread {
 		}
 	}
 	if len(all) == 0 {
-		return spread{}
+		return figureSpread{}
 	}
 	slices.Sort(all)
 	middle := len(all) / 2
 	if f.higherIsBetter {
 		middle = (len(all) - 1) / 2
 	}
-	return spread{len(all), all[0], all[middle], all[len(all)-1]}
+	return figureSpread{len(all), all[0], all[middle], all[len(all)-1]}
 }
 
 // beats reports whether all of a is better than all of b. A difference that the table does not show is none.
-func (f figure) beats(a, b spread) bool {
+func (f figureColumn) beats(a, b figureSpread) bool {
 	if f.higherIsBetter {
 		a, b = b, a
 	}
@@ -91,7 +91,7 @@ func (f figure) beats(a, b spread) bool {
 }
 
 // rangeText returns "165..291", or "" if both ends look the same. It only has units if they are not all that of the median.
-func (f figure) rangeText(s spread) string {
+func (f figureColumn) rangeText(s figureSpread) string {
 	low, high := f.text(s.low), f.text(s.high)
 	if low == high {
 		return ""

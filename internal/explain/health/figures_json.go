@@ -35,14 +35,14 @@ type SpreadJSON struct {
 
 // RunJSON is one run.
 type RunJSON struct {
-	Result
-	Outcome outcome.JSON        `json:"outcome"`
+	RunResult
+	Outcome outcome.OutcomeJSON `json:"outcome"`
 	OK      int                 `json:"ok"`
 	Figures map[string]*float64 `json:"figures"`
 	Average sm.Time             `json:"average"`
 	Parts   []latency.PartJSON  `json:"parts"`
 	Rough   bool                `json:"rough,omitempty"`
-	Cause   Cause               `json:"cause"`
+	Cause   MainCause           `json:"cause"`
 }
 
 // AdvantageJSON says that all runs of some rows are better than all runs of some others. Rows count from 1.
@@ -53,7 +53,7 @@ type AdvantageJSON struct {
 }
 
 // JSON returns all figures of a table, also those that its text leaves out.
-func (t Table) JSON() TableJSON {
+func (t FiguresTable) JSON() TableJSON {
 	j := TableJSON{Rows: []RowJSON{}, Better: []AdvantageJSON{}}
 	for _, row := range t {
 		j.Rows = append(j.Rows, row.json())
@@ -68,7 +68,7 @@ func (t Table) JSON() TableJSON {
 	return j
 }
 
-func (r Row) json() RowJSON {
+func (r FiguresRow) json() RowJSON {
 	j := RowJSON{
 		Name: r.Name, Figures: map[string]SpreadJSON{}, Causes: append([]CommonCause{}, r.causes()...), Open: r.Open, Runs: []RunJSON{},
 		Stopped: len(r.where(stopped).Runs), Broke: len(r.where(broke).Runs), Missed: len(r.where(missed).Runs),
@@ -89,7 +89,7 @@ func (r Row) json() RowJSON {
 }
 
 func (r RunFigures) json() RunJSON {
-	j := RunJSON{Result: r.Result, Outcome: r.Outcome, OK: r.OK, Figures: map[string]*float64{}, Average: r.Average, Rough: r.Rough, Cause: r.Cause}
+	j := RunJSON{RunResult: r.RunResult, Outcome: r.Outcome, OK: r.OK, Figures: map[string]*float64{}, Average: r.Average, Rough: r.Rough, Cause: r.Cause}
 	j.Parts = latency.ToJSON(latency.Summary{Parts: r.Parts}, nil).Parts
 	for _, f := range columns {
 		if value, known := f.of(r); known && finished(r) {

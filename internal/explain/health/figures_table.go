@@ -5,18 +5,18 @@ import (
 	"slices"
 )
 
-// Table compares some settings, or some runs.
-type Table []Row
+// FiguresTable compares some settings, or some runs.
+type FiguresTable []FiguresRow
 
-// Row is one setting. Its runs differ only in their seeds.
-type Row struct {
+// FiguresRow is one setting. Its runs differ only in their seeds.
+type FiguresRow struct {
 	Name string // users' text
 	Runs []RunFigures
 	Open string // the command that opens the worst run; may be empty
 }
 
 // Worst returns the run to look at first. ok is false if the row has none.
-func (r Row) Worst() (_ RunFigures, ok bool) {
+func (r FiguresRow) Worst() (_ RunFigures, ok bool) {
 	if len(r.Runs) == 0 {
 		return RunFigures{}, false
 	}
@@ -24,7 +24,7 @@ func (r Row) Worst() (_ RunFigures, ok bool) {
 }
 
 // where returns the row with the runs that pass a test.
-func (r Row) where(keep func(RunFigures) bool) Row {
+func (r FiguresRow) where(keep func(RunFigures) bool) FiguresRow {
 	r.Runs = where(r.Runs, keep)
 	return r
 }
@@ -42,13 +42,13 @@ func explained(r RunFigures) bool {
 
 // CommonCause is the main cause of some runs of a row, in the words of the worst of them.
 type CommonCause struct {
-	Cause
+	MainCause
 	Runs int    `json:"runs"`
 	Seed uint64 `json:"seed"` // of the run that the text is about
 }
 
 // causes returns each kind of thing that is stuck in a run, the most frequent first. If nothing is, it returns the most frequent cause.
-func (r Row) causes() (all []CommonCause) {
+func (r FiguresRow) causes() (all []CommonCause) {
 	runs := r.where(func(run RunFigures) bool { return run.Cause.Stuck }).Runs
 	anyStuck := len(runs) > 0
 	if !anyStuck {
@@ -58,7 +58,7 @@ func (r Row) causes() (all []CommonCause) {
 	for _, run := range runs {
 		i := slices.IndexFunc(all, func(c CommonCause) bool { return c.Kind == run.Cause.Kind })
 		if i < 0 {
-			i, all = len(all), append(all, CommonCause{Cause: run.Cause, Seed: run.Seed})
+			i, all = len(all), append(all, CommonCause{MainCause: run.Cause, Seed: run.Seed})
 		}
 		all[i].Runs++
 	}
@@ -70,15 +70,15 @@ func (r Row) causes() (all []CommonCause) {
 }
 
 // has reports whether any run passes a test.
-func (t Table) has(test func(RunFigures) bool) bool {
-	return slices.ContainsFunc(t, func(r Row) bool { return slices.ContainsFunc(r.Runs, test) })
+func (t FiguresTable) has(test func(RunFigures) bool) bool {
+	return slices.ContainsFunc(t, func(r FiguresRow) bool { return slices.ContainsFunc(r.Runs, test) })
 }
 
 // Passed reports whether all runs did.
-func (t Table) Passed() bool { return !t.has(func(r RunFigures) bool { return !r.Passed() }) }
+func (t FiguresTable) Passed() bool { return !t.has(func(r RunFigures) bool { return !r.Passed() }) }
 
 // Undecided returns the reason of the first undecided run, or "".
-func (t Table) Undecided() string {
+func (t FiguresTable) Undecided() string {
 	for _, r := range t {
 		if i := slices.IndexFunc(r.Runs, undecided); i >= 0 {
 			return r.Runs[i].Undecided
@@ -88,8 +88,8 @@ func (t Table) Undecided() string {
 }
 
 // shown returns the figures that say something.
-func (t Table) shown() []figure {
-	return where(columns, func(f figure) bool {
+func (t FiguresTable) shown() []figureColumn {
+	return where(columns, func(f figureColumn) bool {
 		return t.has(func(r RunFigures) bool {
 			_, known := f.of(r)
 			return known && finished(r) && (f.matters == nil || f.matters(r))

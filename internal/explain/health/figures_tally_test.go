@@ -31,7 +31,7 @@ func of(t *testing.T, scenario string) health.RunFigures {
 func TestFailoverInOneAndManyParts(t *testing.T) {
 	tier.Slow(t)
 	run := scenariotest.Lines(t, lightLoad+"crash n1\nadvance 20s")
-	s, gap := surveyOfView(t, run.View()).Writes, new(health.Tracker).LeaderChanges(run.View())[0].Gap()
+	s, gap := surveyOfView(t, run.View()).Writes, new(health.IncidentTracker).LeaderChanges(run.View())[0].Gap()
 	all := new(health.Survey)
 	err := window.Scan(t.Context(), run.View(), func(p window.Part) error { return all.Add(t.Context(), p) })
 	whole := health.FiguresOf(run.View(), all)
@@ -44,7 +44,7 @@ func TestFailoverInOneAndManyParts(t *testing.T) {
 
 	tally := new(health.Survey)
 	end := windowtest.Roll(t, run, 500, func(p window.Part) error { return tally.Add(t.Context(), p) }).Newest()
-	if err := tally.Add(t.Context(), window.Part{View: end.View(), From: window.Own(end), Last: true}); err != nil {
+	if err := tally.Add(t.Context(), window.Part{View: end.View(), From: window.ExactFrom(end), Last: true}); err != nil {
 		t.Fatal(err)
 	}
 	long := health.FiguresOf(end.View(), tally)
@@ -74,8 +74,8 @@ func TestRunWithoutAnyLeader(t *testing.T) {
 func TestCanceledSurveyMeasuresNoLag(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster seed=1\nrun until leader; write leader set x 1 wait").View()
 	lagging := func(ctx context.Context) int {
-		var sheet periods.Sheet
-		sheet.ReadOthers(ctx, v, 0, new(periods.Log))
+		var sheet periods.SliceSums
+		sheet.ReadOthers(ctx, v, 0, new(periods.EventLog))
 		return len(sheet.Total().Behind)
 	}
 

@@ -14,7 +14,7 @@ import (
 )
 
 // Text returns the outcomes of each row, the grid, and what is better in what. Only commands are longer than width.
-func (t Table) Text(width int) string {
+func (t FiguresTable) Text(width int) string {
 	var outcomes, commands string
 	for i, row := range t {
 		outcomes += t.heading(i, width) + wrap(rowMargin, width, append(row.outcomes(), row.troubles()...)...)
@@ -34,7 +34,7 @@ const rowMargin = "   "
 
 // Grid returns only the figures: the median of each row, and below it the range if its runs differ. If that is too wide, each name
 // gets a line of its own, and then the last columns move into a second grid.
-func (t Table) Grid(width int) string {
+func (t FiguresTable) Grid(width int) string {
 	shown := t.shown()
 	if grid := t.grid(shown, func(i int, _ *human.Table) string { return t.label(i) }); fits(grid, width) {
 		return grid
@@ -59,7 +59,7 @@ func fits(text string, width int) bool {
 }
 
 // grid lays out some figures. begin returns the first cell of a row, and may add a line above it.
-func (t Table) grid(shown []figure, begin func(row int, grid *human.Table) string) string {
+func (t FiguresTable) grid(shown []figureColumn, begin func(row int, grid *human.Table) string) string {
 	uneven := t.isUneven()
 	header := []string{"", ""}
 	if uneven {
@@ -91,12 +91,12 @@ func (t Table) grid(shown []figure, begin func(row int, grid *human.Table) strin
 }
 
 // isUneven reports whether the reader must be told how many runs are behind each row.
-func (t Table) isUneven() bool {
-	return t.has(stopped) || slices.ContainsFunc(t, func(r Row) bool { return len(r.Runs) != len(t[0].Runs) })
+func (t FiguresTable) isUneven() bool {
+	return t.has(stopped) || slices.ContainsFunc(t, func(r FiguresRow) bool { return len(r.Runs) != len(t[0].Runs) })
 }
 
 // counted says how many runs are in the figures: "6", or "4 of 6".
-func (r Row) counted() string {
+func (r FiguresRow) counted() string {
 	if n := len(r.where(finished).Runs); n < len(r.Runs) {
 		return fmt.Sprintf("%d of %d", n, len(r.Runs))
 	}
@@ -104,25 +104,25 @@ func (r Row) counted() string {
 }
 
 // isNumbered reports whether sentences call the rows by numbers. A single run has no sentence that compares it.
-func (t Table) isNumbered() bool {
-	return len(t) > 1 && slices.ContainsFunc(t, func(r Row) bool { return len(r.Runs) > 1 })
+func (t FiguresTable) isNumbered() bool {
+	return len(t) > 1 && slices.ContainsFunc(t, func(r FiguresRow) bool { return len(r.Runs) > 1 })
 }
 
-func (t Table) number(i int) string {
+func (t FiguresTable) number(i int) string {
 	if !t.isNumbered() {
 		return ""
 	}
 	return fmt.Sprintf("%*d  ", len(strconv.Itoa(len(t))), i+1)
 }
 
-func (t Table) label(i int) string { return t.number(i) + human.Clean(t[i].Name) }
+func (t FiguresTable) label(i int) string { return t.number(i) + human.Clean(t[i].Name) }
 
-func (t Table) heading(i, width int) string {
+func (t FiguresTable) heading(i, width int) string {
 	return human.Hang(t.number(i), human.Clean(t[i].Name), width)
 }
 
 // Legend explains what the headers do not.
-func (t Table) Legend() (sentences []string) {
+func (t FiguresTable) Legend() (sentences []string) {
 	for _, f := range t.shown() {
 		if f.legend != "" {
 			sentences = append(sentences, f.header+": "+f.legend)
@@ -141,7 +141,7 @@ func (t Table) Legend() (sentences []string) {
 }
 
 // verdict says which rows are better in what.
-func (t Table) verdict() (sentences []string) {
+func (t FiguresTable) verdict() (sentences []string) {
 	if !t.isNumbered() {
 		return nil
 	}
@@ -189,7 +189,7 @@ func rows(positions []int) string {
 }
 
 // outcomes gives the outcome of one run for each of the worst kinds in a row, and counts the runs that have an item of that kind.
-func (r Row) outcomes() (sentences []string) {
+func (r FiguresRow) outcomes() (sentences []string) {
 	const kindsMax = 2
 	for _, kind := range append(outcome.Kinds(), "") {
 		alike := r.where(func(run RunFigures) bool { return explained(run) && run.Outcome.WorstKind() == kind })
@@ -212,7 +212,7 @@ func (r Row) outcomes() (sentences []string) {
 }
 
 // troubles says why runs of a row have not passed.
-func (r Row) troubles() (sentences []string) {
+func (r FiguresRow) troubles() (sentences []string) {
 	for _, trouble := range []struct {
 		what string
 		of   func(RunFigures) string
@@ -239,7 +239,7 @@ func brokenInvariant(r RunFigures) string {
 }
 
 // share says how many runs something is true for, and introduces the example.
-func (r Row) share(runs int, example uint64) string {
+func (r FiguresRow) share(runs int, example uint64) string {
 	if len(r.Runs) == 1 {
 		return ": "
 	}

@@ -7,38 +7,38 @@ import (
 	"raftscope/sm"
 )
 
-// Kind says what happened. The values are the words in JSON.
-type Kind string
+// IncidentKind says what happened. The values are the words in JSON.
+type IncidentKind string
 
-// The kinds that a Tracker finds, with what their Count counts.
+// The kinds that a [IncidentTracker] finds, with what their Count counts.
 const (
-	Flapping   Kind = "flapping"      // leaders that stepped down in quick succession
-	Failover   Kind = "leader-change" // one leadership ended; the span is the time without a leader
-	TwoLeaders Kind = "two-leaders"   // the longest time in which several nodes acted as leader
-	Down       Kind = "down"          // a node crashed or shut down
+	Flapping   IncidentKind = "flapping"      // leaders that stepped down in quick succession
+	Failover   IncidentKind = "leader-change" // one leadership ended; the span is the time without a leader
+	TwoLeaders IncidentKind = "two-leaders"   // the longest time in which several nodes acted as leader
+	Down       IncidentKind = "down"          // a node crashed or shut down
 )
 
 // The kinds that restate periods of the table.
 const (
-	Stall     Kind = "stall"      // attempts that failed or still wait, while no write succeeded
-	Retries   Kind = "retries"    // attempts after which the client tried again
-	Lag       Kind = "lag"        // the most entries that a follower lacked
-	FullBatch Kind = "full-batch" // writes waited behind full requests
+	Stall     IncidentKind = "stall"      // attempts that failed or still wait, while no write succeeded
+	Retries   IncidentKind = "retries"    // attempts after which the client tried again
+	Lag       IncidentKind = "lag"        // the most entries that a follower lacked
+	FullBatch IncidentKind = "full-batch" // writes waited behind full requests
 )
 
 // Incident is something that went wrong in a run, for JSON.
 type Incident struct {
-	Kind Kind `json:"kind"`
-	latency.Span
+	Kind IncidentKind `json:"kind"`
+	latency.TimeSpan
 	Open  bool   `json:"open,omitempty"` // it is not over
 	Node  string `json:"node,omitempty"`
 	Count int    `json:"count,omitempty"`
 
-	Details `json:"-"`
+	IncidentDetails `json:"-"`
 }
 
-// Details has what only some kinds have.
-type Details struct {
+// IncidentDetails has what only some kinds have.
+type IncidentDetails struct {
 	Change   LeaderChange // Failover
 	Downtime Downtime     // Down
 	Restated string       // the sentences about its periods, for the kinds that have some
@@ -54,12 +54,12 @@ type Incidents []Incident
 func (l Incidents) Where(keep func(Incident) bool) Incidents { return where(l, keep) }
 
 // Of returns the incidents of some kinds.
-func (l Incidents) Of(kinds ...Kind) Incidents {
+func (l Incidents) Of(kinds ...IncidentKind) Incidents {
 	return l.Where(func(x Incident) bool { return slices.Contains(kinds, x.Kind) })
 }
 
 // Last returns the newest incident of a kind, or the zero value.
-func (l Incidents) Last(kind Kind) Incident {
+func (l Incidents) Last(kind IncidentKind) Incident {
 	for _, x := range slices.Backward(l) {
 		if x.Kind == kind {
 			return x

@@ -12,39 +12,39 @@ import (
 
 // Downtime is a time in which a node was down.
 type Downtime struct {
-	Node         string  `json:"node"`
-	Ending       Ending  `json:"ending"`
-	latency.Span         // To is now, unless it is Back
-	Back         bool    `json:"back"`
-	CaughtUp     sm.Time `json:"caught_up,omitempty"` // when a real server had the entries that it missed
-	Behind       bool    `json:"behind,omitempty"`    // it is back, but still lacks some of them
+	Node             string    `json:"node"`
+	Ending           EndReason `json:"ending"`
+	latency.TimeSpan           // To is now, unless it is Back
+	Back             bool      `json:"back"`
+	CaughtUp         sm.Time   `json:"caught_up,omitempty"` // when a real server had the entries that it missed
+	Behind           bool      `json:"behind,omitempty"`    // it is back, but still lacks some of them
 }
 
-// turn is a notable event that begins or ends a downtime.
-type turn struct {
+// downtimeEvent is a notable event that begins or ends a downtime.
+type downtimeEvent struct {
 	event  int
 	at     sm.Time
 	node   string
-	kind   turnKind
-	ending Ending // of stops
+	kind   downtimeEventKind
+	ending EndReason // of stops
 }
 
-type turnKind uint8
+type downtimeEventKind uint8
 
 const (
-	stops turnKind = iota
+	stops downtimeEventKind = iota
 	starts
 	catchesUp
 )
 
-func (k *Tracker) noteTurn(i int) {
+func (k *IncidentTracker) noteTurn(i int) {
 	t, e := k.t, k.t.Event(i)
 	m := t.Machine(e.Machine)
 	if m == nil {
 		return
 	}
-	add := func(kind turnKind, ending Ending) {
-		k.turns = append(k.turns, turn{i, e.At, m.Node(), kind, ending})
+	add := func(kind downtimeEventKind, ending EndReason) {
+		k.turns = append(k.turns, downtimeEvent{i, e.At, m.Node(), kind, ending})
 	}
 	switch kind := m.Kind(); {
 	case kind.Model() == catalog.AppendFollower && t.Joined():
@@ -62,7 +62,7 @@ func (k *Tracker) noteTurn(i int) {
 }
 
 // Downtimes returns the downtimes in a view, oldest first.
-func (k *Tracker) Downtimes(v replay.View) (all []Downtime) {
+func (k *IncidentTracker) Downtimes(v replay.View) (all []Downtime) {
 	k.read(v)
 	newest := map[string]int{}
 	for _, x := range k.turns {
@@ -96,14 +96,14 @@ func isBehind(v replay.View, d Downtime) bool {
 	// Entries count once their request is answered. That need not be the newest one, because heartbeats overtake it.
 	for _, request := range v.Unfinished(catalog.AppendFollower) {
 		if request.Node() == d.Node && request.Born() >= d.To {
-			last = min(last, facts.Before(v, request).Node(d.Node).Last)
+			last = min(last, facts.ViewBefore(v, request).Node(d.Node).Last)
 		}
 	}
 	return slices.ContainsFunc(back.Nodes(), func(other string) bool { return back.Node(other).Commit > last })
 }
 
 // endsRun reports whether an ending is a shutdown after the start of the last write. That is no outage.
-func endsRun(v replay.View, ending Ending, at sm.Time) bool {
+func endsRun(v replay.View, ending EndReason, at sm.Time) bool {
 	writes := v.ByKind(catalog.Exec)
 	return ending == ShutDown && (len(writes) == 0 || at >= writes[len(writes)-1].Born())
 }

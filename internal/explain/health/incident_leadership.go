@@ -20,27 +20,27 @@ const (
 	shortTenure sm.Time = 5e9
 )
 
-// Ending says how a leadership or the life of a server ended.
-type Ending string
+// EndReason says how a leadership or the life of a server ended.
+type EndReason string
 
 // The endings. They are also the words in JSON and in sentences.
 const (
-	Crashed     Ending = "crashed"
-	ShutDown    Ending = "shut down"
-	SteppedDown Ending = "stepped down"
+	Crashed     EndReason = "crashed"
+	ShutDown    EndReason = "shut down"
+	SteppedDown EndReason = "stepped down"
 )
 
 // endings has the ending for each state of a node that can follow that of a leader.
-var endings = map[string]Ending{catalog.Crashed: Crashed, catalog.Stopped: ShutDown, catalog.Follower: SteppedDown, catalog.Candidate: SteppedDown}
+var endings = map[string]EndReason{catalog.Crashed: Crashed, catalog.Stopped: ShutDown, catalog.Follower: SteppedDown, catalog.Candidate: SteppedDown}
 
 // LeaderChange is the end of a leadership, and the beginning of the next one.
 type LeaderChange struct {
-	Old     string  `json:"old"`
-	Ending  Ending  `json:"ending,omitempty"`  // empty if the recording has none before New leads
-	From    sm.Time `json:"from,omitempty"`    // when that was
-	New     string  `json:"new,omitempty"`     // empty if there is none yet
-	To      sm.Time `json:"to"`                // when New was first seen to lead, or else now
-	Elected bool    `json:"elected,omitempty"` // To is the moment at which New won
+	Old     string    `json:"old"`
+	Ending  EndReason `json:"ending,omitempty"`  // empty if the recording has none before New leads
+	From    sm.Time   `json:"from,omitempty"`    // when that was
+	New     string    `json:"new,omitempty"`     // empty if there is none yet
+	To      sm.Time   `json:"to"`                // when New was first seen to lead, or else now
+	Elected bool      `json:"elected,omitempty"` // To is the moment at which New won
 
 	// Only the changes in incidents have these.
 	Why    facts.StepDown `json:"-"`
@@ -49,8 +49,8 @@ type LeaderChange struct {
 	began sm.Time // when Old was first seen to lead
 }
 
-// leadership names the one that a change ends.
-type leadership struct {
+// leadershipKey names the one that a change ends.
+type leadershipKey struct {
 	node  string
 	began sm.Time
 }
@@ -64,13 +64,13 @@ func (c LeaderChange) Gap() sm.Time {
 }
 
 // Tenures returns who led in a view, oldest first.
-func (k *Tracker) Tenures(v replay.View) []overview.Tenure {
+func (k *IncidentTracker) Tenures(v replay.View) []overview.Tenure {
 	k.read(v)
 	return k.leaders.Tenures(v)
 }
 
 // LeaderChanges returns the changes in a view, oldest first. The first election is none.
-func (k *Tracker) LeaderChanges(v replay.View) (all []LeaderChange) {
+func (k *IncidentTracker) LeaderChanges(v replay.View) (all []LeaderChange) {
 	tenures := k.Tenures(v)
 	for i, old := range tenures {
 		c := LeaderChange{Old: old.Node, Ending: endings[old.End], From: old.To, To: v.Now(), began: old.From}
@@ -85,7 +85,7 @@ func (k *Tracker) LeaderChanges(v replay.View) (all []LeaderChange) {
 }
 
 // Leadership returns the changes of the leader since a time. Those in quick succession become one incident.
-func (k *Tracker) Leadership(v replay.View, from sm.Time) (all Incidents) {
+func (k *IncidentTracker) Leadership(v replay.View, from sm.Time) (all Incidents) {
 	changes := slices.DeleteFunc(k.LeaderChanges(v), func(c LeaderChange) bool { return c.To < from })
 	for i := range changes {
 		k.explain(v, &changes[i])
@@ -104,11 +104,11 @@ func (k *Tracker) Leadership(v replay.View, from sm.Time) (all Incidents) {
 	return all
 }
 
-func (c LeaderChange) span() latency.Span {
+func (c LeaderChange) span() latency.TimeSpan {
 	if c.Ending == "" {
-		return latency.Span{From: c.To, To: c.To}
+		return latency.TimeSpan{From: c.To, To: c.To}
 	}
-	return latency.Span{From: c.From, To: c.To}
+	return latency.TimeSpan{From: c.From, To: c.To}
 }
 
 // isForced reports whether a running leader lost its role without being asked to, or being cut off.
@@ -117,7 +117,7 @@ func (c LeaderChange) isForced() bool {
 }
 
 // explain adds why a leader lost its role.
-func (k *Tracker) explain(v replay.View, c *LeaderChange) {
+func (k *IncidentTracker) explain(v replay.View, c *LeaderChange) {
 	c.CutOff = k.past.wasCutOff(v, c)
 	if c.Ending != SteppedDown || !k.t.Records().Raft {
 		return
@@ -131,7 +131,7 @@ func (k *Tracker) explain(v replay.View, c *LeaderChange) {
 }
 
 func (c LeaderChange) incident() Incident {
-	return Incident{Kind: Failover, Span: c.span(), Open: c.New == "", Node: c.Old, Change: c}
+	return Incident{Kind: Failover, TimeSpan: c.span(), Open: c.New == "", Node: c.Old, Change: c}
 }
 
 // flapping sums up some changes.

@@ -12,8 +12,8 @@ import (
 
 // incidentsIn returns the stalls, retries, lags and times with full batches of a table. end is the time of its view.
 func incidentsIn(t *periods.Table, end sm.Time) (all Incidents) {
-	add := func(kind Kind, node string, p periods.Period, count int) {
-		x := Incident{Kind: kind, Span: p.Span, Open: p.To == end, Node: node, Count: count,
+	add := func(kind IncidentKind, node string, p periods.Period, count int) {
+		x := Incident{Kind: kind, TimeSpan: p.TimeSpan, Open: p.To == end, Node: node, Count: count,
 			Restated: t.Sentence(&p)}
 		if kind == Lag {
 			x.Restated = p.LagSentence()
@@ -46,5 +46,5 @@ func isStalled(p *periods.Period) bool {
 }
 
 func hasFullBatches(p *periods.Period) bool {
-	return p.Slow && slices.ContainsFunc(p.Shares(), func(s periods.Share) bool { return s.Resource == latency.OnBatches })
+	return p.Slow && slices.ContainsFunc(p.Shares(), func(s periods.WaitShare) bool { return s.Resource == latency.OnBatches })
 }

@@ -58,10 +58,10 @@ func TestKinds(t *testing.T) {
 func TestAnyOrder(t *testing.T) {
 	tier.Slow(t)
 	run := scenariotest.Lines(t, "cluster"+leads+"client rate=200 set=1 retry=on; advance 1s; crash n1; advance 4s; restart n1; delay append all by=700ms count=1; advance 2s")
-	var moved health.Tracker
+	var moved health.IncidentTracker
 	for _, ms := range []sm.Time{2000, 3300, 3400, 9000, 3350, 7000, 0, 5000, 4200, 9000} {
 		v := run.AtTime(ms * 1e6)
-		if got, want := linesOf(v, moved.At(v)), linesOf(v, new(health.Tracker).At(v)); !slices.Equal(got, want) || ms > 3000 && len(got) == 0 {
+		if got, want := linesOf(v, moved.At(v)), linesOf(v, new(health.IncidentTracker).At(v)); !slices.Equal(got, want) || ms > 3000 && len(got) == 0 {
 			t.Errorf("at %d ms:\n got %q\nwant %q", ms, got, want)
 		}
 	}
@@ -80,7 +80,7 @@ func TestTriggerIsNoCause(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster"+leads+"delay meta all by=400ms for=8s; crash n1 for=500ms; advance 12s")
 	for at, want := range map[sm.Time]string{4e9: crash + "$", 13e9: crash + `, and n\d won an election at [\d.]+ s$`} {
 		v := run.AtTime(at)
-		if got := health.TextOf(v, new(health.Tracker).At(v).Last(health.Failover)); !regexp.MustCompile(want).MatchString(got) {
+		if got := health.TextOf(v, new(health.IncidentTracker).At(v).Last(health.Failover)); !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("%q lacks %q", got, want)
 		}
 	}

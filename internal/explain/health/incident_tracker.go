@@ -7,26 +7,26 @@ import (
 	"raftscope/sm"
 )
 
-// Tracker finds who led a run, and who was down. It reads a growing run only once, and answers for any moment of it. In a long run, it only
+// IncidentTracker finds who led a run, and who was down. It reads a growing run only once, and answers for any moment of it. In a long run, it only
 // covers the timeline that it is asked about, unless Add has given it the earlier parts.
 // The zero value is ready. It is not safe for concurrent use.
-type Tracker struct {
+type IncidentTracker struct {
 	t     *replay.Timeline
 	start sm.Time // what was over before this is left out
-	past  past
+	past  earlierFacts
 
 	noted   int // the event at which leaders and turns continue
 	leaders overview.Leaders
-	turns   []turn
+	turns   []downtimeEvent
 
 	stepDowns map[sm.Time]facts.StepDown // derived when a question first needs them; nil before the first one
 }
 
 // At returns the changes of the leader and the downtimes up to a view.
-func (k *Tracker) At(v replay.View) Incidents {
+func (k *IncidentTracker) At(v replay.View) Incidents {
 	all := k.Leadership(v, 0)
 	for _, d := range k.Downtimes(v) {
-		all = append(all, Incident{Kind: Down, Span: d.Span, Open: !d.Back, Node: d.Node, Downtime: d})
+		all = append(all, Incident{Kind: Down, TimeSpan: d.TimeSpan, Open: !d.Back, Node: d.Node, Downtime: d})
 	}
 	if from, to := k.leaders.Overlap(v); to-from >= Noticeable && to >= k.start && !k.t.Records().InferredState { // a trace may have two tests, or lack a line
 		all = append(all, Incident{Kind: TwoLeaders, From: from, To: to, Open: to == v.Now()})
@@ -35,15 +35,15 @@ func (k *Tracker) At(v replay.View) Incidents {
 }
 
 // begin forgets everything, and begins at a position of a timeline. The events before it only say who leads and who is down.
-func (k *Tracker) begin(t *replay.Timeline, from int) {
-	*k = Tracker{t: t, past: past{cutOff: map[leadership]bool{}}, stepDowns: map[sm.Time]facts.StepDown{}}
+func (k *IncidentTracker) begin(t *replay.Timeline, from int) {
+	*k = IncidentTracker{t: t, past: earlierFacts{cutOff: map[leadershipKey]bool{}}, stepDowns: map[sm.Time]facts.StepDown{}}
 	if from > 0 {
 		k.start = t.At(from).Now()
 	}
 }
 
 // read reads the notable events of a view.
-func (k *Tracker) read(v replay.View) {
+func (k *IncidentTracker) read(v replay.View) {
 	t := v.Timeline()
 	if k.t != t {
 		k.begin(t, t.FirstEvent())
@@ -57,5 +57,5 @@ func (k *Tracker) read(v replay.View) {
 
 // viewAt returns an earlier moment of a view.
 func viewAt(v replay.View, at sm.Time) replay.View {
-	return facts.At(v, at).Later(at)
+	return facts.ViewAt(v, at).Later(at)
 }

@@ -108,8 +108,8 @@ func TestLagThatIsOverIsOnlyAnIncident(t *testing.T) {
 func TestLagBeginsWithTheOldestMissingEntry(t *testing.T) {
 	tier.Slow(t)
 	v := scenariotest.Lines(t, slowDisk+"advance 1s").View()
-	missing := facts.Stored(v, "n3") + 1
-	want := facts.Entered(v, v.LogBetween("n1", missing, missing)[0], catalog.Stored)
+	missing := facts.LastStored(v, "n3") + 1
+	want := facts.FirstEntered(v, v.LogBetween("n1", missing, missing)[0], catalog.Stored)
 	if got := surveyOfView(t, v).Stuck[0].Since; got != want || v.Now()-got < 3e9 {
 		t.Errorf("since is %d at %d, want %d", got, v.Now(), want)
 	}

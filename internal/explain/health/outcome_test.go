@@ -178,7 +178,7 @@ func checkAgainstNaiveCount(t *testing.T, v replay.View, o *outcome.Outcome) {
 func checkEveryWidth(t *testing.T, s *health.Survey) {
 	t.Helper()
 	for _, width := range []int{80, 100, 200} {
-		text := s.Text(health.Screen{Width: width})
+		text := s.Text(health.ScreenOptions{Width: width})
 		lines := strings.Split(text, "\n")
 		for _, line := range lines {
 			if utf8.RuneCountInString(line) > width || len(lines) > 24 {

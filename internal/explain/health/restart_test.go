@@ -159,7 +159,7 @@ func checkInWindows(t *testing.T, run *replay.Timeline, truncation replay.Machin
 
 func storyOf(t *testing.T, v replay.View, root replay.MachineView) string {
 	var text strings.Builder
-	if err := v.Tree(v.Machine(root.ID()).Machine, replay.Options{Story: true}).Text(&text, replay.Style{}); err != nil {
+	if err := v.Tree(v.Machine(root.ID()).Machine, replay.Options{Story: true}).Text(&text, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	return text.String()

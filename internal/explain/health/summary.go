@@ -49,7 +49,7 @@ func downtimeText(v replay.View, d Downtime) string {
 }
 
 // ended words an ending. The recording of a real server ends before its crash.
-func ended(v replay.View, how Ending, at sm.Time) string {
+func ended(v replay.View, how EndReason, at sm.Time) string {
 	if how == Crashed && v.Timeline().Joined() {
 		return string(how) + " after " + moment(v, at)
 	}

@@ -10,14 +10,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Text is a remark about a run.
-type Text struct {
+// RunRemark is a remark about a run.
+type RunRemark struct {
 	Line string // without a capital or a period
 	More string // further sentences
 }
 
-// Unrecorded explains why no write of real servers has succeeded, if their leader may not be recorded. Otherwise, it returns the zero Text.
-func Unrecorded(v replay.View, ok int) (t Text) {
+// Unrecorded explains why no write of real servers has succeeded, if their leader may not be recorded. Otherwise, it returns the zero [RunRemark].
+func Unrecorded(v replay.View, ok int) (t RunRemark) {
 	if !v.Timeline().Joined() || ok > 0 || !mayLackWrites(v) {
 		return t
 	}
@@ -38,7 +38,7 @@ func mayLackWrites(v replay.View) bool {
 }
 
 func lastLeader(v replay.View) string {
-	if all := new(Tracker).Tenures(v); len(all) > 0 {
+	if all := new(IncidentTracker).Tenures(v); len(all) > 0 {
 		return human.Clean(all[len(all)-1].Node)
 	}
 	return ""

@@ -20,7 +20,7 @@ import (
 
 // Survey sums up a run. The zero value is ready, and leaves out what is costly.
 type Survey struct {
-	latency.Wants
+	latency.SurveyOptions
 	WantsBugs bool
 
 	OldViolations int // how many of the run's first violations it leaves out, with their bugs
@@ -28,29 +28,29 @@ type Survey struct {
 	OmitsOutages bool // the outcome only quotes the commands behind a violation, because its reader is told the cause elsewhere
 
 	// KnownHistory is the verdict on the run's history, if the caller checks that anyway. It must be set before the last part.
-	KnownHistory *history.Verdict
+	KnownHistory *history.CheckVerdict
 
 	// These are complete after the last part, and so is Table.
 	Outcome outcome.Outcome
-	State
+	MomentState
 	Findings Findings
 	Writes   latency.Summary
-	Slowest  []latency.Listed
+	Slowest  []latency.ListedWrite
 
 	// Programs read these from JSON.
 	Incidents     Incidents
 	LeaderChanges []LeaderChange
 	Downtimes     []Downtime
 
-	tracker  Tracker
-	clients  Clients
+	tracker  IncidentTracker
+	clients  BackgroundClients
 	writes   latency.Survey
-	calls    outcome.Calls
-	violated located
-	log      periods.Log
-	sheet    periods.Sheet
-	span     latency.Span // of the table
-	end      sm.Time      // of the last part
+	calls    outcome.CallTracker
+	violated violationPlace
+	log      periods.EventLog
+	sheet    periods.SliceSums
+	span     latency.TimeSpan // of the table
+	end      sm.Time          // of the last part
 
 	isBegun   bool
 	isExcerpt bool // the user has chosen a span of the run
@@ -84,18 +84,18 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	}
 
 	s.locateViolation(p.View)
-	memo := new(latency.Memo) // it must not outlive the part
-	addLoss := func(ok periods.Sample) { s.sheet.AddLoss(ok, &s.log) }
+	memo := new(latency.PathCache) // it must not outlive the part
+	addLoss := func(ok periods.CallSample) { s.sheet.AddLoss(ok, &s.log) }
 	if err := s.calls.Add(ctx, p, s.log.Events, addLoss, memo); err != nil {
 		return err
 	}
 
-	s.writes.Wants = s.Wants
+	s.writes.SurveyOptions = s.SurveyOptions
 	if err := s.writes.Add(ctx, p, s.sheet.Observer(&s.log), memo); err != nil {
 		return err
 	}
 	if !p.Last {
-		s.sheet.Bound(&s.log)
+		s.sheet.LimitMemory(&s.log)
 		return nil
 	}
 
@@ -103,7 +103,7 @@ func (s *Survey) add(ctx context.Context, p window.Part) error {
 	s.endTable(p)
 	s.sheet.Finish(&s.log)
 
-	s.State = StateAt(p.View)
+	s.MomentState = StateAt(p.View)
 	stuck.DateLags(ctx, p.View, s.Stuck)
 	s.Overdue = max(s.Overdue, s.Writes.Overdue)
 	s.abandoned = s.Writes.NeverAnswered()
@@ -184,7 +184,7 @@ func (s *Survey) AllIncidents(t *periods.Table) Incidents {
 
 // Detach lets go of the last part. It only keeps the table, the Outcome, the State and the Findings, without their machines.
 func (s *Survey) Detach() {
-	*s = Survey{Outcome: s.Outcome, State: s.State, Findings: s.Findings, log: s.log, sheet: s.sheet, span: s.span, end: s.end}
+	*s = Survey{Outcome: s.Outcome, MomentState: s.MomentState, Findings: s.Findings, log: s.log, sheet: s.sheet, span: s.span, end: s.end}
 	for i := range s.Stuck {
 		s.Stuck[i].Cause = stuck.Cause{}
 	}
@@ -193,27 +193,27 @@ func (s *Survey) Detach() {
 	}
 }
 
-// State is what is wrong at a moment. Its cost does not grow with the run, so a live view can ask for it.
-type State struct {
+// MomentState is what is wrong at a moment. Its cost does not grow with the run, so a live view can ask for it.
+type MomentState struct {
 	At         sm.Time // see stuck.End
 	Violations []rules.Violation
 	Diverged   []string // see knownbugs.Diverged
-	Split      Split
+	Split      DataSplit
 	Stuck      []stuck.Item
 	Overdue    int // writes that have waited for longer than the cluster's latencies explain
 
 	Undecided bool // events are lost, so Stuck and Overdue are empty whatever has happened
 
 	// Only a Survey has these.
-	History   history.Verdict       // zero if it is not checked
+	History   history.CheckVerdict  // zero if it is not checked
 	Bugs      []knownbugs.Diagnosis // of the violations and the history
 	abandoned string                // see latency.Summary.NeverAnswered
 }
 
 // StateAt returns the state in a view.
-func StateAt(v replay.View) State {
+func StateAt(v replay.View) MomentState {
 	end := stuck.End(v)
-	s := State{At: end.Now(), Violations: v.BrokenRules(), Diverged: knownbugs.Diverged(v), Stuck: stuck.At(end)}
+	s := MomentState{At: end.Now(), Violations: v.BrokenRules(), Diverged: knownbugs.Diverged(v), Stuck: stuck.At(end)}
 	if len(s.Diverged) == 0 {
 		s.Split = splitAt(v, s.Violations)
 	}
@@ -240,6 +240,6 @@ func StateAt(v replay.View) State {
 }
 
 // IsWrong reports whether something is known to be wrong. A view may only claim health if the state is not Undecided either.
-func (s State) IsWrong() bool {
+func (s MomentState) IsWrong() bool {
 	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue > 0 || s.abandoned != "" || !s.History.OK()
 }

@@ -61,7 +61,7 @@ func TestOutcomeAtAFailure(t *testing.T) {
 				}
 				return n.Standing != outcome.Current
 			}
-			if f.Then.Counts != (outcome.Counts{OK: writes}) || slices.ContainsFunc(f.Then.Test.Nodes, isWrong) {
+			if f.Then.Counts != (outcome.AnswerCounts{OK: writes}) || slices.ContainsFunc(f.Then.Test.Nodes, isWrong) {
 				t.Errorf("seed %d: want %d writes, and %s behind: %t\n%s", seed, writes, victim, isCutOff, text)
 			}
 

@@ -16,18 +16,18 @@ import (
 
 // The kinds of findings, the worst first.
 const (
-	Violation Kind = "violation"
-	Response  Kind = "response" // that is not linearizable
-	Bug       Kind = "bug"      // which known bug explains a violation, if any
-	WrongData Kind = "wrong-data"
-	Stuck     Kind = "stuck"
-	Undecided Kind = "undecided" // see State.Undecided
-	Overdue   Kind = "overdue"   // also writes that will never get an answer
+	Violation IncidentKind = "violation"
+	Response  IncidentKind = "response" // that is not linearizable
+	Bug       IncidentKind = "bug"      // which known bug explains a violation, if any
+	WrongData IncidentKind = "wrong-data"
+	Stuck     IncidentKind = "stuck"
+	Undecided IncidentKind = "undecided" // see MomentState.Undecided
+	Overdue   IncidentKind = "overdue"   // also writes that will never get an answer
 )
 
 // Finding is something that is wrong at the end of a run. What has happened before is in its table.
 type Finding struct {
-	Kind  Kind
+	Kind  IncidentKind
 	Line  string     // as a clause; safe to print
 	Text  string     // the same in whole sentences
 	Stuck stuck.Item // zero for other kinds
@@ -37,7 +37,7 @@ type Finding struct {
 type Findings []Finding
 
 // Of returns the findings of some kinds.
-func (all Findings) Of(kinds ...Kind) Findings {
+func (all Findings) Of(kinds ...IncidentKind) Findings {
 	return where(all, func(f Finding) bool { return slices.Contains(kinds, f.Kind) })
 }
 
@@ -50,18 +50,18 @@ func (all Findings) Texts() (texts []string) {
 }
 
 // add adds a finding. The result is valid until the next call.
-func (all *Findings) add(v replay.View, kind Kind, line string) *Finding {
+func (all *Findings) add(v replay.View, kind IncidentKind, line string) *Finding {
 	*all = append(*all, Finding{Kind: kind, Line: human.Clean(line), Text: narrate.Sentence(v, line)})
 	return &(*all)[len(*all)-1]
 }
 
 // Wrong words a state, the worst first. Of the violations, it only has the first. It is empty if all is clear.
-func (s State) Wrong(v replay.View) Findings {
+func (s MomentState) Wrong(v replay.View) Findings {
 	return s.wrong(v, func(b rules.Violation) rules.Violation { return b })
 }
 
 // wrong is Wrong with a choice of the violation's sentence.
-func (s State) wrong(v replay.View, reword func(rules.Violation) rules.Violation) (all Findings) {
+func (s MomentState) wrong(v replay.View, reword func(rules.Violation) rules.Violation) (all Findings) {
 	if n := len(s.Violations); n > 0 {
 		text := narrate.Violation(reword(firstOf(s.Violations)))
 		if n > 1 {
@@ -98,7 +98,7 @@ func (s State) wrong(v replay.View, reword func(rules.Violation) rules.Violation
 }
 
 // wrongData names all nodes with wrong data in one finding, because a view may only show the worst one.
-func (s State) wrongData(v replay.View) string {
+func (s MomentState) wrongData(v replay.View) string {
 	if len(s.Diverged) == 1 {
 		return s.Diverged[0]
 	}
@@ -114,7 +114,7 @@ func (s State) wrongData(v replay.View) string {
 }
 
 // Rules returns the numbers of the fault rules that the findings of a view cite.
-func (all Findings) Rules(v replay.View) (cited latency.Legend) {
+func (all Findings) Rules(v replay.View) (cited latency.RuleLegend) {
 	for _, f := range all {
 		cited.Add(f.Stuck.Cause.Rule)
 	}
@@ -126,6 +126,6 @@ func (all Findings) Rules(v replay.View) (cited latency.Legend) {
 	return cited
 }
 
-func (s State) writesAreStuck() bool {
+func (s MomentState) writesAreStuck() bool {
 	return slices.ContainsFunc(s.Stuck, func(x stuck.Item) bool { return x.Kind == stuck.Writes })
 }

@@ -51,7 +51,7 @@ func (s *Survey) checkHistory(ctx context.Context, end replay.View) omission.Lis
 }
 
 // firstWrongResponse returns the key whose response is the first that no order explains, and the number of all such keys.
-func firstWrongResponse(v history.Verdict) (first history.KeyVerdict, keys int) {
+func firstWrongResponse(v history.CheckVerdict) (first history.KeyVerdict, keys int) {
 	all := v.KeysWith(history.NotLinearizable)
 	for i, k := range all {
 		isEarlier := k.Offending != nil && (first.Offending == nil || k.Offending.AnswerEvent() < first.Offending.AnswerEvent())

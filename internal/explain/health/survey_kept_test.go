@@ -34,7 +34,7 @@ func TestTextKeepsItemsCrashesAndLosses(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			text := s.Text(health.Screen{Width: 80})
+			text := s.Text(health.ScreenOptions{Width: 80})
 			flat := strings.Join(strings.Fields(text), " ")
 			for _, item := range s.Outcome.Texts() {
 				if !strings.Contains(flat, item) {

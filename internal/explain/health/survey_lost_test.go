@@ -51,7 +51,7 @@ func TestLostEventsLeaveStuckUndecided(t *testing.T) {
 		lostAnswers += s.Writes.Pending
 
 		if !s.Undecided || s.IsWrong() || len(s.Findings.Of(health.Undecided)) != 1 {
-			t.Errorf("from event %d: the state is %+v", first, s.State)
+			t.Errorf("from event %d: the state is %+v", first, s.MomentState)
 		}
 		if claims := s.Findings.Of(health.Stuck, health.Overdue); len(claims) > 0 {
 			t.Errorf("from event %d: %q", first, claims.Texts())

@@ -20,9 +20,9 @@ import (
 )
 
 // outcomeAt returns the outcome after the last part, which has this view.
-func (s *Survey) outcomeAt(v replay.View, memo *latency.Memo) outcome.Outcome {
+func (s *Survey) outcomeAt(v replay.View, memo *latency.PathCache) outcome.Outcome {
 	episodes := s.sheet.Episodes(&s.log, s.span, s.calls.Harmful())
-	run := outcome.Run{Table: s.Table(math.MaxInt), Episodes: episodes, Summary: &s.Writes, Calls: &s.calls}
+	run := outcome.RunInput{Table: s.Table(math.MaxInt), Episodes: episodes, Summary: &s.Writes, Calls: &s.calls}
 	for _, f := range s.Findings {
 		if f.Kind == Bug && len(run.Wrong) > 0 { // it follows the violation that it explains
 			run.Wrong[0].Remarks = append(run.Wrong[0].Remarks, f.Text)
@@ -40,7 +40,7 @@ func (s *Survey) outcomeAt(v replay.View, memo *latency.Memo) outcome.Outcome {
 }
 
 // itemOf gives a finding its moment and its operation.
-func (s *Survey) itemOf(v replay.View, f Finding, memo *latency.Memo) outcome.Item {
+func (s *Survey) itemOf(v replay.View, f Finding, memo *latency.PathCache) outcome.Item {
 	end := stuck.End(v)
 	x := outcome.Item{Kind: outcome.Stuck, From: s.At, To: s.At, Open: true, Finding: f.Text}
 	x.Events = end.Events()
@@ -89,7 +89,7 @@ func (s *Survey) itemOf(v replay.View, f Finding, memo *latency.Memo) outcome.It
 }
 
 // causesOf returns the faults behind something that is stuck.
-func causesOf(v replay.View, x stuck.Item, memo *latency.Memo) blame.Causes {
+func causesOf(v replay.View, x stuck.Item, memo *latency.PathCache) blame.Causes {
 	own := blame.Operation(v, v.Of(x.Cause.Operation))
 	switch x.Kind {
 	case stuck.Writes:
@@ -145,7 +145,7 @@ func (s *Survey) violation(v replay.View) outcome.Item {
 	}
 	x.Finding = narrate.Violation(narrate.WithoutAssignments(narrate.SpelledOut(first)))
 	x.HeldStall, _ = facts.HeldStallOf(first)
-	x.Place = s.violated.Place
+	x.ViewTarget = s.violated.ViewTarget
 	x.Causes = s.violated.causes
 	if isSetLastEntry(first) {
 		x.Remarks = removalsAfter(v, first)
@@ -193,9 +193,9 @@ func unlinkedChanges(then replay.View, b rules.Violation) (all blame.Causes) {
 	return all
 }
 
-// located is the place of a violation.
-type located struct {
-	outcome.Place
+// violationPlace is the place of a violation.
+type violationPlace struct {
+	outcome.ViewTarget
 	rule   string
 	causes blame.Causes
 }
@@ -209,7 +209,7 @@ func (s *Survey) locateViolation(v replay.View) {
 
 	t := v.Timeline()
 	worst := worstOf(broken)
-	s.violated = located{rule: worst.Rule}
+	s.violated = violationPlace{rule: worst.Rule}
 	s.violated.Events = min(max(t.AtSeq(worst.Seq).Events(), t.AtTime(worst.At).Events()), v.Events())
 	if rules.IsLiveness(worst.Rule) { // time breaks it, so the event of the table can come later
 		s.violated.causes = blame.Violation(t.At(s.violated.Events).Later(worst.At), worst)

@@ -17,14 +17,14 @@ import (
 //
 // The logs are equal, and the data is not.
 
-// Split has the running nodes whose data differs after a violation. The zero value has none.
-type Split struct {
+// DataSplit has the running nodes whose data differs after a violation. The zero value has none.
+type DataSplit struct {
 	Nodes []string
 	From  string // the leader, or else the first running node
 }
 
 // splitAt compares the hashes of the nodes' data. An app's own violations already say which data differs.
-func splitAt(v replay.View, broken []rules.Violation) (s Split) {
+func splitAt(v replay.View, broken []rules.Violation) (s DataSplit) {
 	isUnsafe := func(b rules.Violation) bool { return !b.App && !rules.IsLiveness(b.Rule) }
 	if !slices.ContainsFunc(broken, isUnsafe) {
 		return s

@@ -123,7 +123,7 @@ func TestLoadLeavesOutIdleTimes(t *testing.T) {
 		"hold append n1; write n1 set a 1; advance 4s; ":    {4, 4.1},
 	} {
 		table := surveyOf(t, commands+"advance 1ms").Table(health.PeriodsMax)
-		if got := time.Duration(table.Loaded()).Seconds(); got < seconds[0] || got > seconds[1] {
+		if got := time.Duration(table.TimeUnderLoad()).Seconds(); got < seconds[0] || got > seconds[1] {
 			t.Errorf("%s: got %v s, want %v", commands, got, seconds)
 		}
 	}

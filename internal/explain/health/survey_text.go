@@ -22,15 +22,15 @@ const screenLines = 23
 // tableLinesMin is the room that a table needs besides its vital events.
 const tableLinesMin = 8
 
-// layout says how much a text has around its table.
-type layout struct {
+// textLayout says how much a text has around its table.
+type textLayout struct {
 	slowest, reasons int
 	hasDetails       bool
 	between          int // lines of events that the table must have room for between two periods
 }
 
 // layouts has the longest first.
-var layouts = [...]layout{
+var layouts = [...]textLayout{
 	{slowest: 3, reasons: 1, hasDetails: true, between: 3},
 	{slowest: 1, reasons: 1, hasDetails: true, between: 3},
 	{slowest: 3, reasons: 1, between: 2},
@@ -39,20 +39,20 @@ var layouts = [...]layout{
 	{},
 }
 
-// Screen says where a Text is shown.
-type Screen struct {
+// ScreenOptions says where a Text is shown.
+type ScreenOptions struct {
 	Width        int
-	KeepsSlowest bool                            // it lists all of Slowest, even if they do not fit
-	Legend       func([]latency.Listed) []string // names the fault rules behind some writes, and behind the Findings; may be nil
+	KeepsSlowest bool                                 // it lists all of Slowest, even if they do not fit
+	Legend       func([]latency.ListedWrite) []string // names the fault rules behind some writes, and behind the Findings; may be nil
 }
 
 // Text returns a survey for one screen: the outcome, the table and the slowest writes. If there is room, it adds the details
 // that explain the worst item. The rest gives way before the table does. It rather exceeds the screen than leave out an item of the
 // outcome, a crash or lost writes.
-func (s *Survey) Text(on Screen) (text string) {
+func (s *Survey) Text(on ScreenOptions) (text string) {
 	whole := s.Table(PeriodsMax)
 	whole.KeepsLosses = true
-	vital := len(whole.Vital())
+	vital := len(whole.VitalKinds())
 	head := wrap("", on.Width, s.Outcome.Lines(math.MaxInt)...)
 	length := func(t *periods.Table, between int) int { return strings.Count(t.TextIn(on.Width, between), "\n") }
 
@@ -68,7 +68,7 @@ func (s *Survey) Text(on Screen) (text string) {
 		t, between := whole.Fit(room, length)
 
 		if on.KeepsSlowest {
-			foot = s.footText(&whole, layout{slowest: math.MaxInt, reasons: 1, hasDetails: l.hasDetails}, on)
+			foot = s.footText(&whole, textLayout{slowest: math.MaxInt, reasons: 1, hasDetails: l.hasDetails}, on)
 		}
 		text = head + narrate.Around("\n", t.TextIn(on.Width, between), "") + foot
 		if t.KeepsFaults && len(t.Omitted) == 0 && between >= l.between {
@@ -79,7 +79,7 @@ func (s *Survey) Text(on Screen) (text string) {
 }
 
 // footText returns what follows the table.
-func (s *Survey) footText(t *periods.Table, l layout, on Screen) string {
+func (s *Survey) footText(t *periods.Table, l textLayout, on ScreenOptions) string {
 	slowest := s.Writes.WithPending(s.Slowest)
 	slowest = slowest[:min(len(slowest), l.slowest)]
 	if hadBadLuck := len(slowest) == 0 || !t.IsSlow(slowest[0].Took); hadBadLuck {

@@ -27,7 +27,7 @@ func BenchmarkManyFaults(b *testing.B) {
 				if err := s.Add(b.Context(), window.OnlyPart(v)); err != nil {
 					b.Fatal(err)
 				}
-				s.Text(health.Screen{Width: 80})
+				s.Text(health.ScreenOptions{Width: 80})
 			}
 			b.ReportMetric(b.Elapsed().Seconds()*1000/float64(b.N*faults), "ms/fault")
 		})

@@ -29,24 +29,24 @@ type Traffic struct {
 	ByFate  facts.FailedWrites                // those of Failed and Never
 	Reasons [len(facts.FailedWrites{})]string // the main clause of the reason of the newest write of each fate; empty if it has none
 	Nodes   []NodeTraffic
-	Slowest []Write // within the TrafficSpan, the slowest first
-	Newest  []Write // the last writes that ended, in order, and then the newest one in flight
+	Slowest []ExplainedWrite // within the TrafficSpan, the slowest first
+	Newest  []ExplainedWrite // the last writes that ended, in order, and then the newest one in flight
 
 	Lost      int             // acknowledged writes, in the whole run
 	LostAfter rules.Tampering // what the invariants blame for that; zero if they blame nothing, or if Wrong says it
-	Wrong     Findings        // see State.Wrong. A violation is spelled out for the screen
+	Wrong     Findings        // see MomentState.Wrong. A violation is spelled out for the screen
 	Shipments []string        // see narrate.Shipments
 
-	Table    periods.Table    // of at most the last Counted; its last period ends now
-	Present  periods.Period   // that period. While it is very young, it includes the one before
-	Sentence string           // restates it
-	Rated    periods.Period   // the time and the counts for the figures next to the charts; never shorter than a column
-	Parts    []periods.Period // the time of the table, in its shortest periods
-	MainWait periods.Share    // of the whole table; zero if nothing stands out
-	Outage   *Outage          // nil unless there is one now
+	Table    periods.Table     // of at most the last Counted; its last period ends now
+	Present  periods.Period    // that period. While it is very young, it includes the one before
+	Sentence string            // restates it
+	Rated    periods.Period    // the time and the counts for the figures next to the charts; never shorter than a column
+	Parts    []periods.Period  // the time of the table, in its shortest periods
+	MainWait periods.WaitShare // of the whole table; zero if nothing stands out
+	Outage   *OngoingStall     // nil unless there is one now
 
 	stalls []periods.Period
-	series []Series
+	series []TrafficSeries
 }
 
 // NodeTraffic is how well a node keeps up. Busy and Batch are those of the last two seconds.
@@ -71,7 +71,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	f.Counted, f.Listed = w.covered(v.Now())
 
 	const usualMin = 5 // writes; the median of fewer is chance
-	slowest := make(ranking, 0, SlowestMax)
+	slowest := make(slowestWrites, 0, SlowestMax)
 	for _, s := range w.slots {
 		f.Failed += s.total.Failed
 		f.Never += s.total.Never
@@ -82,9 +82,9 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 		}
 	}
 	for _, first := range open {
-		slowest.add(finish{first, v.Now() - first.Born()})
+		slowest.add(finishedWrite{first, v.Now() - first.Born()})
 	}
-	f.Slowest = make([]Write, len(slowest))
+	f.Slowest = make([]ExplainedWrite, len(slowest))
 	for i, x := range slowest {
 		f.Slowest[i] = w.explain(v, x.exec)
 	}
@@ -106,7 +106,7 @@ func (w *TrafficWindow) At(v replay.View) *Traffic {
 	for i, name := range v.Roster() {
 		n := &f.Nodes[i]
 		if n.NodeState = v.Node(name); !n.Unseen {
-			n.Stored = facts.Stored(v, name)
+			n.Stored = facts.LastStored(v, name)
 			if leader != "" {
 				n.Behind = facts.LagOf(v, leader, name).Entries()
 			}
@@ -135,8 +135,8 @@ func (w *TrafficWindow) covered(now sm.Time) (counted, listed sm.Time) {
 }
 
 // newest has only one open write. Under load, the newest ones have all just begun, and would show nothing.
-func (w *TrafficWindow) newest(v replay.View, open []*replay.Machine) []Write {
-	all := make([]Write, 0, NewestMax)
+func (w *TrafficWindow) newest(v replay.View, open []*replay.Machine) []ExplainedWrite {
+	all := make([]ExplainedWrite, 0, NewestMax)
 	if len(open) > 0 {
 		youngest := slices.MaxFunc(open, func(a, b *replay.Machine) int { return a.BornEvent() - b.BornEvent() })
 		all = append(all, ExplainWrite(v, youngest))
@@ -175,18 +175,18 @@ func (f *Traffic) Node(name string) NodeTraffic {
 	return NodeTraffic{}
 }
 
-// Series divides the TrafficSpan into points, the oldest first. Their limits are fixed times, so a point never changes.
-type Series struct {
-	Points []Point
-	End    sm.Time // of the last one, shortly before now
-	Stacks []Stack // one for each point, and one more from the End until now
+// TrafficSeries divides the TrafficSpan into points, the oldest first. Their limits are fixed times, so a point never changes.
+type TrafficSeries struct {
+	Points []TrafficPoint
+	End    sm.Time     // of the last one, shortly before now
+	Stacks []WaitStack // one for each point, and one more from the End until now
 
-	Rest    Point  // from the End until now
-	Outages []bool // one for each of the Stacks
+	Rest    TrafficPoint // from the End until now
+	Outages []bool       // one for each of the Stacks
 }
 
 // At returns the point that belongs to one of the Stacks.
-func (s *Series) At(i int) Point {
+func (s *TrafficSeries) At(i int) TrafficPoint {
 	if i == len(s.Points) {
 		return s.Rest
 	}
@@ -194,7 +194,7 @@ func (s *Series) At(i int) Point {
 }
 
 // DropOlderHalf shortens the series to half the TrafficSpan.
-func (s *Series) DropOlderHalf() {
+func (s *TrafficSeries) DropOlderHalf() {
 	older := len(s.Points) / 2
 	s.Points = s.Points[older:]
 	s.Stacks = s.Stacks[older:]
@@ -202,7 +202,7 @@ func (s *Series) DropOlderHalf() {
 }
 
 // Series returns the longest series with up to n points, or else the shortest. They have TrafficSlots, or a half or a quarter of it.
-func (f *Traffic) Series(n int) (s Series) {
+func (f *Traffic) Series(n int) (s TrafficSeries) {
 	for _, s = range f.series {
 		if len(s.Points) <= n {
 			break
@@ -211,10 +211,10 @@ func (f *Traffic) Series(n int) (s Series) {
 	return s
 }
 
-func (w *TrafficWindow) series(f *Traffic, n int) Series {
+func (w *TrafficWindow) series(f *Traffic, n int) TrafficSeries {
 	each, to := TrafficSlots/n, len(w.all)-1
 	to -= int(w.all[to].start/slotTime) % each
-	s := Series{Points: make([]Point, n), End: w.all[0].start + sm.Time(to)*slotTime}
+	s := TrafficSeries{Points: make([]TrafficPoint, n), End: w.all[0].start + sm.Time(to)*slotTime}
 	for i := range s.Points {
 		if from := to - (n-i)*each; from >= 0 {
 			s.Points[i] = cachedPointOf(w.all[from : from+each])
@@ -228,7 +228,7 @@ func (w *TrafficWindow) series(f *Traffic, n int) Series {
 	for i := range s.Outages {
 		from := s.End - TrafficSpan + sm.Time(i)*length
 		hasWrites := s.Stacks[i].Total() > 0 || s.At(i).Failed > 0
-		s.Outages[i] = hasWrites && f.isOutage(latency.Span{From: from, To: min(from+length, f.View.Now())})
+		s.Outages[i] = hasWrites && f.isOutage(latency.TimeSpan{From: from, To: min(from+length, f.View.Now())})
 	}
 	return s
 }

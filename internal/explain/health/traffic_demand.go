@@ -12,16 +12,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Clients knows when each client in the background of a run was running, and at what rate. Only its command has the rate,
+// BackgroundClients knows when each client in the background of a run was running, and at what rate. Only its command has the rate,
 // and only the notes after it say that the cluster accepted it.
-type Clients struct {
-	all   []client
+type BackgroundClients struct {
+	all   []backgroundClient
 	read  int             // events
 	typed grammar.Command // the newest command that starts or stops clients
 	until sm.Time         // by when its notes have come
 }
 
-type client struct {
+type backgroundClient struct {
 	grammar.Client
 	n        int
 	from, to int // positions of its notes
@@ -33,17 +33,17 @@ const stillRuns = math.MaxInt
 // notesWithin is how long after a command its notes come, on the wall clock.
 const notesWithin = sm.Time(time.Second)
 
-// Demand is what some clients ask of the cluster.
-type Demand struct {
+// ClientDemand is what some clients ask of the cluster.
+type ClientDemand struct {
 	perSecond int // calls of those that do not wait
 	callers   int // of those that do. Their rate is a result.
 }
 
 // Exists reports whether any client runs.
-func (d Demand) Exists() bool { return d != Demand{} }
+func (d ClientDemand) Exists() bool { return d != ClientDemand{} }
 
 // String returns the demand like "200/s" or "8 callers".
-func (d Demand) String() string {
+func (d ClientDemand) String() string {
 	rate, callers := human.Thousands(d.perSecond)+"/s", human.Count(d.callers, "caller")
 	switch {
 	case d.callers == 0:
@@ -55,7 +55,7 @@ func (d Demand) String() string {
 }
 
 // Demand returns that of all clients that run at a moment.
-func (cs *Clients) Demand(v replay.View) (d Demand) {
+func (cs *BackgroundClients) Demand(v replay.View) (d ClientDemand) {
 	cs.ReadUpTo(v)
 	for _, c := range cs.all {
 		switch {
@@ -71,8 +71,8 @@ func (cs *Clients) Demand(v replay.View) (d Demand) {
 
 // CallerTimeout returns how long the callers of a client wait for an answer. It is 0 if there is no limit, or if the client has no
 // callers and so does not wait. Call ReadUpTo first.
-func (cs *Clients) CallerTimeout(n int) sm.Time {
-	i, found := slices.BinarySearchFunc(cs.all, n, func(c client, n int) int { return c.n - n })
+func (cs *BackgroundClients) CallerTimeout(n int) sm.Time {
+	i, found := slices.BinarySearchFunc(cs.all, n, func(c backgroundClient, n int) int { return c.n - n })
 	if !found || cs.all[i].Concurrency == 0 {
 		return 0
 	}
@@ -80,10 +80,10 @@ func (cs *Clients) CallerTimeout(n int) sm.Time {
 }
 
 // ReadUpTo reads the new events. While no note can come, it only reads commands.
-func (cs *Clients) ReadUpTo(v replay.View) {
+func (cs *BackgroundClients) ReadUpTo(v replay.View) {
 	commands := v.Commands()
 	for ; cs.read < v.Events(); cs.read++ {
-		if cs.typed == nil && !slices.ContainsFunc(cs.all, client.endsByItself) {
+		if cs.typed == nil && !slices.ContainsFunc(cs.all, backgroundClient.endsByItself) {
 			next, _ := slices.BinarySearch(commands, uint32(cs.read))
 			if next == len(commands) {
 				cs.read = v.Events()
@@ -106,13 +106,13 @@ func (cs *Clients) ReadUpTo(v replay.View) {
 	}
 }
 
-func (c client) endsByItself() bool { return c.to == stillRuns && c.Calls > 0 }
+func (c backgroundClient) endsByItself() bool { return c.to == stillRuns && c.Calls > 0 }
 
 // note takes the note that is being read.
-func (cs *Clients) note(text string) {
+func (cs *BackgroundClients) note(text string) {
 	note, ok := catalog.ParseClient(text)
 	if cmd, starts := cs.typed.(grammar.Client); ok && starts && note.Starts {
-		cs.all = append(cs.all, client{cmd, note.N, cs.read, stillRuns})
+		cs.all = append(cs.all, backgroundClient{cmd, note.N, cs.read, stillRuns})
 		return
 	}
 	done, isDone := catalog.ParseClientDone(text)

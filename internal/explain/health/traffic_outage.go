@@ -17,8 +17,8 @@ import (
 //	in flight    2     50    12     0     0
 //	outage       no    yes   yes    yes   no      nobody leads yet, but nobody writes either
 
-// Outage is a stall that has not ended.
-type Outage struct {
+// OngoingStall is a stall that has not ended.
+type OngoingStall struct {
 	periods.Period // its parts after the last success
 
 	Lasted  sm.Time // since that success
@@ -31,14 +31,14 @@ const clientPause = sm.Time(2e9)
 func isTrying(p periods.Period) bool { return len(p.Waits) > 0 || p.Failed+p.Retried+p.Never > 0 }
 
 // outage returns Traffic.Outage.
-func (f *Traffic) outage() *Outage {
+func (f *Traffic) outage() *OngoingStall {
 	if len(f.stalls) == 0 {
 		return nil
 	}
 	stall := f.stalls[len(f.stalls)-1]
 	now := f.View.Now()
 
-	var lastOK periods.Sample
+	var lastOK periods.CallSample
 	since := f.Parts
 	for i := range f.Parts {
 		if f.Parts[i].OK > 0 {
@@ -52,7 +52,7 @@ func (f *Traffic) outage() *Outage {
 	}
 
 	first := slices.IndexFunc(since, func(p periods.Period) bool { return p.To > stall.From })
-	o := &Outage{Period: periods.Join(since[max(0, first):]...), Lasted: now - lastOK.At}
+	o := &OngoingStall{Period: periods.Join(since[max(0, first):]...), Lasted: now - lastOK.At}
 	if !lastOK.Exists() || stall.From-lastOK.At > clientPause {
 		o.Lasted = now - o.From
 		o.AtLeast = true
@@ -61,11 +61,11 @@ func (f *Traffic) outage() *Outage {
 }
 
 // isOutage reports whether a point of the charts stands for an outage. One that is shorter than a point gets the point of its middle.
-func (f *Traffic) isOutage(point latency.Span) bool {
+func (f *Traffic) isOutage(point latency.TimeSpan) bool {
 	return slices.ContainsFunc(f.stalls, func(stall periods.Period) bool {
 		middle := stall.From + stall.Took()/2
 		hasMiddle := point.From <= middle && middle < point.To
-		isMostlyStalled := 2*point.Overlap(stall.Span) > point.To-point.From
+		isMostlyStalled := 2*point.Overlap(stall.TimeSpan) > point.To-point.From
 		return hasMiddle || isMostlyStalled
 	})
 }

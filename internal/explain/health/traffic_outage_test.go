@@ -19,7 +19,7 @@ import (
 )
 
 // answersIn reads from the writes' own states when they succeeded during a span, and how many failed for good.
-func answersIn(v replay.View, span latency.Span) (ok []sm.Time, failed int) {
+func answersIn(v replay.View, span latency.TimeSpan) (ok []sm.Time, failed int) {
 	for _, exec := range v.ByKind(catalog.Exec) {
 		switch m := v.Of(exec); {
 		case m.Open() || m.Since() < span.From || m.Since() >= span.To:
@@ -39,7 +39,7 @@ func checkOutages(t *testing.T, f *health.Traffic, v replay.View) bool {
 	series := f.Series(health.TrafficSlots)
 	for i, point := range series.Points {
 		from := series.End - health.TrafficSpan + sm.Time(i)*length
-		span := latency.Span{From: from, To: from + length}
+		span := latency.TimeSpan{From: from, To: from + length}
 		if point.Unknown || from < 0 {
 			continue
 		}
@@ -51,7 +51,7 @@ func checkOutages(t *testing.T, f *health.Traffic, v replay.View) bool {
 
 		isIdle := failed == 0 && waitedIn(v, span) == 0
 		isServed := len(ok) > 0 && slices.Max(ok)-slices.Min(ok) > length*3/4
-		around, _ := answersIn(v, latency.Span{From: from - length, To: span.To + length})
+		around, _ := answersIn(v, latency.TimeSpan{From: from - length, To: span.To + length})
 		isDown := len(around) == 0 && (failed >= 3 || waitedIn(v, span) >= length) && span.To+length <= v.Now()
 		if got := series.Outages[i]; got && (isIdle || isServed) || !got && isDown {
 			t.Fatalf("at %v, %v has %+v, but outage is %t", v.Now(), span, point, got)
@@ -59,7 +59,7 @@ func checkOutages(t *testing.T, f *health.Traffic, v replay.View) bool {
 	}
 
 	if o := f.Outage; o != nil {
-		ok, _ := answersIn(v, latency.Span{To: v.Now() + 1})
+		ok, _ := answersIn(v, latency.TimeSpan{To: v.Now() + 1})
 		if want := v.Now() - slices.Max(ok); o.Lasted > want || o.Lasted < want && !o.AtLeast || o.OK > 0 {
 			t.Fatalf("at %v, the outage has lasted %v, but the last success is %v old", v.Now(), o.Lasted, want)
 		}

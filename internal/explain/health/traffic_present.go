@@ -65,7 +65,7 @@ func (w *TrafficWindow) rated(f *Traffic) periods.Period {
 	if p.Took() < slotTime && f.Outage == nil { // the band of an outage hides the successes before it
 		recent := w.recent()
 		newest := recent[max(0, len(recent)-2):] // the last one is incomplete
-		p = periods.Period{From: newest[0].start, To: f.View.Now(), Counts: countsOf(newest)}
+		p = periods.Period{From: newest[0].start, To: f.View.Now(), PeriodCounts: countsOf(newest)}
 	}
 
 	p.From = min(p.From, p.To-slotTime) // the charts also draw an incomplete column to the scale of a complete one

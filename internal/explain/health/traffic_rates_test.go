@@ -21,13 +21,13 @@ func checkRates(t *testing.T, f *health.Traffic) {
 	t.Helper()
 	rated := &f.Rated
 	if rated.To != f.View.Now() || rated.Took() < column {
-		t.Fatalf("at %d ns, the rates are those of %v, which is not the newest column or more", f.View.Now(), rated.Span)
+		t.Fatalf("at %d ns, the rates are those of %v, which is not the newest column or more", f.View.Now(), rated.TimeSpan)
 	}
 	if strings.HasPrefix(f.Sentence, "In the last 0 ") {
 		t.Fatalf("at %d ns: %s", f.View.Now(), f.Sentence)
 	}
 
-	var inside, touched health.Point
+	var inside, touched health.TrafficPoint
 	series := f.Series(health.TrafficSlots)
 	for i := range series.Stacks {
 		from := series.End - health.TrafficSpan + sm.Time(i)*column
@@ -44,7 +44,7 @@ func checkRates(t *testing.T, f *health.Traffic) {
 
 	failed := rated.Failed + rated.Never
 	if rated.OK < inside.OK || rated.OK > touched.OK || failed < inside.Failed || failed > touched.Failed {
-		t.Fatalf("%v: %d ok and %d failed, but the chart has between %v and %v", rated.Span, rated.OK, failed, inside, touched)
+		t.Fatalf("%v: %d ok and %d failed, but the chart has between %v and %v", rated.TimeSpan, rated.OK, failed, inside, touched)
 	}
 }
 

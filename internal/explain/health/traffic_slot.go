@@ -12,23 +12,23 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// slot has the writes and the disk writes that ended in a part of the time.
-type slot struct {
+// trafficSlot has the writes and the disk writes that ended in a part of the time.
+type trafficSlot struct {
 	start   sm.Time
 	next    int  // the event to continue at
 	done    bool // it has all of its time
 	unknown bool // its events are not loaded
 
-	slowest ranking           // of all writes
-	newest  []*replay.Machine // of all writes, in the order in which they ended
-	sheet   periods.Sheet     // of the writes that ended here, also with their time in earlier slots
-	total   periods.Counts    // of the sheet
-	points  map[int]Point     // that end with it, by their number of slots
+	slowest slowestWrites        // of all writes
+	newest  []*replay.Machine    // of all writes, in the order in which they ended
+	sheet   periods.SliceSums    // of the writes that ended here, also with their time in earlier slots
+	total   periods.PeriodCounts // of the sheet
+	points  map[int]TrafficPoint // that end with it, by their number of slots
 	disks   []diskUse
 }
 
-// finish is a write with its duration.
-type finish struct {
+// finishedWrite is a write with its duration.
+type finishedWrite struct {
 	exec *replay.Machine
 	took sm.Time
 }
@@ -41,12 +41,12 @@ type diskUse struct {
 	writes, entries uint64
 }
 
-func (s *slot) reset(start sm.Time, event int) {
-	*s = slot{start: start, next: event, slowest: s.slowest[:0], newest: s.newest[:0], disks: s.disks[:0]}
+func (s *trafficSlot) reset(start sm.Time, event int) {
+	*s = trafficSlot{start: start, next: event, slowest: s.slowest[:0], newest: s.newest[:0], disks: s.disks[:0]}
 }
 
 // move keeps the figures, and those writes that another timeline of the run has.
-func (s *slot) move(to *replay.Timeline) {
+func (s *trafficSlot) move(to *replay.Timeline) {
 	same := func(m *replay.Machine) *replay.Machine {
 		if m == nil || m.BornEvent() < to.FirstEvent() {
 			return nil
@@ -68,14 +68,14 @@ func (s *slot) move(to *replay.Timeline) {
 }
 
 // read reads up to the end of a view.
-func (s *slot) read(v replay.View, log *periods.Log) {
+func (s *trafficSlot) read(v replay.View, log *periods.EventLog) {
 	if s.next >= v.Events() {
 		return
 	}
 	latency.ObserveEnded(v, s.next, s.sheet.Observer(log))
 	s.sheet.ReadOthers(context.Background(), v, s.next, log)
 	s.total = s.sheet.Total()
-	for e := range latency.Completions(v, s.next) {
+	for e := range latency.FinishedAttempts(v, s.next) {
 		s.list(e)
 	}
 	for _, op := range v.Finished(catalog.Append, s.next) {
@@ -85,7 +85,7 @@ func (s *slot) read(v replay.View, log *periods.Log) {
 }
 
 // list gives a write its places among the newest and the slowest.
-func (s *slot) list(e latency.Completion) {
+func (s *trafficSlot) list(e latency.FinishedAttempt) {
 	if e.Status == replay.CallRetried { // its last attempt stands for the call
 		return
 	}
@@ -95,11 +95,11 @@ func (s *slot) list(e latency.Completion) {
 		s.newest = slices.Delete(s.newest, 0, 1)
 	}
 	if e.Status != replay.CallUnseen { // nobody knows how long that took
-		s.slowest.add(finish{e.Attempt.Machine, min(e.Took, endOfTime)})
+		s.slowest.add(finishedWrite{e.Attempt.Machine, min(e.Took, endOfTime)})
 	}
 }
 
-func (s *slot) addDiskWrite(m replay.MachineView) {
+func (s *trafficSlot) addDiskWrite(m replay.MachineView) {
 	d := s.disk(m.Node())
 	if d == nil {
 		s.disks = append(s.disks, diskUse{node: m.Node(), from: m.Born(), to: m.Born()})
@@ -114,7 +114,7 @@ func (s *slot) addDiskWrite(m replay.MachineView) {
 }
 
 // disk returns nil if no write to a node's disk ended in the slot.
-func (s *slot) disk(node string) *diskUse {
+func (s *trafficSlot) disk(node string) *diskUse {
 	for i := range s.disks {
 		if s.disks[i].node == node {
 			return &s.disks[i]
@@ -129,11 +129,11 @@ const (
 	NewestMax  = 4
 )
 
-// ranking has the slowest writes, the slowest first.
-type ranking []finish
+// slowestWrites has the slowest writes, the slowest first.
+type slowestWrites []finishedWrite
 
 // add reports whether a write is slow enough to get a place.
-func (r *ranking) add(f finish) bool {
+func (r *slowestWrites) add(f finishedWrite) bool {
 	all := *r
 	i := sort.Search(len(all), func(i int) bool { return all[i].took < f.took })
 	if i < SlowestMax {
@@ -142,8 +142,8 @@ func (r *ranking) add(f finish) bool {
 	return i < SlowestMax
 }
 
-// Point has the writes that ended in some time.
-type Point struct {
+// TrafficPoint has the writes that ended in some time.
+type TrafficPoint struct {
 	OK       int
 	Failed   int     // also those that are never answered
 	P50, P99 sm.Time // of those that succeeded
@@ -151,14 +151,14 @@ type Point struct {
 }
 
 // cachedPointOf is pointOf, but it adds up complete slots only once.
-func cachedPointOf(slots []*slot) Point {
-	if slices.ContainsFunc(slots, func(s *slot) bool { return !s.done }) {
+func cachedPointOf(slots []*trafficSlot) TrafficPoint {
+	if slices.ContainsFunc(slots, func(s *trafficSlot) bool { return !s.done }) {
 		return pointOf(slots)
 	}
 
 	last := slots[len(slots)-1]
 	if last.points == nil {
-		last.points = map[int]Point{}
+		last.points = map[int]TrafficPoint{}
 	}
 	p, known := last.points[len(slots)]
 	if !known {
@@ -168,21 +168,21 @@ func cachedPointOf(slots []*slot) Point {
 	return p
 }
 
-func pointOf(slots []*slot) Point {
+func pointOf(slots []*trafficSlot) TrafficPoint {
 	sum := countsOf(slots)
-	unknown := slices.ContainsFunc(slots, func(s *slot) bool { return s.unknown })
-	return Point{OK: sum.OK, Failed: sum.Failed + sum.Never, P50: sum.Median(), P99: sum.P99(), Unknown: unknown}
+	unknown := slices.ContainsFunc(slots, func(s *trafficSlot) bool { return s.unknown })
+	return TrafficPoint{OK: sum.OK, Failed: sum.Failed + sum.Never, P50: sum.Median(), P99: sum.P99(), Unknown: unknown}
 }
 
 // countsOf adds up at least one slot.
-func countsOf(slots []*slot) periods.Counts {
+func countsOf(slots []*trafficSlot) periods.PeriodCounts {
 	if len(slots) == 1 {
 		return slots[0].total
 	}
 
 	all := make([]periods.Period, len(slots))
 	for i, s := range slots {
-		all[i].Counts = s.total
+		all[i].PeriodCounts = s.total
 	}
-	return periods.Join(all...).Counts
+	return periods.Join(all...).PeriodCounts
 }

@@ -62,9 +62,9 @@ run until leader; client rate=30 set=100; advance 1s; delay message n1>n3 by=90m
 const eventful = withTraffic + "drop append-rpc n2>all for=1s; advance 2500ms; cut n2; advance 3s; heal; delay disk all by=30ms; advance 1s"
 
 // waitedIn returns for how long all writes waited during a span.
-func waitedIn(v replay.View, span latency.Span) (sum sm.Time) {
+func waitedIn(v replay.View, span latency.TimeSpan) (sum sm.Time) {
 	for _, exec := range v.ByKind(catalog.Exec) {
-		sum += max(0, span.Overlap(latency.Span{From: exec.Born(), To: exec.Born() + facts.CallOf(v, exec).Took}))
+		sum += max(0, span.Overlap(latency.TimeSpan{From: exec.Born(), To: exec.Born() + facts.CallOf(v, exec).Took}))
 	}
 	return sum
 }
@@ -74,15 +74,15 @@ func checkPresent(t *testing.T, f *health.Traffic, whole replay.View) {
 	t.Helper()
 	now, newest := &f.Present, &f.Table.Periods[len(f.Table.Periods)-1]
 	ok := durations(whole, now.From)
-	if now.To != whole.Now() || now.OK != len(ok) || now.Waited() != waitedIn(whole, now.Span) {
-		t.Errorf("%v: %d ok and %v of waiting, want %d and %v", now.Span, now.OK, now.Waited(), len(ok), waitedIn(whole, now.Span))
+	if now.To != whole.Now() || now.OK != len(ok) || now.Waited() != waitedIn(whole, now.TimeSpan) {
+		t.Errorf("%v: %d ok and %v of waiting, want %d and %v", now.TimeSpan, now.OK, now.Waited(), len(ok), waitedIn(whole, now.TimeSpan))
 	}
 	isNews := newest.Slow || newest.Failed > 0 || newest.Took() >= 250e6 && !newest.IsIdle()
 	if isNews && f.Table.Clauses(now) != f.Table.Clauses(newest) {
-		t.Errorf("%v: the sentence is %q for\n%s", now.Span, f.Sentence, f.Table.Text(3))
+		t.Errorf("%v: the sentence is %q for\n%s", now.TimeSpan, f.Sentence, f.Table.Text(3))
 	}
 	if !isNews && now.Took() < 250e6 && len(f.Table.Periods) > 1 && !now.Slow && now.Failed == 0 {
-		t.Errorf("%v: the sentence is only about a moment: %s", now.Span, f.Sentence)
+		t.Errorf("%v: the sentence is only about a moment: %s", now.TimeSpan, f.Sentence)
 	}
 }
 
@@ -103,7 +103,7 @@ func TestPresentOfALongRun(t *testing.T) {
 	run := windowtest.Roll(t, whole, 1000, nil)
 	sumOf := func(f *health.Traffic) string {
 		all := periods.Join(f.Table.Periods...)
-		return fmt.Sprint(f.Sentence, all.Span, all.OK, all.Failed, all.Waited(), all.Leaderless)
+		return fmt.Sprint(f.Sentence, all.TimeSpan, all.OK, all.Failed, all.Waited(), all.Leaderless)
 	}
 
 	var w, ofWhole health.TrafficWindow
@@ -127,10 +127,10 @@ func TestStacksAddUpToTheWaits(t *testing.T) {
 		f := new(health.TrafficWindow).At(v)
 		for _, points := range []int{health.TrafficSlots, health.TrafficSlots / 4} {
 			series, length := f.Series(points), health.TrafficSpan/sm.Time(points)
-			var charted health.Stack // the time of each class
+			var charted health.WaitStack // the time of each class
 			for i, stack := range series.Stacks {
 				from := series.End + sm.Time(i-points)*length
-				span := latency.Span{From: from, To: min(from+length, v.Now())}
+				span := latency.TimeSpan{From: from, To: min(from+length, v.Now())}
 				took := float64(span.To - span.From)
 				if got, want := stack.Total()*took, float64(waitedIn(v, span)); math.Abs(got-want) > 1e3 {
 					t.Errorf("%v: the stack has %.0f ns of waiting, want %.0f", span, got, want)
@@ -141,7 +141,7 @@ func TestStacksAddUpToTheWaits(t *testing.T) {
 			}
 
 			all := periods.Join(f.Table.Periods...)
-			var waited health.Stack
+			var waited health.WaitStack
 			for _, w := range all.Waits {
 				waited[w.Class()] += float64(w.Took)
 			}

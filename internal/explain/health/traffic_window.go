@@ -19,7 +19,7 @@ const (
 	TrafficSlots = 60
 	slotTime     = sm.Time(500e6)
 
-	// spareSlots are older than the TrafficSpan. Wide points of a Series begin there.
+	// spareSlots are older than the TrafficSpan. Wide points of a [TrafficSeries] begin there.
 	spareSlots = 3
 
 	// recentSlots is how many complete slots count for the figures of the disks. Fewer would make them jitter.
@@ -52,18 +52,18 @@ type TrafficWindow struct {
 
 type slotWindow struct {
 	t     *replay.Timeline
-	ring  [spareSlots + TrafficSlots + 1]slot
-	all   []*slot // of the last view, the oldest first; only the last one is incomplete
-	slots []*slot // without the spare ones
+	ring  [spareSlots + TrafficSlots + 1]trafficSlot
+	all   []*trafficSlot // of the last view, the oldest first; only the last one is incomplete
+	slots []*trafficSlot // without the spare ones
 
-	log      periods.Log
+	log      periods.EventLog
 	logged   struct{ from, to int } // the events that it has read
 	lost     lostWrites
 	failures facts.FailureTracker
-	examples [len(facts.FailedWrites{})]example
+	examples [len(facts.FailedWrites{})]fateExample
 
 	// Finished writes do not change, so their paths are kept for as long as each call of At needs them.
-	known, stale map[*replay.Machine]Write
+	known, stale map[*replay.Machine]ExplainedWrite
 }
 
 // Move lets go of the last timeline. If the next one has the same past, the charts keep the time before its first event.
@@ -77,9 +77,9 @@ func (w *TrafficWindow) move(to *replay.Timeline) {
 	if w.t == to {
 		return
 	}
-	next := slotWindow{t: to, known: map[*replay.Machine]Write{}, stale: map[*replay.Machine]Write{}}
+	next := slotWindow{t: to, known: map[*replay.Machine]ExplainedWrite{}, stale: map[*replay.Machine]ExplainedWrite{}}
 	for i, s := range w.ring {
-		if s.done && s.start <= unloaded(to) && s.next <= window.Common(window.RunOf(w.t), window.RunOf(to)) {
+		if s.done && s.start <= unloaded(to) && s.next <= window.CommonEvents(window.RunOf(w.t), window.RunOf(to)) {
 			s.move(to)
 			next.ring[i] = s
 		}
@@ -181,8 +181,8 @@ func (w *TrafficWindow) read(v replay.View) {
 
 // periods adds up the slots and the writes in flight. It also returns the first attempts of those.
 func (w *TrafficWindow) periods(v replay.View) (_ periods.Table, parts []periods.Period, open []*replay.Machine) {
-	var sheet periods.Sheet
-	span := latency.Span{From: w.slots[0].start, To: v.Now()}
+	var sheet periods.SliceSums
+	span := latency.TimeSpan{From: w.slots[0].start, To: v.Now()}
 	for _, s := range w.slots {
 		sheet.Merge(&s.sheet, &w.log)
 		if s.unknown || s.start < w.log.Since {
@@ -202,7 +202,7 @@ func (w *TrafficWindow) periods(v replay.View) (_ periods.Table, parts []periods
 }
 
 // recent returns the slots that count for the figures of the disks.
-func (w *TrafficWindow) recent() []*slot {
+func (w *TrafficWindow) recent() []*trafficSlot {
 	recent := w.slots[max(0, len(w.slots)-1-recentSlots):]
 	for recent[0].unknown { // the last one never is
 		recent = recent[1:]

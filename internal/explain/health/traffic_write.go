@@ -11,8 +11,8 @@ import (
 	"raftscope/sm"
 )
 
-// Write is a write with the main cause of its duration.
-type Write struct {
+// ExplainedWrite is a write with the main cause of its duration.
+type ExplainedWrite struct {
 	replay.MachineView // its newest attempt
 
 	Status replay.CallStatus
@@ -25,7 +25,7 @@ type Write struct {
 }
 
 // ExplainWrite returns the write that an attempt belongs to, with its causes.
-func ExplainWrite(v replay.View, attempt *replay.Machine) Write {
+func ExplainWrite(v replay.View, attempt *replay.Machine) ExplainedWrite {
 	last := facts.LastAttempt(v, attempt)
 	status := v.Status(last.Machine)
 
@@ -39,7 +39,7 @@ func ExplainWrite(v replay.View, attempt *replay.Machine) Write {
 }
 
 // explain is ExplainWrite, but it traces a write that has ended only once.
-func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
+func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) ExplainedWrite {
 	if v.Of(exec).Open() || v.Status(exec).IsPending() {
 		return ExplainWrite(v, exec)
 	}
@@ -55,13 +55,13 @@ func (w *TrafficWindow) explain(v replay.View, exec *replay.Machine) Write {
 }
 
 // openWrite only says what a write waits for now. It may have waited behind thousands of others, and its path would be traced again each time.
-func openWrite(v replay.View, m replay.MachineView) Write {
+func openWrite(v replay.View, m replay.MachineView) ExplainedWrite {
 	first := facts.FirstAttempt(v, m.Machine)
-	return Write{MachineView: m, Took: v.Now() - first.Born(), Brief: latency.PendingCall(v, m).Name()}
+	return ExplainedWrite{MachineView: m, Took: v.Now() - first.Born(), Brief: latency.PendingCall(v, m).Name()}
 }
 
-func endedWrite(v replay.View, m replay.MachineView) Write {
-	x := Write{MachineView: m, Took: facts.CallOf(v, m.Machine).Took}
+func endedWrite(v replay.View, m replay.MachineView) ExplainedWrite {
+	x := ExplainedWrite{MachineView: m, Took: facts.CallOf(v, m.Machine).Took}
 	main := latency.MainCause(latency.CallPath(v, m.Machine))
 	if main.Took == 0 {
 		return x
@@ -69,16 +69,16 @@ func endedWrite(v replay.View, m replay.MachineView) Write {
 	x.Brief = main.Name
 	x.Full = main.Sentence()
 
-	fault, isFault := main.Detail().Root().(latency.Fault)
-	faulted := main.Time(func(s latency.Stretch) bool { return s.Root() == fault })
+	fault, isFault := main.Detail().Root().(latency.InjectedFault)
+	faulted := main.Time(func(s latency.PathStretch) bool { return s.Root() == fault })
 	if isFault && !fault.Held && faulted > main.Took/2 {
 		x.Delayed = main.Cause.Name() + ", delayed by " + fault.Noun()
 	}
 	return x
 }
 
-// example is the newest write of a fate, with the main clause of its reason.
-type example struct {
+// fateExample is the newest write of a fate, with the main clause of its reason.
+type fateExample struct {
 	write    *replay.Machine
 	reason   string
 	diverged []string // the nodes with wrong data, which the reason names until a snapshot or a restart repairs them
@@ -94,7 +94,7 @@ func (w *TrafficWindow) addReasons(f *Traffic) {
 	}
 
 	for i, writes := range f.ByFate {
-		fate := facts.Fate(i)
+		fate := facts.WriteFate(i)
 		if len(writes) == 0 || fate == facts.NeverStored { // the error says why
 			continue
 		}
@@ -102,7 +102,7 @@ func (w *TrafficWindow) addReasons(f *Traffic) {
 		newest := writes[len(writes)-1].Machine
 		if known := w.examples[fate]; known.write != newest || !fate.Decided() || !slices.Equal(known.diverged, diverged) {
 			reason := blame.Explain(f.View, f.View.Of(newest), nil)
-			w.examples[fate] = example{newest, narrate.ReasonOf(f.View, &reason).First, diverged}
+			w.examples[fate] = fateExample{newest, narrate.ReasonOf(f.View, &reason).First, diverged}
 		}
 		f.Reasons[fate] = w.examples[fate].reason
 	}

@@ -22,13 +22,13 @@ import (
 // wholeAndInParts returns two surveys of a run.
 func wholeAndInParts(t *testing.T, run *replay.Timeline) [2]*health.Survey {
 	t.Helper()
-	wants := latency.Wants{Calls: true, Top: 3}
-	whole := &health.Survey{Wants: wants}
+	wants := latency.SurveyOptions{Calls: true, Top: 3}
+	whole := &health.Survey{SurveyOptions: wants}
 	if err := whole.Add(t.Context(), window.OnlyPart(run.View())); err != nil {
 		t.Fatal(err)
 	}
 
-	inParts := &health.Survey{Wants: wants}
+	inParts := &health.Survey{SurveyOptions: wants}
 	end, err := windowtest.Roll(t, run, 300, nil).At(t.Context(), run.Events())
 	if err != nil {
 		t.Fatal(err)
@@ -56,7 +56,7 @@ func TestUnfinishedCallsAreTheLongest(t *testing.T) {
 		longSnapshot + crash: "FSM.Snapshot",
 	} {
 		for _, s := range wholeAndInParts(t, scenariotest.Lines(t, "cluster leader=n1 fsm-snapshot=9s\nrun until leader; "+text)) {
-			tookTwoSeconds := func(c latency.Calls) bool {
+			tookTwoSeconds := func(c latency.FSMCalls) bool {
 				return c.Node == "n1" && c.Method == method && c.Longest > 1900e6 && c.Longest <= 2e9
 			}
 			if !slices.ContainsFunc(s.Writes.StateMachines, tookTwoSeconds) {

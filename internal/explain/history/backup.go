@@ -9,7 +9,7 @@ import (
 
 // setBack returns the name of a user's restore that may have set a key back before an answer that
 // no order explains, or "". A restore changes values on purpose, and no client knows to what.
-func (h *setting) setBack(k *KeyVerdict, calls []*Call) string {
+func (h *runSetting) setBack(k *KeyVerdict, calls []*Call) string {
 	var answer int
 	switch {
 	case h.view.Timeline() == nil:

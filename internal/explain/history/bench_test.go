@@ -30,7 +30,7 @@ func BenchmarkCheck(b *testing.B) {
 			b.ResetTimer()
 			b.ReportAllocs()
 			for range b.N {
-				k := &checker{left: budget}
+				k := &orderChecker{left: budget}
 				if v := k.check(h); v.Result != Linearizable {
 					b.Fatal(v.Lines())
 				}

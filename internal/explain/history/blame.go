@@ -11,7 +11,7 @@ import (
 //
 // If no order explains a few answers, none explains all. So blame leaves out most answers. This
 // makes a search fast, even if there were many calls at once.
-func (g *keyCheck) blame(k *KeyVerdict, linearizable func([]operation) bool) bool {
+func (g *keyCheck) blame(k *KeyVerdict, linearizable func([]checkedCall) bool) bool {
 	answers := g.answers()
 	if len(answers) == 0 {
 		return false
@@ -73,7 +73,7 @@ func onlyWrites(calls []*Call) []*Call {
 }
 
 // checkOnly checks the offending answer and those against it. It leaves out all others.
-func (g *keyCheck) checkOnly(against []*Call, offending *Call) Result {
+func (g *keyCheck) checkOnly(against []*Call, offending *Call) CheckResult {
 	only := map[*Call]bool{offending: true}
 	for _, c := range against {
 		only[c] = true

@@ -15,12 +15,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Effect is what the check assumes about a call.
-type Effect uint8
+// AssumedEffect is what the check assumes about a call.
+type AssumedEffect uint8
 
 const (
 	// Took: the client was told ok. The call took effect between its start and its answer.
-	Took Effect = iota
+	Took AssumedEffect = iota
 	// MayTake: the write may take effect at any time after its start, or never.
 	MayTake
 	// None: the call had no effect, and its answer says nothing about the value.
@@ -32,7 +32,7 @@ const (
 var effectNames = [...]string{Took: "took effect", MayTake: "may take effect", None: "no effect", Stale: "stale read"}
 
 // String returns the effect's name.
-func (e Effect) String() string {
+func (e AssumedEffect) String() string {
 	return effectNames[e]
 }
 
@@ -46,27 +46,27 @@ type Call struct {
 	Command string // as in labels: set x 1
 	Key     string // as in labels, but a long one is whole and quoted; empty if unknown
 	Start   sm.Time
-	ending
+	callEnding
 
-	change
-	saw      observation
+	valueChange
+	saw      observedValue
 	from, to int    // event numbers of the start and the answer; to is open without an answer
 	index    uint64 // index of its log entry; 0 if it has none, or if it is not committed
 	problem  string // why the check cannot use the call
 
-	keyLabel string   // the key as in labels, if they clip it
-	clipped  bool     // the label lacks a part of the key or of an argument
-	request  *request // has supplied that part; else nil
+	keyLabel string       // the key as in labels, if they clip it
+	clipped  bool         // the label lacks a part of the key or of an argument
+	request  *fullRequest // has supplied that part; else nil
 }
 
-// ending is what can change while a call is pending.
-type ending struct {
+// callEnding is what can change while a call is pending.
+type callEnding struct {
 	End      sm.Time // time of the answer, if Answered
 	Told     string  // ok or an error; empty before the answer
 	Result   string  // value in the answer, as shown; empty if there is none
 	Stored   string  // whether the answer means that the write was stored: never, unknown, yes or empty
 	Answered bool
-	Effect   Effect
+	Effect   AssumedEffect
 
 	never      bool   // no answer will come
 	unrecorded bool   // the recording ends first, so the client may have got an answer
@@ -87,11 +87,11 @@ func (c *Call) Kind() *sm.Kind {
 // open is the event number of an answer that has not arrived.
 const open = math.MaxInt
 
-// op is what a call does.
-type op uint8
+// callAction is what a call does.
+type callAction uint8
 
 const (
-	opGet op = 1 + iota
+	opGet callAction = 1 + iota
 	opSet
 	opDel
 	opIncr
@@ -101,7 +101,7 @@ const (
 
 // ops lists the operations by name, with the least and the most arguments after the key.
 var ops = map[string]struct {
-	op          op
+	op          callAction
 	least, most int
 }{
 	"get": {opGet, 0, 0}, "set": {opSet, 1, 1}, "del": {opDel, 0, 0}, "incr": {opIncr, 0, 1}, "add": {opIncr, 0, 1},
@@ -133,13 +133,13 @@ func callIn(v replay.View, m *replay.Machine) Call {
 	return c
 }
 
-// setting is what the check needs to know about a run, besides its calls.
-type setting struct {
+// runSetting is what the check needs to know about a run, besides its calls.
+type runSetting struct {
 	view    replay.View
 	problem string // why no key can be checked
 	damaged bool   // the problem is that events are lost
 	keyless string // why the key of a call is unknown, for the first such call
-	forged  forged
+	forged  forgedLogs
 
 	isUncheckable bool // the problem comes from the source of the run, so no later event changes it
 
@@ -147,7 +147,7 @@ type setting struct {
 }
 
 // update moves the setting to a later view. calls are those that started since the last one.
-func (s *setting) update(v replay.View, calls []Call) {
+func (s *runSetting) update(v replay.View, calls []Call) {
 	s.view = v
 	if i := slices.IndexFunc(calls, func(c Call) bool { return c.Key == "" }); i >= 0 && s.keyless == "" {
 		s.keyless = calls[i].Name + ": " + calls[i].problem
@@ -179,7 +179,7 @@ func (s *setting) update(v replay.View, calls []Call) {
 }
 
 // noteVague remembers a write whose long key is not recorded whole.
-func (s *setting) noteVague(c *Call) {
+func (s *runSetting) noteVague(c *Call) {
 	if c.keyLabel == "" || c.request != nil || c.op == opGet || s.vague[c.keyLabel] != "" {
 		return
 	}
@@ -267,7 +267,7 @@ func (c *Call) parse(read bool) {
 	}
 	var texts []string
 	for args != "" {
-		var arg shown
+		var arg shownText
 		if arg, args, ok = scan(args); !ok || len(texts) == known.most {
 			c.problem = "the arguments of " + c.Name + " are not understood"
 			return
@@ -293,7 +293,7 @@ func (c *Call) parse(read bool) {
 }
 
 // setArgs sets what the operation does. There are as many arguments as it needs. It reports false if a number is out of range.
-func (c *change) setArgs(args []string) bool {
+func (c *valueChange) setArgs(args []string) bool {
 	c.by = 1
 	if len(args) == 0 {
 		return true
@@ -318,7 +318,7 @@ func (c *Call) observe(hash string) {
 		return
 	}
 	if c.Result == noValue {
-		c.saw = observation{known: true, none: true}
+		c.saw = observedValue{known: true, none: true}
 		return
 	}
 	_, cut := catalog.ParseClipped(c.Result)

@@ -5,12 +5,12 @@ import (
 	"slices"
 )
 
-// Result is the result for a key or a history, from good to bad.
-type Result uint8
+// CheckResult is the result for a key or a history, from good to bad.
+type CheckResult uint8
 
 const (
 	// Linearizable: one order explains all answers.
-	Linearizable Result = iota
+	Linearizable CheckResult = iota
 	// NotChecked: the events do not say enough.
 	NotChecked
 	// NotDecided: the search reached its limits, or the recording is damaged.
@@ -22,12 +22,12 @@ const (
 var resultNames = [...]string{Linearizable: "linearizable", NotChecked: "not checked", NotDecided: "not decided", NotLinearizable: "not linearizable"}
 
 // String returns the result's name.
-func (r Result) String() string { return resultNames[r] }
+func (r CheckResult) String() string { return resultNames[r] }
 
-// Verdict is the result of checking a history.
-type Verdict struct {
-	Result Result // the worst result of all keys
-	Reason string // why nothing was checked or decided, if so
+// CheckVerdict is the result of checking a history.
+type CheckVerdict struct {
+	Result CheckResult // the worst result of all keys
+	Reason string      // why nothing was checked or decided, if so
 	Calls  int
 	Stale  int // stale reads, which were left out
 	Keys   []KeyVerdict
@@ -37,10 +37,10 @@ type Verdict struct {
 }
 
 // Untraced is the verdict on any trace of dqlite, and on server logs.
-var Untraced = Verdict{Result: NotChecked, Reason: "traces and server logs do not show what clients asked and were told"}
+var Untraced = CheckVerdict{Result: NotChecked, Reason: "traces and server logs do not show what clients asked and were told"}
 
 // Doubt says that the calls may not be all of the run, and why. Only a violation is then still certain.
-func (v *Verdict) Doubt(why string) {
+func (v *CheckVerdict) Doubt(why string) {
 	v.Lacks = why
 	v.Result = max(v.Result, NotDecided)
 	for i := range v.Keys {
@@ -51,7 +51,7 @@ func (v *Verdict) Doubt(why string) {
 }
 
 // Undecided says why the result is NotDecided. It returns "" for all others.
-func (v Verdict) Undecided() string {
+func (v CheckVerdict) Undecided() string {
 	if v.Result != NotDecided {
 		return ""
 	}
@@ -63,13 +63,13 @@ func (v Verdict) Undecided() string {
 
 // OK reports whether no violation was found. It is also true if nothing could be checked or
 // decided.
-func (v Verdict) OK() bool { return v.Result != NotLinearizable }
+func (v CheckVerdict) OK() bool { return v.Result != NotLinearizable }
 
 // KeyVerdict is the result of checking one key.
 type KeyVerdict struct {
 	Key    string // see Call
 	Calls  int    // without stale reads
-	Result Result
+	Result CheckResult
 	Reason string // a sentence, if the key is not linearizable, not checked or not decided
 
 	// Offending is the call with the first answer that no order explains, together with all
@@ -82,14 +82,14 @@ type KeyVerdict struct {
 	AgainstUnknown bool
 	// Concurrent are other calls that were in flight with the offending one.
 	Concurrent []*Call
-	// Diverged means that an answer came from a state machine that had diverged, see rules.Divergence.
+	// Diverged means that an answer came from a state machine that had diverged, see rules.DataDivergence.
 	Diverged bool
 	// ByPowerCut means that the Reason names a power cut or a wipe as the cause.
 	ByPowerCut bool
 }
 
 // findCause adds to a key that is not linearizable what a user did to make it so. After a restore, the key is not checked.
-func (h *setting) findCause(k *KeyVerdict, calls []*Call) {
+func (h *runSetting) findCause(k *KeyVerdict, calls []*Call) {
 	if by := h.setBack(k, calls); by != "" {
 		k.Result, k.Reason = NotChecked, by+" set it back to a backup"
 	} else if k.Result == NotLinearizable {
@@ -103,14 +103,14 @@ func (h *setting) findCause(k *KeyVerdict, calls []*Call) {
 	}
 }
 
-func (c *checker) checkKey(key string, calls []*Call) KeyVerdict {
+func (c *orderChecker) checkKey(key string, calls []*Call) KeyVerdict {
 	k := KeyVerdict{Key: key, Calls: len(calls)}
 	if k.Reason = problemOf(calls); k.Reason != "" {
 		k.Result = NotChecked
 		return k
 	}
 	calls = slices.DeleteFunc(slices.Clone(calls), func(c *Call) bool { return c.Effect == None })
-	g := &keyCheck{checker: c, calls: calls}
+	g := &keyCheck{orderChecker: c, calls: calls}
 	if all := g.operations(open-1, nil); !g.explainedByLog(all) {
 		g.judge(&k, all)
 	}
@@ -129,14 +129,14 @@ func problemOf(calls []*Call) string {
 
 // keyCheck is the check of one key.
 type keyCheck struct {
-	*checker
+	*orderChecker
 	calls []*Call // calls that may have an effect, by their start
 }
 
 // operations returns the calls as clients knew them at event now. If only is not nil, it
 // leaves out the answers of all other calls.
-func (g *keyCheck) operations(now int, only map[*Call]bool) []operation {
-	all := make([]operation, 0, len(g.calls))
+func (g *keyCheck) operations(now int, only map[*Call]bool) []checkedCall {
+	all := make([]checkedCall, 0, len(g.calls))
 	for _, c := range g.calls {
 		o := newOperation(c, now, only != nil && !only[c])
 		if c.from <= now && (o.answered() || o.op != opGet) {
@@ -148,7 +148,7 @@ func (g *keyCheck) operations(now int, only map[*Call]bool) []operation {
 }
 
 // judge decides about a key that the order of the log does not explain.
-func (g *keyCheck) judge(k *KeyVerdict, all []operation) {
+func (g *keyCheck) judge(k *KeyVerdict, all []checkedCall) {
 	if g.blame(k, g.explainedByLog) {
 		return
 	}
@@ -156,14 +156,14 @@ func (g *keyCheck) judge(k *KeyVerdict, all []operation) {
 	case NotDecided:
 		k.Reason = "too many calls at once to try all orders"
 	case NotLinearizable:
-		if !g.blame(k, func(all []operation) bool { return g.explained(all) == Linearizable }) {
+		if !g.blame(k, func(all []checkedCall) bool { return g.explained(all) == Linearizable }) {
 			g.blameLast(k)
 		}
 	}
 }
 
 // explained says whether an order explains all answers.
-func (c *checker) explained(all []operation) Result {
+func (c *orderChecker) explained(all []checkedCall) CheckResult {
 	if c.explainedByLog(all) {
 		return Linearizable
 	}

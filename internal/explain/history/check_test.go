@@ -183,7 +183,7 @@ read#3 (n1: get x) was told ` + long + `...(64 B) at 0.006000s, but all that was
 // A result that was cut off is also compared by its hash, if it has one.
 func TestResultHash(t *testing.T) {
 	long := strings.Repeat("a", 60)
-	play := func(last, hash string) Result {
+	play := func(last, hash string) CheckResult {
 		s := newScript()
 		s.do("set x "+long, long)
 		id := s.begin("append x bcd")
@@ -242,7 +242,7 @@ func TestBlameBeyondTheBudget(t *testing.T) {
 	}
 	wrong := s.do("get x", "10")
 	h := Of(s.view(t))
-	whole := &checker{left: budget}
+	whole := &orderChecker{left: budget}
 	if k := whole.check(&h).Keys[0]; k.Offending.ID != wrong || len(k.Against) != 11 || k.AgainstUnknown {
 		t.Fatalf("with the usual budget: %s against %d", k.Offending.Name, len(k.Against))
 	}
@@ -255,7 +255,7 @@ func TestBlameBeyondTheBudget(t *testing.T) {
 		{10_000, "read#21 (n1: get x) was told 10 at 0.042000s, and no order explains all responses up to this one (perhaps not even those before it): " +
 			"there are too many calls to find out which of them contradict it"},
 	} {
-		k := (&checker{left: c.left}).check(&h).Keys[0]
+		k := (&orderChecker{left: c.left}).check(&h).Keys[0]
 		if k.Result != NotLinearizable || k.Offending.ID != wrong || k.Against != nil || !k.AgainstUnknown || k.Reason != c.says {
 			t.Errorf("with a budget of %d: %s, against %d (unknown: %t): %s", c.left, k.Result, len(k.Against), k.AgainstUnknown, k.Reason)
 		}
@@ -270,11 +270,11 @@ func TestNotDecided(t *testing.T) {
 	}
 	s.do("get x", "5000") // the sums go up to 4095
 	h := Of(s.view(t))
-	c := &checker{left: 4000}
+	c := &orderChecker{left: 4000}
 	if v := c.check(&h); v.Result != NotDecided || !v.OK() {
 		t.Errorf("with 1000 steps: %+v", v)
 	}
-	if got := strings.Join((&checker{left: 4000}).check(&h).Lines(), "\n"); got != "history of 13 calls on 1 key: not decided\nkey x is not decided: too many calls at once to try all orders" {
+	if got := strings.Join((&orderChecker{left: 4000}).check(&h).Lines(), "\n"); got != "history of 13 calls on 1 key: not decided\nkey x is not decided: too many calls at once to try all orders" {
 		t.Errorf("got %s", got)
 	}
 	if v := h.Check(); v.Result != NotLinearizable {
@@ -287,7 +287,7 @@ func TestNoSteps(t *testing.T) {
 	s := newScript()
 	s.begin("set x 1")
 	h := Of(s.view(t))
-	if v := (&checker{left: -1}).check(&h); v.Result != Linearizable {
+	if v := (&orderChecker{left: -1}).check(&h); v.Result != Linearizable {
 		t.Errorf("got %s", v.Result)
 	}
 }

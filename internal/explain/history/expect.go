@@ -12,7 +12,7 @@ import (
 // it knows cond.NotLinearizable. For that, it reads a long run again, and fails like window.Scan.
 func Expect(ctx context.Context, v replay.View, c cond.Cond) (holds bool, saw string, err error) {
 	if c != cond.NotLinearizable() {
-		return v.Holds(c), v.Saw(c), nil
+		return v.Holds(c), v.DescribeActual(c), nil
 	}
 	verdict, err := Check(ScanOf(ctx, v))
 	switch {

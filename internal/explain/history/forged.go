@@ -15,8 +15,8 @@ import (
 // made, and lack others. The check leaves out the keys that its entries write. A wipe invents
 // no write, and real disks suffer it too, so it hides nothing.
 
-// forged is what the check knows about forged logs.
-type forged struct {
+// forgedLogs is what the check knows about forged logs.
+type forgedLogs struct {
 	problem string            // why no key can be checked, if so
 	keys    map[string]string // the forged entry that writes a key
 	upTo    uint64            // forged snapshots write the keys index1, index2, ... up to here
@@ -31,7 +31,7 @@ const (
 )
 
 // update adds the forged logs with which nodes started.
-func (f *forged) update(v replay.View) {
+func (f *forgedLogs) update(v replay.View) {
 	lives := map[string]bool{} // lives that started with a forged log
 	life := func(m *replay.Machine) string { return m.Node() + " " + strconv.FormatUint(uint64(m.Life()), 10) }
 	for _, m := range v.ByKind(catalog.Node) {
@@ -77,7 +77,7 @@ var entryHash = regexp.MustCompile(` #[0-9a-f]{16}$`)
 
 // writes adds the key that an entry writes. Labels are "set KEY=VALUE", "add KEY N" and "del KEY". The key
 // may contain "=", too, so it adds everything before any "=".
-func (f *forged) writes(m *replay.Machine) {
+func (f *forgedLogs) writes(m *replay.Machine) {
 	name := fmt.Sprintf("entry %s of %s", human.Clip(m.Subject(), commandMax), m.Node())
 	label := m.Label()
 	if len(label) > forgedLabelMax || len(f.keys) > forgedKeysMax {
@@ -99,7 +99,7 @@ func (f *forged) writes(m *replay.Machine) {
 }
 
 // why says why the keys with a label cannot be checked. It returns "" if they can.
-func (f *forged) why(key string) string {
+func (f *forgedLogs) why(key string) string {
 	if entry := f.keys[key]; entry != "" {
 		return entry + " writes it, and was forged"
 	}
@@ -110,7 +110,7 @@ func (f *forged) why(key string) string {
 }
 
 // isBetweenAnswers reports whether a log was forged between answers that contradict each other, or may do so.
-func (f *forged) isBetweenAnswers(k KeyVerdict, first int) bool {
+func (f *forgedLogs) isBetweenAnswers(k KeyVerdict, first int) bool {
 	if f.node == "" || first >= f.at {
 		return false
 	}
@@ -118,7 +118,7 @@ func (f *forged) isBetweenAnswers(k KeyVerdict, first int) bool {
 }
 
 // limit returns the verdict on a key, unless a forged log makes it void. first is the event at which the key's first call started.
-func (f *forged) limit(k KeyVerdict, first int) KeyVerdict {
+func (f *forgedLogs) limit(k KeyVerdict, first int) KeyVerdict {
 	if f.isBetweenAnswers(k, first) {
 		k.Result, k.Reason = NotChecked, "the log of "+f.node+" was forged after clients had used it"
 	}

@@ -63,7 +63,7 @@ func (s *script) view(t testing.TB) replay.View {
 // History has all calls of a short run, so that a test can change them before the check.
 type History struct {
 	Calls []Call
-	setting
+	runSetting
 }
 
 func Of(v replay.View) History {
@@ -72,11 +72,11 @@ func Of(v replay.View) History {
 	return h
 }
 
-func (h *History) Check() Verdict { return (&checker{left: budget}).check(h) }
+func (h *History) Check() CheckVerdict { return (&orderChecker{left: budget}).check(h) }
 
 // check checks a history with the steps that c has left.
-func (c *checker) check(h *History) Verdict {
-	l := Long{setting: h.setting}
+func (c *orderChecker) check(h *History) CheckVerdict {
+	l := LongChecker{runSetting: h.runSetting}
 	for _, call := range h.Calls {
 		l.add(call)
 	}

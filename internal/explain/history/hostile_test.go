@@ -13,13 +13,13 @@ import (
 // may be "not decided", but it is never wrong.
 func TestHostile(t *testing.T) {
 	tier.Slow(t)
-	bounds := checker{left: budget / 10}
+	bounds := orderChecker{left: budget / 10}
 	if *long {
-		bounds = checker{left: budget}
+		bounds = orderChecker{left: budget}
 	}
 	for i, c := range []struct {
 		name    string
-		want    Result
+		want    CheckResult
 		against int // how many calls; -1: they are not searched for to the end
 		play    func(s *script)
 	}{
@@ -200,9 +200,9 @@ func TestHostileLog(t *testing.T) {
 	}
 	for _, c := range []struct {
 		left int
-		want Result
+		want CheckResult
 	}{{budget, Linearizable}, {budget / 10, NotDecided}} {
-		k := checker{left: c.left}
+		k := orderChecker{left: c.left}
 		if v := k.check(&h); v.Result != c.want {
 			t.Errorf("with %d steps: %s, want %s", c.left, v.Result, c.want)
 		}

@@ -8,9 +8,9 @@ import (
 	"raftscope/sm"
 )
 
-// JSON is a history and its verdict as JSON. Times are virtual, in ns since the start of the
+// HistoryJSON is a history and its verdict as JSON. Times are virtual, in ns since the start of the
 // run. Fields never change their name or meaning, but there may be new ones.
-type JSON struct {
+type HistoryJSON struct {
 	Verdict string `json:"verdict"`          // linearizable, not linearizable, not decided, not checked
 	Reason  string `json:"reason,omitempty"` // why nothing was checked, or why it is not decided
 	Stale   int    `json:"stale"`            // how many stale reads the check left out
@@ -51,8 +51,8 @@ type CallJSON struct {
 }
 
 // JSON returns the verdict, with an empty list of calls.
-func (v Verdict) JSON() JSON {
-	j := JSON{Verdict: v.Result.String(), Reason: cmp.Or(v.Undecided(), v.Reason), Stale: v.Stale, Keys: []KeyJSON{}, Calls: []CallJSON{}}
+func (v CheckVerdict) JSON() HistoryJSON {
+	j := HistoryJSON{Verdict: v.Result.String(), Reason: cmp.Or(v.Undecided(), v.Reason), Stale: v.Stale, Keys: []KeyJSON{}, Calls: []CallJSON{}}
 	j.Omissions = v.Omissions()
 	for _, k := range v.Keys {
 		kj := KeyJSON{Key: k.Key, Calls: k.Calls, Verdict: k.Result.String(), Reason: k.Reason, Against: names(k.Against), Beside: names(k.Concurrent), AgainstUnknown: k.AgainstUnknown}

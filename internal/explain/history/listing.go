@@ -16,29 +16,29 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Listing lists the calls of a run as they ended. It reads the run again for that, because they may not fit into memory.
-type Listing struct {
-	Verdict Verdict
+// CallListing lists the calls of a run as they ended. It reads the run again for that, because they may not fit into memory.
+type CallListing struct {
+	Verdict CheckVerdict
 	From    int // the calls that start before this position are only checked
 
-	scan    Scan
-	endings map[sm.ID]ending // of the calls that changed after their first part
-	applied []cond.Ref       // the writes that took effect although their clients cannot know
+	scan    RunScanner
+	endings map[sm.ID]callEnding // of the calls that changed after their first part
+	applied []cond.Ref           // the writes that took effect although their clients cannot know
 
 	table           human.Table
 	clients, others bool // a call comes from a background client, or did not simply take effect
 }
 
 // keepEnding remembers how a call has ended after its first part.
-func (l *Listing) keepEnding(c Call) {
+func (l *CallListing) keepEnding(c Call) {
 	c.ownTexts()
-	l.endings[c.ID] = c.ending
+	l.endings[c.ID] = c.callEnding
 }
 
 // List checks the calls of a run. It fails like scan or window.VisitMachines.
-func List(ctx context.Context, scan Scan) (*Listing, error) {
-	l := &Listing{scan: scan, endings: map[sm.ID]ending{}}
-	calls := Long{listing: l}
+func List(ctx context.Context, scan RunScanner) (*CallListing, error) {
+	l := &CallListing{scan: scan, endings: map[sm.ID]callEnding{}}
+	calls := LongChecker{listing: l}
 	err := scan(func(p window.Part) error {
 		earlier := l.applied
 		if calls.Take(p); !p.Last || !facts.MayUnsettle(p.View) {
@@ -58,7 +58,7 @@ func List(ctx context.Context, scan Scan) (*Listing, error) {
 }
 
 // note makes room for a call in the table.
-func (l *Listing) note(c *Call) {
+func (l *CallListing) note(c *Call) {
 	l.table.Measure(c.cells()...)
 	l.clients, l.others = l.clients || c.Client != "", l.others || c.Effect != Took
 	if c.Effect == MayTake && c.fate == replay.FateApplied {
@@ -67,8 +67,8 @@ func (l *Listing) note(c *Call) {
 }
 
 // Each calls do with the calls in the order in which they started. It fails like List, or with do's error.
-func (l *Listing) Each(do func(*Call) error) error {
-	var requests requests
+func (l *CallListing) Each(do func(*Call) error) error {
+	var requests requestFinder
 	return l.scan(func(p window.Part) error {
 		calls := callsSince(p.View, p.From)
 		requests.complete(p.View, calls)
@@ -77,7 +77,7 @@ func (l *Listing) Each(do func(*Call) error) error {
 				continue
 			}
 			if e, ok := l.endings[c.ID]; ok {
-				c.ending = e
+				c.callEnding = e
 			}
 			if err := do(&c); err != nil {
 				return err
@@ -88,7 +88,7 @@ func (l *Listing) Each(do func(*Call) error) error {
 }
 
 // Text prints a table of the calls, and the verdict. It fails like List, or with w's error.
-func (l *Listing) Text(w io.Writer) error {
+func (l *CallListing) Text(w io.Writer) error {
 	client := "" // a table leaves out an empty column
 	if l.clients {
 		client = "client"
@@ -124,7 +124,7 @@ func PrintRun(ctx context.Context, w io.Writer, v replay.View, asJSON bool) erro
 	return l.Text(w)
 }
 
-func (l *Listing) printJSON(w io.Writer) error {
+func (l *CallListing) printJSON(w io.Writer) error {
 	var text bytes.Buffer
 	out, enc := bufio.NewWriter(w), json.NewEncoder(&text)
 	enc.SetEscapeHTML(false)

@@ -11,7 +11,7 @@ import (
 	"raftscope/replay/window"
 )
 
-// What a Long keeps in memory. Tests make these limits tiny.
+// What a [LongChecker] keeps in memory. Tests make these limits tiny.
 var (
 	callsMax = 1 << 16 // of about 600 bytes
 	keysMax  = 1 << 18 // of about 200 bytes
@@ -19,17 +19,17 @@ var (
 
 // CheckRun checks the history of a run of any length, up to the moment of a view. It reads a long run again. If that fails, or ctx
 // ends, the verdict says so.
-func CheckRun(ctx context.Context, v replay.View) Verdict {
+func CheckRun(ctx context.Context, v replay.View) CheckVerdict {
 	verdict, err := Check(ScanOf(ctx, v))
 	if err != nil {
-		return Verdict{Result: NotDecided, Reason: err.Error(), Calls: int(v.Calls())}
+		return CheckVerdict{Result: NotDecided, Reason: err.Error(), Calls: int(v.Calls())}
 	}
 	return verdict
 }
 
 // Check checks the history of the run that a scan gives. It fails like that scan.
-func Check(scan Scan) (Verdict, error) {
-	var l Long
+func Check(scan RunScanner) (CheckVerdict, error) {
+	var l LongChecker
 	err := scan(func(p window.Part) error {
 		if l.Take(p); l.isUncheckable {
 			return window.ErrEnough
@@ -37,41 +37,41 @@ func Check(scan Scan) (Verdict, error) {
 		return nil
 	})
 	if err := window.IgnoreEnough(err); err != nil {
-		return Verdict{}, err
+		return CheckVerdict{}, err
 	}
 	return l.Check(scan)
 }
 
-// Scan calls do with the parts of a run, from its start. It gives the same calls each time.
-type Scan func(do func(window.Part) error) error
+// RunScanner calls do with the parts of a run, from its start. It gives the same calls each time.
+type RunScanner func(do func(window.Part) error) error
 
-// ScanOf returns the Scan of the run up to a view.
-func ScanOf(ctx context.Context, v replay.View) Scan {
+// ScanOf returns the [RunScanner] of the run up to a view.
+func ScanOf(ctx context.Context, v replay.View) RunScanner {
 	return func(do func(window.Part) error) error { return window.Scan(ctx, v, do) }
 }
 
-// Long checks the history of a run that comes in parts. Up to callsMax calls and one part, it has them all. After that, it
+// LongChecker checks the history of a run that comes in parts. Up to callsMax calls and one part, it has them all. After that, it
 // forgets the older half whenever its memory is full: see longKey. The zero value is ready.
-type Long struct {
-	setting
+type LongChecker struct {
+	runSetting
 	pending []Call // may still get an answer, or another fate
 	keys    map[string]*longKey
-	held    int      // calls in keys
-	counts  Verdict  // without keys
-	listing *Listing // is told of each call; may be nil
+	held    int          // calls in keys
+	counts  CheckVerdict // without keys
+	listing *CallListing // is told of each call; may be nil
 
-	requests requests
+	requests requestFinder
 	checked  map[string]bool // the keys of earlier passes over the run
 	overflow bool            // other keys have found no room, so they need another pass
 }
 
-func (l *Long) take(p window.Part) error {
+func (l *LongChecker) take(p window.Part) error {
 	l.Take(p)
 	return nil
 }
 
 // Take takes the next part of the run.
-func (l *Long) Take(p window.Part) {
+func (l *LongChecker) Take(p window.Part) {
 	v, started := p.View, callsSince(p.View, p.From)
 	l.requests.complete(v, started)
 	l.update(v, started)
@@ -121,7 +121,7 @@ func (c *Call) isPending(v replay.View) bool {
 }
 
 // finish is add for a call that was pending.
-func (l *Long) finish(c Call) {
+func (l *LongChecker) finish(c Call) {
 	if l.listing != nil {
 		l.listing.keepEnding(c)
 	}
@@ -129,7 +129,7 @@ func (l *Long) finish(c Call) {
 }
 
 // add adds a call that no longer changes.
-func (l *Long) add(c Call) {
+func (l *LongChecker) add(c Call) {
 	if l.listing != nil {
 		l.listing.note(&c)
 	}
@@ -151,7 +151,7 @@ func (l *Long) add(c Call) {
 }
 
 // keyOf returns the key of a call, or nil if it is not checked.
-func (l *Long) keyOf(c *Call) *longKey {
+func (l *LongChecker) keyOf(c *Call) *longKey {
 	k := l.keys[c.Key]
 	switch {
 	case l.problem != "":
@@ -187,12 +187,12 @@ func clone(texts ...*string) {
 }
 
 // ordered returns the keys in the order of their first call.
-func (l *Long) ordered() []*longKey {
+func (l *LongChecker) ordered() []*longKey {
 	return slices.SortedFunc(maps.Values(l.keys), func(a, b *longKey) int { return cmp.Compare(a.first, b.first) })
 }
 
 // makeRoom forgets the older calls if there are too many.
-func (l *Long) makeRoom() {
+func (l *LongChecker) makeRoom() {
 	if l.held <= callsMax {
 		return
 	}
@@ -208,12 +208,12 @@ func (l *Long) makeRoom() {
 			pending[c.Key] = append(pending[c.Key], c)
 		}
 	}
-	before, c := starts[max(0, len(starts)-callsMax/2-1)], &checker{left: budget}
+	before, c := starts[max(0, len(starts)-callsMax/2-1)], &orderChecker{left: budget}
 	unanswered := 0
 	l.held = 0
 	for _, k := range l.ordered() {
 		if len(k.calls) > 0 {
-			k.forget(c, &l.setting, pending[k.name], before)
+			k.forget(c, &l.runSetting, pending[k.name], before)
 		}
 		l.held += len(k.calls)
 		if unanswered += len(k.unanswered); unanswered > callsMax/4 {
@@ -225,26 +225,26 @@ func (l *Long) makeRoom() {
 
 // Check returns the verdict, after the last part. Call it only once. It reads the run again for each further keysMax keys, and fails
 // like that scan.
-func (l *Long) Check(again Scan) (Verdict, error) {
-	v := l.check(&checker{left: budget})
+func (l *LongChecker) Check(again RunScanner) (CheckVerdict, error) {
+	v := l.check(&orderChecker{left: budget})
 	checked := map[string]bool{}
 	for last := l; last.overflow; {
 		for _, k := range v.Keys[len(checked):] {
 			checked[k.Key] = true
 		}
 
-		last = &Long{checked: checked}
+		last = &LongChecker{checked: checked}
 		if err := again(last.take); err != nil {
-			return Verdict{}, err
+			return CheckVerdict{}, err
 		}
-		more := last.check(&checker{left: budget})
+		more := last.check(&orderChecker{left: budget})
 		v.Keys, v.Result = append(v.Keys, more.Keys...), max(v.Result, more.Result)
 	}
 	return v, nil
 }
 
 // check returns the verdict on the keys of one pass.
-func (l *Long) check(c *checker) Verdict {
+func (l *LongChecker) check(c *orderChecker) CheckVerdict {
 	for _, c := range l.pending {
 		l.finish(c)
 	}
@@ -260,12 +260,12 @@ func (l *Long) check(c *checker) Verdict {
 	for _, k := range l.ordered() {
 		got := KeyVerdict{Result: NotChecked, Reason: cmp.Or(l.forged.why(k.label), l.vague[k.label])}
 		if got.Reason == "" {
-			got = k.verdict(c, &l.setting)
+			got = k.verdict(c, &l.runSetting)
 		}
 		got.Key, got.Calls = k.name, k.count
 		got = l.forged.limit(got, k.first)
 		v.Keys, v.Result = append(v.Keys, got), max(v.Result, got.Result)
 	}
-	l.pending, l.keys, l.setting = nil, nil, setting{}
+	l.pending, l.keys, l.runSetting = nil, nil, runSetting{}
 	return v
 }

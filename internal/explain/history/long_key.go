@@ -23,15 +23,15 @@ type longKey struct {
 
 	// What is left of the forgotten calls:
 	forgot          bool
-	value           value   // after them in the order of the log; unknown if that order does not explain all answers
-	lastAnswer      int     // the event of their last answer
-	lastWrite       write   // the one with the highest index
-	unanswered      []*Call // the writes without an ok, which may take effect at any later time
-	lacksUnanswered bool    // those were too many
+	value           keyValue    // after them in the order of the log; unknown if that order does not explain all answers
+	lastAnswer      int         // the event of their last answer
+	lastWrite       loggedWrite // the one with the highest index
+	unanswered      []*Call     // the writes without an ok, which may take effect at any later time
+	lacksUnanswered bool        // those were too many
 }
 
-// write is when a write started, and where it is in the log.
-type write struct {
+// loggedWrite is when a write started, and where it is in the log.
+type loggedWrite struct {
 	from  int
 	index uint64
 }
@@ -43,7 +43,7 @@ func byStart(lists ...[]*Call) []*Call {
 }
 
 // forget checks the calls so far, and then drops those that ended before an event. pending are its writes that may still change.
-func (k *longKey) forget(c *checker, s *setting, pending []*Call, before int) {
+func (k *longKey) forget(c *orderChecker, s *runSetting, pending []*Call, before int) {
 	calls := byStart(k.calls, pending)
 	if order, ok := k.logOrder(c, calls); ok {
 		if k.forgetInOrder(order, pending, before) {
@@ -53,7 +53,7 @@ func (k *longKey) forget(c *checker, s *setting, pending []*Call, before int) {
 		k.found, k.calls, k.unanswered = &got, nil, nil
 		return
 	}
-	k.value = value{unknown: true}
+	k.value = keyValue{unknown: true}
 	k.drop(func(c *Call) bool { return c.isOver(before) })
 }
 
@@ -63,18 +63,18 @@ func (c *Call) isOver(before int) bool {
 }
 
 // logOrder returns the order of the log, if it explains the answers of the calls and of all forgotten ones.
-func (k *longKey) logOrder(c *checker, calls []*Call) (order []*operation, ok bool) {
+func (k *longKey) logOrder(c *orderChecker, calls []*Call) (order []*checkedCall, ok bool) {
 	if k.value.unknown || problemOf(calls) != "" {
 		return nil, false
 	}
 	c.initial = k.value
-	order, ok = c.logOrder((&keyCheck{checker: c, calls: calls}).operations(open-1, nil))
+	order, ok = c.logOrder((&keyCheck{orderChecker: c, calls: calls}).operations(open-1, nil))
 	return order, ok && c.explains(order)
 }
 
 // forgetInOrder drops the beginning of an order that explains all answers. It reports false, and drops nothing, if too many old
 // calls would stay: they follow a write whose answer is still to be checked.
-func (k *longKey) forgetInOrder(order []*operation, pending []*Call, before int) bool {
+func (k *longKey) forgetInOrder(order []*checkedCall, pending []*Call, before int) bool {
 	isPending := make(map[*Call]bool, len(pending))
 	for _, c := range pending {
 		isPending[c] = true
@@ -110,14 +110,14 @@ func (k *longKey) drop(old func(*Call) bool) {
 			k.unanswered = append(k.unanswered, &anytime)
 		}
 		if k.forgot = true; c.index > k.lastWrite.index {
-			k.lastWrite = write{c.from, c.index}
+			k.lastWrite = loggedWrite{c.from, c.index}
 		}
 	}
 	k.calls = kept
 }
 
 // verdict returns the result for all calls so far.
-func (k *longKey) verdict(c *checker, s *setting) KeyVerdict {
+func (k *longKey) verdict(c *orderChecker, s *runSetting) KeyVerdict {
 	if k.found != nil {
 		return *k.found
 	}
@@ -131,8 +131,8 @@ func (k *longKey) verdict(c *checker, s *setting) KeyVerdict {
 }
 
 // search checks the calls without relying on the order of the log.
-func (k *longKey) search(c *checker, s *setting, calls []*Call) KeyVerdict {
-	c.initial = value{unknown: k.forgot}
+func (k *longKey) search(c *orderChecker, s *runSetting, calls []*Call) KeyVerdict {
+	c.initial = keyValue{unknown: k.forgot}
 	if k.forgot {
 		calls = k.afterForgotten(calls)
 	}

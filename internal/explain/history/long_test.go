@@ -16,8 +16,8 @@ func limit(t *testing.T, at *int, to int) {
 }
 
 // inPieces gives a history to a Long, as if a window ended at every tenth event. It returns the verdict, and the most calls it held.
-func inPieces(h *History) (v Verdict, most int) {
-	var l Long
+func inPieces(h *History) (v CheckVerdict, most int) {
+	var l LongChecker
 	added := map[int]bool{}
 	for end := 10; end < h.view.Events()+10; end += 10 {
 		l.pending = nil
@@ -37,7 +37,7 @@ func inPieces(h *History) (v Verdict, most int) {
 		l.makeRoom()
 		most = max(most, l.held)
 	}
-	return l.check(&checker{left: budget}), most
+	return l.check(&orderChecker{left: budget}), most
 }
 
 // Forgetting may leave a key undecided, but it never turns a verdict around.
@@ -46,7 +46,7 @@ func TestForgettingNeverGivesAWrongVerdict(t *testing.T) {
 	limit(t, &callsMax, 20)
 	rnd := rand.New(rand.NewPCG(58, 1))
 	mixes := []string{"Sg", "sdgc", "ig", "Iigd", "Aagd", "SiAgd", "SsAcg"}
-	same, histories := map[Result]int{}, tier.Size(400)
+	same, histories := map[CheckResult]int{}, tier.Size(400)
 	for n := range histories {
 		all := simulate(rnd, 50, 1+rnd.IntN(3), "x", mixes[n%len(mixes)], 0.03)
 		mutated := n%3 > 0 && mutate(rnd, all)
@@ -70,7 +70,7 @@ func TestForgettingNeverGivesAWrongVerdict(t *testing.T) {
 
 func TestKeysThatDoNotFitGetMorePasses(t *testing.T) {
 	limit(t, &keysMax, 2)
-	for last, want := range map[string]Result{noValue: Linearizable, "7": NotLinearizable} {
+	for last, want := range map[string]CheckResult{noValue: Linearizable, "7": NotLinearizable} {
 		s := newScript()
 		for _, key := range []string{"a", "b", "c", "a", "d", "c", "e"} {
 			s.do("get "+key, noValue)
@@ -82,7 +82,7 @@ func TestKeysThatDoNotFitGetMorePasses(t *testing.T) {
 			t.Errorf("got %q, want 8 calls on 5 keys that are %s", v.Lines(), want)
 		}
 
-		var l Long
+		var l LongChecker
 		l.Take(window.OnlyPart(s.view(t)))
 		gone := errors.New("the file is gone")
 		if _, err := l.Check(func(func(window.Part) error) error { return gone }); err != gone {

@@ -8,12 +8,12 @@ import (
 )
 
 // Omissions says which keys the check has not decided or not checked.
-func (v Verdict) Omissions() (all omission.List) {
+func (v CheckVerdict) Omissions() (all omission.List) {
 	if v.Reason != "" {
 		return omission.List{omitted(v.Result, "", v.Reason)}
 	}
 
-	for _, result := range []Result{NotDecided, NotChecked} {
+	for _, result := range []CheckResult{NotDecided, NotChecked} {
 		keys := v.KeysWith(result)
 		if len(keys) == 0 {
 			continue
@@ -28,7 +28,7 @@ func (v Verdict) Omissions() (all omission.List) {
 }
 
 // omitted words a result that is NotDecided or NotChecked.
-func omitted(result Result, keys, reason string) omission.Item {
+func omitted(result CheckResult, keys, reason string) omission.Item {
 	text := human.Clean("Linearizability is " + result.String() + keys + ": " + reason + ".")
 	if result == NotChecked {
 		return omission.Item{Kind: omission.Unchecked, Text: text}
@@ -37,13 +37,13 @@ func omitted(result Result, keys, reason string) omission.Item {
 }
 
 // KeysWith returns the keys that have a result.
-func (v Verdict) KeysWith(result Result) []KeyVerdict {
+func (v CheckVerdict) KeysWith(result CheckResult) []KeyVerdict {
 	return slices.DeleteFunc(slices.Clone(v.Keys), func(k KeyVerdict) bool { return k.Result != result })
 }
 
 // Since returns the verdict on the responses from an event on. The check of a key ends at its first wrong response. So if that is
 // earlier, the later ones are not checked.
-func (v Verdict) Since(event int) Verdict {
+func (v CheckVerdict) Since(event int) CheckVerdict {
 	if v.Reason != "" {
 		return v
 	}

@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// operation is a call in a check, which may leave out some answers.
-type operation struct {
+// checkedCall is a call in a check, which may leave out some answers.
+type checkedCall struct {
 	*Call
 	deadline int // event number of the answer, if the check uses it; else open
 
@@ -18,8 +18,8 @@ type operation struct {
 
 // newOperation returns a call as its client knew it at event now. If ignored, it leaves out the
 // answer.
-func newOperation(c *Call, now int, ignored bool) operation {
-	o := operation{Call: c, deadline: c.to}
+func newOperation(c *Call, now int, ignored bool) checkedCall {
+	o := checkedCall{Call: c, deadline: c.to}
 	if c.Effect == MayTake || c.to > now || ignored {
 		o.deadline = open
 	}
@@ -27,11 +27,11 @@ func newOperation(c *Call, now int, ignored bool) operation {
 }
 
 // answered reports whether the check uses the answer, which is ok.
-func (o *operation) answered() bool { return o.deadline != open }
+func (o *checkedCall) answered() bool { return o.deadline != open }
 
 // next returns the value after the operation, if it was v before. It reports false if that
 // contradicts the answer.
-func (o *operation) next(v value) (value, bool) {
+func (o *checkedCall) next(v keyValue) (keyValue, bool) {
 	after, ok := o.apply(v)
 	if after.unknown && o.answered() {
 		return o.reveals(), true
@@ -40,19 +40,19 @@ func (o *operation) next(v value) (value, bool) {
 }
 
 // reveals returns the value after a call that was told ok, as far as its answer shows it.
-func (c *Call) reveals() value {
+func (c *Call) reveals() keyValue {
 	if c.op == opCAS {
 		return c.leaves
 	}
 	if v, ok := c.saw.value(); ok {
 		return v
 	}
-	return value{unknown: true}
+	return keyValue{unknown: true}
 }
 
 // apply returns the value after the call, if it was v before. It reports false if the state
 // machine refuses the call and keeps v.
-func (c *Call) apply(v value) (value, bool) {
+func (c *Call) apply(v keyValue) (keyValue, bool) {
 	if v.unknown && c.op != opSet && c.op != opDel {
 		return v, true
 	}
@@ -60,7 +60,7 @@ func (c *Call) apply(v value) (value, bool) {
 	case opSet:
 		return c.leaves, true
 	case opDel:
-		return value{}, true
+		return keyValue{}, true
 	case opAppend:
 		return v.plus(c.text), true
 	case opCAS:
@@ -74,7 +74,7 @@ func (c *Call) apply(v value) (value, bool) {
 	return v, true
 }
 
-func (c *Call) increment(v value) (value, bool) {
+func (c *Call) increment(v keyValue) (keyValue, bool) {
 	n := int64(0)
 	if v.exists {
 		var err error

@@ -22,7 +22,7 @@ const (
 // sentencesMax is how many keys a verdict explains.
 const sentencesMax = 10
 
-// cells returns the row of a call in a Listing.
+// cells returns the row of a call in a [CallListing].
 func (c *Call) cells() []string {
 	end, told := "", "nothing yet"
 	if c.never {
@@ -56,7 +56,7 @@ func (c *Call) effect() string {
 
 // Lines returns a summary, and a line for each key that is not linearizable, not checked or not
 // decided. It returns nothing if there certainly were no calls.
-func (v Verdict) Lines() []string {
+func (v CheckVerdict) Lines() []string {
 	if v.Calls == 0 && v.Result != NotDecided {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (v Verdict) Lines() []string {
 }
 
 // summary counts the keys by result.
-func (v Verdict) summary() string {
+func (v CheckVerdict) summary() string {
 	if why := cmp.Or(v.Lacks, v.Reason); why != "" && v.Result != NotLinearizable {
 		return v.Result.String() + ": " + why
 	}
@@ -102,13 +102,13 @@ func (v Verdict) summary() string {
 	var parts []string
 	for r, n := range slices.Backward(counts[:]) {
 		if n > 0 {
-			parts = append(parts, fmt.Sprintf("%s on %d", Result(r).words(), n))
+			parts = append(parts, fmt.Sprintf("%s on %d", CheckResult(r).words(), n))
 		}
 	}
 	return strings.Join(parts, ", ")
 }
 
-func (r Result) words() string {
+func (r CheckResult) words() string {
 	if r == NotLinearizable {
 		return "NOT linearizable"
 	}
@@ -116,7 +116,7 @@ func (r Result) words() string {
 }
 
 // WriteLines prints Lines. It returns w's error.
-func (v Verdict) WriteLines(w io.Writer) error {
+func (v CheckVerdict) WriteLines(w io.Writer) error {
 	for _, line := range v.Lines() {
 		if _, err := fmt.Fprintln(w, line); err != nil {
 			return err

@@ -193,7 +193,7 @@ func ordered(calls []*Call, used map[*Call]bool, held string) bool {
 	return false
 }
 
-func byTrying(h *History) Result {
+func byTrying(h *History) CheckResult {
 	var calls []*Call
 	for i := range h.Calls {
 		calls = append(calls, &h.Calls[i])
@@ -264,7 +264,7 @@ func TestAgainstTryingAllOrders(t *testing.T) {
 // blamed checks that Offending and Against are what their comments promise.
 func blamed(t *testing.T, h *History, k KeyVerdict) {
 	t.Helper()
-	upTo := func(now int, forgotten *Call, only []*Call) Result {
+	upTo := func(now int, forgotten *Call, only []*Call) CheckResult {
 		small := History{}
 		for _, c := range h.Calls {
 			if c.from > now {
@@ -311,7 +311,7 @@ func TestLargeHistories(t *testing.T) {
 	} {
 		rnd := rand.New(rand.NewPCG(uint64(n), 7))
 		h := historyOf(t, simulate(rnd, c.calls, c.clients, "x", c.ops, c.unknown))
-		k := &checker{left: budget}
+		k := &orderChecker{left: budget}
 		if v := k.check(h); v.Result != Linearizable {
 			t.Errorf("%+v: %s", c, strings.Join(v.Lines(), "\n"))
 		}
@@ -326,7 +326,7 @@ func TestCrowds(t *testing.T) {
 		name  string
 		write func(n int) (command, result string)
 		then  func(s *script)
-		want  Result
+		want  CheckResult
 	}{
 		{"different values", func(n int) (string, string) { return "set x v" + itoa(n), "v" + itoa(n) }, func(s *script) { s.do("get x", "v57") }, Linearizable},
 		{"one value", func(n int) (string, string) { return "set x v", "v" }, func(s *script) { s.do("get x", "v") }, Linearizable},
@@ -368,7 +368,7 @@ func TestCrowds(t *testing.T) {
 					c.index += 1000
 				}
 			}
-			k := &checker{left: budget}
+			k := &orderChecker{left: budget}
 			if v := k.check(&h); v.Result != c.want {
 				t.Errorf("%s, %s: %s", c.name, order, strings.Join(v.Lines(), "\n"))
 			}

@@ -118,7 +118,7 @@ func (c *Call) answer() string {
 }
 
 // lostInRecovery names the first acknowledged write that a recovery has lost, or returns "".
-func (h *setting) lostInRecovery(calls []*Call) string {
+func (h *runSetting) lostInRecovery(calls []*Call) string {
 	for _, c := range calls {
 		if c.Effect != Took || c.index == 0 || h.view.Timeline() == nil {
 			continue
@@ -131,7 +131,7 @@ func (h *setting) lostInRecovery(calls []*Call) string {
 }
 
 // tamperingBefore returns what a user had broken when a call got its answer. For nil, it covers the whole history.
-func (h *setting) tamperingBefore(c *Call) rules.Tampering {
+func (h *runSetting) tamperingBefore(c *Call) rules.Tampering {
 	switch {
 	case h.view.Timeline() == nil:
 		return rules.Tampering{}
@@ -142,7 +142,7 @@ func (h *setting) tamperingBefore(c *Call) rules.Tampering {
 }
 
 // outagesBehind returns the power cuts and wipes that explain why a key is not linearizable.
-func (h *setting) outagesBehind(k *KeyVerdict) rules.Outages {
+func (h *runSetting) outagesBehind(k *KeyVerdict) rules.Outages {
 	switch {
 	case h.view.Timeline() == nil:
 		return nil
@@ -158,7 +158,7 @@ func (h *setting) outagesBehind(k *KeyVerdict) rules.Outages {
 }
 
 // blameDivergence names the first diverged state machine that gave an answer up to the offending one.
-func (h *setting) blameDivergence(k *KeyVerdict, calls []*Call) {
+func (h *runSetting) blameDivergence(k *KeyVerdict, calls []*Call) {
 	if k.Offending == nil || h.view.Timeline() == nil {
 		return
 	}

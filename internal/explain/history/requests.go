@@ -17,25 +17,25 @@ import (
 //	exec#40  set x aaaa…...(70 B)          follows that command at once
 //	exec#52  set x aaaa…...(70 B)          is linked to exec#40, as its retry
 
-// request is what a command asks of the cluster, with whole texts.
-type request struct {
+// fullRequest is what a command asks of the cluster, with whole texts.
+type fullRequest struct {
 	label string // of its calls
 	key   string // see Call.Key
-	change
+	valueChange
 	problem string
 }
 
-// requests finds the requests of the calls whose labels lack something. The zero value is ready.
-type requests struct {
-	mayRetry map[sm.ID]*request // by the newest call
+// requestFinder finds the requests of the calls whose labels lack something. The zero value is ready.
+type requestFinder struct {
+	mayRetry map[sm.ID]*fullRequest // by the newest call
 
 	// One command can make thousands of calls.
-	newest   *request
+	newest   *fullRequest
 	newestAt int // position of its command
 }
 
 // complete gives calls their whole texts, if the run has them. It must get all calls of a run, in the order of their starts.
-func (r *requests) complete(v replay.View, calls []Call) {
+func (r *requestFinder) complete(v replay.View, calls []Call) {
 	for i := range calls {
 		c := &calls[i]
 		if !c.clipped {
@@ -53,15 +53,15 @@ func (r *requests) complete(v replay.View, calls []Call) {
 	}
 }
 
-func (r *requests) remember(call sm.ID, q *request) {
+func (r *requestFinder) remember(call sm.ID, q *fullRequest) {
 	if r.mayRetry == nil {
-		r.mayRetry = map[sm.ID]*request{}
+		r.mayRetry = map[sm.ID]*fullRequest{}
 	}
 	r.mayRetry[call] = q
 }
 
 // of returns the request that a call belongs to, or nil.
-func (r *requests) of(v replay.View, c *Call) *request {
+func (r *requestFinder) of(v replay.View, c *Call) *fullRequest {
 	if c.Client != "" {
 		return nil
 	}
@@ -96,7 +96,7 @@ func attemptBefore(v replay.View, m replay.MachineView) sm.ID {
 }
 
 // requestOf returns the request of the command that has made a call. It returns nil for any other, and if its texts are redacted.
-func requestOf(cmd grammar.Command, c *Call) *request {
+func requestOf(cmd grammar.Command, c *Call) *fullRequest {
 	var verb, key string
 	var args []string
 	switch cmd := cmd.(type) {
@@ -111,7 +111,7 @@ func requestOf(cmd grammar.Command, c *Call) *request {
 	}
 
 	// The texts of a timeline keep a whole frame in memory.
-	q := &request{label: strings.Clone(c.Command), key: strings.Clone(c.Key)}
+	q := &fullRequest{label: strings.Clone(c.Command), key: strings.Clone(c.Key)}
 	if len(key) > headMax {
 		q.key = strconv.Quote(key)
 	}
@@ -144,9 +144,9 @@ func isLabelOf(label, verb string, texts []string) bool {
 }
 
 // take replaces what the call's label has said.
-func (c *Call) take(q *request) {
+func (c *Call) take(q *fullRequest) {
 	c.request, c.clipped = q, false
-	c.Key, c.change = q.key, q.change
+	c.Key, c.valueChange = q.key, q.valueChange
 	c.problem = q.problem
 	if c.Effect == Took && c.Result != "" && !c.saw.known {
 		c.problem = c.resultProblem()

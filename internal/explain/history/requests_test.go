@@ -15,7 +15,7 @@ import (
 
 // ask adds the command of a call, and starts that call.
 func (s *script) ask(verb, key string, args ...string) sm.ID {
-	var cmd grammar.Command = grammar.Write{Node: "n1", Op: grammar.Op(verb), Key: key, Args: args}
+	var cmd grammar.Command = grammar.Write{Node: "n1", Op: grammar.WriteOp(verb), Key: key, Args: args}
 	if verb == grammar.Get {
 		cmd = grammar.Read{Node: "n1", Op: verb, Key: key}
 	}
@@ -43,7 +43,7 @@ func TestLongTexts(t *testing.T) {
 	for range 100 {
 		prefix := randomText(rnd) + strings.Repeat("é", 30) + randomText(rnd)
 		a, b := prefix+"a", prefix+"b" // their labels are the same
-		for seen, want := range map[string]Result{b + a: Linearizable, a + a: NotLinearizable, b + b: NotLinearizable} {
+		for seen, want := range map[string]CheckResult{b + a: Linearizable, a + a: NotLinearizable, b + b: NotLinearizable} {
 			s := newScript()
 			s.answer(s.ask("set", a, a), a)
 			s.answer(s.ask("set", b, b), b)
@@ -64,7 +64,7 @@ func TestCallsWithLongTexts(t *testing.T) {
 	long := strings.Repeat("0", 70)
 	a, b := long+"a", long+"b"
 	for name, c := range map[string]struct {
-		want Result
+		want CheckResult
 		play func(s *script)
 	}{
 		"a cas finds another value with the same label": {NotLinearizable, func(s *script) {

@@ -17,14 +17,14 @@ const (
 	bytesPerStep = 64 // of a text that is appended
 )
 
-type checker struct {
-	left    int   // steps for the rest of the history
-	initial value // of the key before the calls that are checked
+type orderChecker struct {
+	left    int      // steps for the rest of the history
+	initial keyValue // of the key before the calls that are checked
 }
 
 // search lets porcupine look for an order that explains all answers for one key. It uses at most
 // a quarter of the steps that are left, because more searches may follow.
-func (c *checker) search(all []operation) Result {
+func (c *orderChecker) search(all []checkedCall) CheckResult {
 	all = c.withoutUnseen(all)
 	groups := groupEqual(all)
 	states := min(c.left/4/perState, memoryMax/(300+len(all)/8+groups))
@@ -33,21 +33,21 @@ func (c *checker) search(all []operation) Result {
 	}
 	steps, limit := 0, states*perState
 	ok := porcupine.CheckEvents(porcupine.Model{
-		Init: func() any { return state{value: c.initial} },
+		Init: func() any { return searchState{keyValue: c.initial} },
 		Step: func(from, input, _ any) (bool, any) {
 			// porcupine only has a timeout. To stop it at the limit, every operation
 			// succeeds with a new state, so that the search soon reaches its end.
 			if steps++; steps > limit {
 				return true, steps
 			}
-			s, o := from.(state), &all[input.(int)]
+			s, o := from.(searchState), &all[input.(int)]
 			if !s.allows(o) {
 				return false, nil
 			}
 			if o.op == opAppend {
 				steps += len(o.text) / bytesPerStep
 			}
-			v, ok := o.next(s.value)
+			v, ok := o.next(s.keyValue)
 			if !ok {
 				return false, nil
 			}
@@ -55,7 +55,7 @@ func (c *checker) search(all []operation) Result {
 			return true, s.after(o, v)
 		},
 		Hash: func(at any) uint64 {
-			s, _ := at.(state)
+			s, _ := at.(searchState)
 			return s.sum
 		},
 	}, events(all))
@@ -71,7 +71,7 @@ func (c *checker) search(all []operation) Result {
 
 // events returns the starts and answers in order. Operations without an answer end last. That is
 // where the search puts a write that never took effect.
-func events(all []operation) []porcupine.Event {
+func events(all []checkedCall) []porcupine.Event {
 	var out []porcupine.Event
 	for i := range all {
 		out = append(out, porcupine.Event{Kind: porcupine.CallEvent, Value: i, Id: i}, porcupine.Event{Kind: porcupine.ReturnEvent, Id: i})

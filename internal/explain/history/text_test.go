@@ -52,7 +52,7 @@ func TestShownResults(t *testing.T) {
 	rnd := rand.New(rand.NewPCG(3, 4))
 	for range 5000 {
 		var text string
-		v := value{}
+		v := keyValue{}
 		for range 1 + rnd.IntN(5) {
 			part := randomText(rnd)
 			text += part
@@ -63,7 +63,7 @@ func TestShownResults(t *testing.T) {
 		if c.problem != "" || !c.saw.matches(v) || v != valueOf(text) {
 			t.Fatalf("%q is shown as %s: %s %+v, have %+v", text, c.Result, c.problem, c.saw, v)
 		}
-		if other := v.plus("x"); c.saw.matches(other) || c.saw.matches(value{}) {
+		if other := v.plus("x"); c.saw.matches(other) || c.saw.matches(keyValue{}) {
 			t.Fatalf("%s fits another value", c.Result)
 		}
 		if last := text; last != "" && text[len(text)-1] != 'x' {

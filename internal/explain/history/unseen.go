@@ -5,9 +5,9 @@ import "strings"
 // withoutUnseen leaves out writes without an answer if no client can have seen their value. Each
 // of them would double the number of states to search. They explain nothing, because the next
 // write replaces their value before anybody sees it.
-func (c *checker) withoutUnseen(all []operation) []operation {
-	var readers []*operation // operations whose outcome shows the value before them
-	builds := false          // whether an append or incr builds on the value before
+func (c *orderChecker) withoutUnseen(all []checkedCall) []checkedCall {
+	var readers []*checkedCall // operations whose outcome shows the value before them
+	builds := false            // whether an append or incr builds on the value before
 	for i := range all {
 		o := &all[i]
 		builds = builds || o.op == opAppend || o.op == opIncr
@@ -15,10 +15,10 @@ func (c *checker) withoutUnseen(all []operation) []operation {
 			readers = append(readers, o)
 		}
 	}
-	lastSeen := map[change]int{}
-	var out []operation
+	lastSeen := map[valueChange]int{}
+	var out []checkedCall
 	for _, o := range all {
-		same := change{op: o.op, text: o.text}
+		same := valueChange{op: o.op, text: o.text}
 		if _, ok := lastSeen[same]; !ok && !o.answered() {
 			lastSeen[same] = lastReader(readers, &o, builds)
 			c.left -= len(readers) / 4
@@ -31,7 +31,7 @@ func (c *checker) withoutUnseen(all []operation) []operation {
 }
 
 // lastReader returns the last event at which a reader may have seen what a write wrote.
-func lastReader(readers []*operation, write *operation, builds bool) (last int) {
+func lastReader(readers []*checkedCall, write *checkedCall, builds bool) (last int) {
 	// An incr can turn a number into any other one.
 	if builds && strings.Trim(write.text, "+-0123456789") == "" {
 		return open
@@ -46,7 +46,7 @@ func lastReader(readers []*operation, write *operation, builds bool) (last int) 
 
 // found reports whether a reader may have found what the other operation wrote, perhaps with
 // something appended.
-func (o *operation) found(write *operation, appended bool) bool {
+func (o *checkedCall) found(write *checkedCall, appended bool) bool {
 	switch {
 	case appended && o.op == opCAS:
 		isLong := max(o.expects.size, o.expectsLike.size) > headMax

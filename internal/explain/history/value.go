@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// value is the value of a key. Long values are compared by beginning, size and hash, so that
+// keyValue is the value of a key. Long values are compared by beginning, size and hash, so that
 // a search needs little memory. Up to headMax bytes, this is exact.
-type value struct {
+type keyValue struct {
 	exists  bool
 	unknown bool // it can be anything, and the other fields are zero
 	size    int
@@ -17,7 +17,7 @@ type value struct {
 }
 
 // numeral returns a short text that is the same number as the value, or is none either.
-func (v value) numeral() string {
+func (v keyValue) numeral() string {
 	if v.size > headMax {
 		return v.digits
 	}
@@ -46,12 +46,12 @@ const (
 )
 
 // valueOf returns the value s.
-func valueOf(s string) value { return value{}.plus(s) }
+func valueOf(s string) keyValue { return keyValue{}.plus(s) }
 
 // plus returns the value after s was appended. If there is none, that is s.
-func (v value) plus(s string) value {
+func (v keyValue) plus(s string) keyValue {
 	if !v.exists {
-		v = value{exists: true, sum: fnvOffset}
+		v = keyValue{exists: true, sum: fnvOffset}
 	}
 	if v.size+len(s) > headMax && v.digits != noNumber {
 		v.digits = withoutZeros(v.numeral() + s)
@@ -66,20 +66,20 @@ func (v value) plus(s string) value {
 	return v
 }
 
-// observation is what an answer says about the value of the key.
-type observation struct {
+// observedValue is what an answer says about the value of the key.
+type observedValue struct {
 	known bool // the answer says anything
 	none  bool // the key does not exist
-	shown
-	exact  value  // the value, if complete
-	sum    uint64 // hash of the whole value, if hashed
+	shownText
+	exact  keyValue // the value, if complete
+	sum    uint64   // hash of the whole value, if hashed
 	hashed bool
 }
 
 // observe returns the observation of a client that was shown t. hash is the attribute result-hash:
 // the FNV-1a hash of the whole value, if any.
-func observe(t shown, hash string) observation {
-	s := observation{known: true, shown: t}
+func observe(t shownText, hash string) observedValue {
+	s := observedValue{known: true, shownText: t}
 	if s.complete {
 		s.exact = valueOf(t.text)
 	}
@@ -89,7 +89,7 @@ func observe(t shown, hash string) observation {
 }
 
 // matches reports whether v may be the observed value.
-func (s *observation) matches(v value) bool {
+func (s *observedValue) matches(v keyValue) bool {
 	switch {
 	case !s.known, v.unknown:
 		return true
@@ -107,9 +107,9 @@ func (s *observation) matches(v value) bool {
 }
 
 // value returns the observed value. It reports false if it is not known completely.
-func (s *observation) value() (value, bool) { return s.exact, s.none || s.complete }
+func (s *observedValue) value() (keyValue, bool) { return s.exact, s.none || s.complete }
 
 // mayContain reports whether the observed value may contain t.
-func (s *observation) mayContain(t string) bool {
+func (s *observedValue) mayContain(t string) bool {
 	return s.known && !s.none && (!s.complete || strings.Contains(s.text, t))
 }

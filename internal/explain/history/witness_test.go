@@ -26,7 +26,7 @@ func TestLateReadsCostLittle(t *testing.T) {
 		s.end(reads[calls-1], last)
 
 		h := Of(s.view(t))
-		g := keyCheck{checker: &checker{left: 20 * calls}}
+		g := keyCheck{orderChecker: &orderChecker{left: 20 * calls}}
 		for i := range h.Calls {
 			h.Calls[i].index = uint64(i + 1)
 			g.calls = append(g.calls, &h.Calls[i])

@@ -13,12 +13,12 @@ func Active(v replay.View) List { return lasting(v, facts.MatchesOf) }
 // ActiveForPlans is Active, but only matches with an event spend a rule. A plan becomes events, so it must be the same in every
 // process.
 func ActiveForPlans(v replay.View) List {
-	return lasting(v, func(v replay.View, f *faultlist.Fault) facts.Matches {
-		return facts.Matches{IsSpent: v.Injected().IsSpent(f)}
+	return lasting(v, func(v replay.View, f *faultlist.Fault) facts.RuleMatches {
+		return facts.RuleMatches{IsSpent: v.Injected().IsSpent(f)}
 	})
 }
 
-func lasting(v replay.View, matchesOf counter) (active List) {
+func lasting(v replay.View, matchesOf matchCounter) (active List) {
 	for _, listed := range v.Injected().Standing() {
 		if f := at(v, listed, matchesOf); f.Lasts() {
 			active = append(active, f)

@@ -12,11 +12,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// counter counts the matches of a rule.
-type counter func(replay.View, *faultlist.Fault) facts.Matches
+// matchCounter counts the matches of a rule.
+type matchCounter func(replay.View, *faultlist.Fault) facts.RuleMatches
 
 // at returns a fault at a moment after its start.
-func at(v replay.View, listed *faultlist.Fault, matchesOf counter) Fault {
+func at(v replay.View, listed *faultlist.Fault, matchesOf matchCounter) Fault {
 	status := v.Injected().Status(listed)
 	f := Fault{Origin: listed.Origin, To: facts.Forever, State: status.State}
 	f.Scope = status.Scope
@@ -49,7 +49,7 @@ func (f *Fault) endAt(at sm.Time, state faultlist.State) {
 }
 
 // followOperations sets what a fault holds. One that can hit nothing else ends with its effect on the last operation.
-func (f *Fault) followOperations(v replay.View, listed *faultlist.Fault, matchesOf counter) {
+func (f *Fault) followOperations(v replay.View, listed *faultlist.Fault, matchesOf matchCounter) {
 	c := f.Command.(grammar.Fault)
 	if c.Verb == grammar.Hold || c.Verb == grammar.Reorder {
 		f.Held = f.held(v)
@@ -102,7 +102,7 @@ func (f *Fault) lives(v replay.View) (before, after []*replay.Machine) {
 func (f *Fault) nextLife(v replay.View) *replay.Machine {
 	_, after := f.lives(v)
 	for _, life := range after {
-		if !v.Of(life).IsRecovery() && facts.Entered(v, life, catalog.Follower) != facts.Forever {
+		if !v.Of(life).IsRecovery() && facts.FirstEntered(v, life, catalog.Follower) != facts.Forever {
 			return life
 		}
 	}
@@ -134,5 +134,5 @@ func (f *Fault) endOfDamage(v replay.View) sm.Time {
 	if c.State != grammar.DiskUnreadable || !isGone(v) {
 		return facts.Forever
 	}
-	return facts.First(v, min(v.Timeline().EndOfInstant(f.Event), v.Events()), isGone).Now()
+	return facts.FirstView(v, min(v.Timeline().EndOfInstant(f.Event), v.Events()), isGone).Now()
 }

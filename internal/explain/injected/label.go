@@ -38,23 +38,23 @@ func (l List) Label(roster []string) (label string, ok bool) {
 	return label, true
 }
 
-// phrase is the words for a fault. Faults with the same forms can share a label, which then has the nodes of all of them.
-type phrase struct {
+// faultPhrase is the words for a fault. Faults with the same forms can share a label, which then has the nodes of all of them.
+type faultPhrase struct {
 	nodes []string
-	forms []form // the longest first
+	forms []numberForms // the longest first
 }
 
-// form has the words for one node and for several. nodesMark stands for them.
-type form struct{ one, many string }
+// numberForms has the words for one node and for several. nodesMark stands for them.
+type numberForms struct{ one, many string }
 
 // nodesMark is a control character, so no name of a node has it.
 const nodesMark = "\x00"
 
 // always returns a form that does not depend on the number of nodes.
-func always(text string) form { return form{text, text} }
+func always(text string) numberForms { return numberForms{text, text} }
 
 // fixed returns a phrase that no other fault shares.
-func fixed(texts ...string) (p phrase) {
+func fixed(texts ...string) (p faultPhrase) {
 	for _, text := range texts {
 		p.forms = append(p.forms, always(text))
 	}
@@ -62,16 +62,16 @@ func fixed(texts ...string) (p phrase) {
 }
 
 // about returns a phrase that begins with its node.
-func about(node, one, many string) phrase {
-	return phrase{[]string{node}, []form{{nodesMark + one, nodesMark + many}}}
+func about(node, one, many string) faultPhrase {
+	return faultPhrase{[]string{node}, []numberForms{{nodesMark + one, nodesMark + many}}}
 }
 
 // around returns a phrase with some nodes in its middle.
-func around(before string, nodes []string, after string) phrase {
-	return phrase{nodes, []form{always(before + nodesMark + after)}}
+func around(before string, nodes []string, after string) faultPhrase {
+	return faultPhrase{nodes, []numberForms{always(before + nodesMark + after)}}
 }
 
-func (f form) with(nodes, roster []string) string {
+func (f numberForms) with(nodes, roster []string) string {
 	nodes = slices.Compact(slices.Sorted(slices.Values(nodes)))
 	isEverybody := slices.Contains(nodes, cond.AllNodes) || len(nodes) > 1 && covers(nodes, roster)
 	if isEverybody {
@@ -94,7 +94,7 @@ var changeWords = map[grammar.ChangeVerb]string{
 	grammar.Remove:      "request to remove ",
 }
 
-func phraseOf(o *faultlist.Origin, roster []string) phrase {
+func phraseOf(o *faultlist.Origin, roster []string) faultPhrase {
 	//raftscope:covers faultCommand
 	switch c := o.Command.(type) {
 	case nil:
@@ -150,7 +150,7 @@ func phraseOf(o *faultlist.Origin, roster []string) phrase {
 }
 
 // cutPhrase begins with the smaller side, and only names the other one if that is not the rest of the cluster.
-func cutPhrase(c grammar.Cut, roster []string) phrase {
+func cutPhrase(c grammar.Cut, roster []string) faultPhrase {
 	splitsCluster := covers(slices.Concat(c.Left, c.Right), roster)
 	if c.OneWay {
 		return oneWayPhrase(c, splitsCluster)
@@ -167,7 +167,7 @@ func cutPhrase(c grammar.Cut, roster []string) phrase {
 	return around(subject+" from ", others, "")
 }
 
-func oneWayPhrase(c grammar.Cut, splitsCluster bool) phrase {
+func oneWayPhrase(c grammar.Cut, splitsCluster bool) faultPhrase {
 	switch {
 	case splitsCluster && len(c.Left) == 1 && len(c.Right) > 1:
 		return fixed("all links from " + c.Left[0] + " cut")
@@ -176,10 +176,10 @@ func oneWayPhrase(c grammar.Cut, splitsCluster bool) phrase {
 	}
 
 	ends := " from " + sortedList(c.Left) + " to " + nodesMark + " cut"
-	return phrase{c.Right, []form{{human.Pick(len(c.Left), "link", "links") + ends, "links" + ends}}}
+	return faultPhrase{c.Right, []numberForms{{human.Pick(len(c.Left), "link", "links") + ends, "links" + ends}}}
 }
 
-func bandwidthPhrase(c grammar.Bandwidth) phrase {
+func bandwidthPhrase(c grammar.Bandwidth) faultPhrase {
 	rate := "no limit"
 	if c.Rate > 0 {
 		rate = c.Rate.String()
@@ -190,9 +190,9 @@ func bandwidthPhrase(c grammar.Bandwidth) phrase {
 	return around(rate+" between "+sortedList(c.Left)+" and ", c.Right, "")
 }
 
-func diskPhrase(c grammar.Disk) phrase {
-	disks := func(one, many string) phrase {
-		return phrase{[]string{c.Node}, []form{{nodesMark + "'s disk " + one, "disks of " + nodesMark + " " + many}}}
+func diskPhrase(c grammar.Disk) faultPhrase {
+	disks := func(one, many string) faultPhrase {
+		return faultPhrase{[]string{c.Node}, []numberForms{{nodesMark + "'s disk " + one, "disks of " + nodesMark + " " + many}}}
 	}
 	switch c.State {
 	case grammar.DiskFull:
@@ -206,7 +206,7 @@ func diskPhrase(c grammar.Disk) phrase {
 	return disks("works again", "work again")
 }
 
-func variablePhrase(c grammar.CorruptRaft) phrase {
+func variablePhrase(c grammar.CorruptRaft) faultPhrase {
 	variable := c.Node + "'s " + c.Variable.ShortName()
 	value := " set to " + strconv.FormatUint(c.Value, 10)
 	if c.Peer == "" {

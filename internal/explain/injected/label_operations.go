@@ -47,7 +47,7 @@ var participles = map[grammar.FaultVerb]string{
 }
 
 // operationPhrase words a rule, or a fault of one operation: "disk writes on n1 held", "heartbeats from n2 to n1 dropped".
-func operationPhrase(c grammar.Fault, ops grammar.Ops) phrase {
+func operationPhrase(c grammar.Fault, ops grammar.OpSelector) faultPhrase {
 	noun := operationNoun(c, ops)
 	if c.Verb == grammar.CrashAt {
 		when := "crash at "
@@ -59,7 +59,7 @@ func operationPhrase(c grammar.Fault, ops grammar.Ops) phrase {
 
 	node, places := placesOf(ops)
 	done := " " + cmp.Or(participles[c.Verb], string(c.Verb))
-	p := phrase{nodes: []string{node}}
+	p := faultPhrase{nodes: []string{node}}
 	if c.Verb == grammar.Delay && c.By.Lo == c.By.Hi {
 		// How long a delay is says more than who sends the message.
 		for _, place := range places {
@@ -73,9 +73,9 @@ func operationPhrase(c grammar.Fault, ops grammar.Ops) phrase {
 }
 
 // NounOf returns a short word for one of some operations: "disk write", "answer".
-func NounOf(ops grammar.Ops) string { return operationNoun(grammar.Fault{Count: 1}, ops) }
+func NounOf(ops grammar.OpSelector) string { return operationNoun(grammar.Fault{Count: 1}, ops) }
 
-func operationNoun(c grammar.Fault, ops grammar.Ops) string {
+func operationNoun(c grammar.Fault, ops grammar.OpSelector) string {
 	nouns := operationNouns[ops.Kind]
 	if ops.Answers {
 		nouns.one = "response"
@@ -93,7 +93,7 @@ func operationNoun(c grammar.Fault, ops grammar.Ops) string {
 }
 
 // placesOf returns the node that tells like faults apart, and the ways to say where the operations are, the longest first.
-func placesOf(ops grammar.Ops) (node string, places []string) {
+func placesOf(ops grammar.OpSelector) (node string, places []string) {
 	if ops.From == "" {
 		return ops.Node, []string{" on " + nodesMark}
 	}

@@ -60,7 +60,7 @@ func TestLabels(t *testing.T) {
 
 func TestEveryFaultHasALabel(t *testing.T) {
 	for _, verb := range grammar.Verbs() {
-		if !slices.Contains([]grammar.Class{grammar.FaultClass, grammar.AdminClass, grammar.EditClass}, verb.Class) {
+		if !slices.Contains([]grammar.VerbClass{grammar.FaultClass, grammar.AdminClass, grammar.EditClass}, verb.Class) {
 			continue
 		}
 
@@ -74,7 +74,7 @@ func TestEveryFaultHasALabel(t *testing.T) {
 	}
 
 	for _, kind := range slices.Concat(grammar.MessageKinds(), grammar.DiskKinds()) {
-		if injected.NounOf(grammar.Ops{Kind: kind}) == "" {
+		if injected.NounOf(grammar.OpSelector{Kind: kind}) == "" {
 			t.Errorf("operationNouns lacks %s", kind)
 		}
 	}

@@ -15,7 +15,7 @@ const (
 
 // Words returns a fault in a few words, to stand next to its node: "slow network", "drops heartbeat to n2". name returns
 // what to call another node.
-func (f Mark) Words(name func(node string) string) string {
+func (f NodeMark) Words(name func(node string) string) string {
 	switch {
 	case f.MayBeSpent:
 		f.MayBeSpent = false
@@ -48,9 +48,9 @@ func (f Mark) Words(name func(node string) string) string {
 }
 
 // noun returns the word for the operations that a fault hits.
-func (f Mark) noun() string {
+func (f NodeMark) noun() string {
 	slows := f.Verb == grammar.Hold || f.Verb == grammar.Delay
-	kind := NounOf(grammar.Ops{Kind: f.Kind})
+	kind := NounOf(grammar.OpSelector{Kind: f.Kind})
 	switch {
 	case f.Answers && f.Kind == grammar.AnyMessage:
 		return "responses"
@@ -69,7 +69,7 @@ func (f Mark) noun() string {
 }
 
 // links returns which links of its node a fault is about. It is empty for all of them, and for none.
-func (f Mark) links(name func(node string) string) string {
+func (f NodeMark) links(name func(node string) string) string {
 	out, in := " to ", " from "
 	if f.Answers { // they travel against their requests
 		out, in = in, out

@@ -32,7 +32,7 @@ func TestNoMarkNamesItsKind(t *testing.T) {
 	everyday := []string{"heartbeat", "snapshot", "restore"}
 	for _, kind := range slices.Concat(grammar.MessageKinds(), grammar.DiskKinds(), grammar.MetaKeys(), []string{grammar.FSM}) {
 		for _, answers := range []bool{false, true} {
-			mark := injected.Mark{Verb: grammar.Fail, Kind: kind, Answers: answers}
+			mark := injected.NodeMark{Verb: grammar.Fail, Kind: kind, Answers: answers}
 			words := strings.Fields(mark.Words(sameName))
 
 			hasNotation := slices.Contains(words, kind) && !slices.Contains(everyday, kind)

@@ -28,7 +28,7 @@ const (
 
 // changes adds what an entry, a restore or a start has done to the state of an app.
 func (in *inspector) changes() {
-	recorded, changed := in.take(catalog.AttrChanges)
+	recorded, changed := in.takeAttr(catalog.AttrChanges)
 	changes, ok := catalog.ParseChanges(recorded.Text)
 	switch {
 	case changed && !ok:
@@ -45,7 +45,7 @@ func (in *inspector) changes() {
 	}
 	in.add(in.field("returned", catalog.AttrAnswer))
 	if d, ok := catalog.ParseDifferences(in.m.Text(catalog.AttrDiffers)); ok {
-		in.take(catalog.AttrDiffers)
+		in.takeAttr(catalog.AttrDiffers)
 		for _, c := range d.Fields.List {
 			in.add(textField("differs", cmp.Or(c.Path, wholeState)), textField("here", cmp.Or(c.Old, noField)), textField("on "+d.Node, cmp.Or(c.New, noField)))
 		}
@@ -57,9 +57,9 @@ func (in *inspector) changes() {
 
 // served adds what has become of a call of a handler.
 func (in *inspector) served() {
-	in.take(catalog.AttrServed)
+	in.takeAttr(catalog.AttrServed)
 	in.add(in.field("forwarded to", catalog.AttrForwarded))
-	if _, ok := in.take(catalog.AttrChecked); ok {
+	if _, ok := in.takeAttr(catalog.AttrChecked); ok {
 		in.addText("checked", "a single server gives this answer")
 	}
 	in.add(in.field("not checked", catalog.AttrUnchecked))
@@ -82,7 +82,7 @@ func (in *inspector) batch() {
 }
 
 // states adds the fields of an app on all nodes, with at most limit rows.
-func (s *Sheet) states(v replay.View, limit int) {
+func (s *FieldSheet) states(v replay.View, limit int) {
 	for _, b := range v.BrokenRules() {
 		if b.Rule == catalog.RuleStateVisible {
 			s.remark(narrate.Violation(b)) // the fields that it sees, or saw last, would mislead
@@ -116,8 +116,8 @@ func (s *Sheet) states(v replay.View, limit int) {
 	}
 }
 
-// comparison is the state of an app on all nodes.
-type comparison struct {
+// appComparison is the state of an app on all nodes.
+type appComparison struct {
 	nodes  []string
 	states []replay.AppState
 	paths  map[string]bool // true if the field differs
@@ -125,8 +125,8 @@ type comparison struct {
 }
 
 // compareStates compares each node with what the others held after the same entry. So a node that is only behind does not differ.
-func compareStates(v replay.View) comparison {
-	c := comparison{nodes: v.Nodes(), paths: map[string]bool{}}
+func compareStates(v replay.View) appComparison {
+	c := appComparison{nodes: v.Nodes(), paths: map[string]bool{}}
 	for _, node := range c.nodes {
 		s := v.AppState(node)
 		c.states = append(c.states, s)
@@ -150,7 +150,7 @@ func compareStates(v replay.View) comparison {
 }
 
 // mark marks the fields of a that are known to be different in b.
-func (c *comparison) mark(a, b replay.AppState) {
+func (c *appComparison) mark(a, b replay.AppState) {
 	for path, value := range a.Fields {
 		if other, has := b.Fields[path]; other != value && (has || !b.Partial) {
 			c.paths[path] = true
@@ -158,8 +158,8 @@ func (c *comparison) mark(a, b replay.AppState) {
 	}
 }
 
-func (c *comparison) table(v replay.View, paths []string) Table {
-	names, applied := Row{Name: "field"}, Row{Name: "after entry"}
+func (c *appComparison) table(v replay.View, paths []string) NodeTable {
+	names, applied := NodeTableRow{Name: "field"}, NodeTableRow{Name: "after entry"}
 	for _, node := range c.nodes {
 		n := v.Node(node)
 		if !n.Up {
@@ -171,9 +171,9 @@ func (c *comparison) table(v replay.View, paths []string) Table {
 		}
 		names.Cells, applied.Cells = append(names.Cells, node), append(applied.Cells, Number(n.Applied).String())
 	}
-	t := Table{names, applied}
+	t := NodeTable{names, applied}
 	for _, path := range paths {
-		row := Row{Name: cmp.Or(path, wholeState), Differs: c.paths[path]}
+		row := NodeTableRow{Name: cmp.Or(path, wholeState), Differs: c.paths[path]}
 		for _, s := range c.states {
 			missing := noField
 			if s.Partial {

@@ -16,24 +16,24 @@ func (in *inspector) size() Field {
 		return exact
 	}
 	text := p.Size.Rounded()
-	if _, ok := in.take(catalog.AttrModeled); ok {
+	if _, ok := in.takeAttr(catalog.AttrModeled); ok {
 		text += ", modeled"
 	}
-	in.take(catalog.AttrReading)
+	in.takeAttr(catalog.AttrReading)
 	return textField("size", text)
 }
 
 // pace adds the rate of the machine's link or disk, and the time that its bytes take.
 func (in *inspector) pace() {
 	p := in.m.Payload()
-	in.take(catalog.AttrArrived)
-	rate, _ := in.take(catalog.AttrRate)
+	in.takeAttr(catalog.AttrArrived)
+	rate, _ := in.takeAttr(catalog.AttrRate)
 	switch wire := in.field("on the wire", catalog.AttrWire); {
 	case p.Rate == 0 && rate.Num > 0: // it has few bytes
 		in.add(textField("bandwidth", quantity.Rate(rate.Num).String()), wire)
 	case p.Rate == 0:
 	case p.OnDisk:
-		in.add(textField("disk rate", p.Pace()), Field{"bytes take", Window{sm.Time(p.Time()), sm.Time(p.Time())}})
+		in.add(textField("disk rate", p.Pace()), Field{"bytes take", DurationBounds{sm.Time(p.Time()), sm.Time(p.Time())}})
 	case p.Arrived > 0:
 		in.add(textField("arrived", p.Amount()), textField("bandwidth", p.Pace()))
 	default:

@@ -14,56 +14,56 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Data is the contents of a node's state machine. Those of a node that is down are from the end of its life.
-type Data struct {
-	Pairs   []Pair // sorted by key
-	Applied uint64 // the last entry that it has applied or restored
-	Hash    string // the state hash that the node has recorded, if Pairs have the same one
-	Cut     bool   // a long key or value is cut, so Pairs have no hash
-	Unknown string // why the events do not tell the contents. Then there are no Pairs
+// FSMData is the contents of a node's state machine. Those of a node that is down are from the end of its life.
+type FSMData struct {
+	Pairs   []KeyValue // sorted by key
+	Applied uint64     // the last entry that it has applied or restored
+	Hash    string     // the state hash that the node has recorded, if Pairs have the same one
+	Cut     bool       // a long key or value is cut, so Pairs have no hash
+	Unknown string     // why the events do not tell the contents. Then there are no Pairs
 
 	partial bool // Pairs are only those that the newest entries have set
 }
 
-// Pair is a key and its value as labels show them: quoted if necessary, and cut if long.
-type Pair struct{ Key, Value string }
+// KeyValue is a key and its value as labels show them: quoted if necessary, and cut if long.
+type KeyValue struct{ Key, Value string }
 
-func (p Pair) String() string { return p.Key + " = " + p.Value }
+func (p KeyValue) String() string { return p.Key + " = " + p.Value }
 
 // DataOf derives a node's data from the entries that it has applied, and from those behind its snapshot. It reads a long run part
 // by part, and fails like window.Scan.
-func DataOf(ctx context.Context, v replay.View, node string) (Data, error) {
-	h := lineage{left: math.MaxInt, past: &longPast{ctx: ctx, end: v}}
+func DataOf(ctx context.Context, v replay.View, node string) (FSMData, error) {
+	h := dataLineage{left: math.MaxInt, past: &longPast{ctx: ctx, end: v}}
 	d := h.data(v, node)
 	return d, h.past.err
 }
 
 // dataOf is DataOf, but looks at no more than limit machines, and loads nothing.
-func dataOf(v replay.View, node string, limit int) Data {
-	if !window.Has(v, 0) { // older entries have gaps, and would give old values
+func dataOf(v replay.View, node string, limit int) FSMData {
+	if !window.IsExactFrom(v, 0) { // older entries have gaps, and would give old values
 		limit = min(limit, len(window.OnlyPart(v).Born(v.ByKindOn(catalog.Entry, node))))
 	}
-	h := lineage{left: limit, writes: make([]write, 0, glimpseEntries)}
+	h := dataLineage{left: limit, writes: make([]dataChange, 0, glimpseEntries)}
 	return h.data(v, node)
 }
 
-func (h *lineage) data(v replay.View, node string) Data {
+func (h *dataLineage) data(v replay.View, node string) FSMData {
 	life := v.Newest(catalog.Node, node)
 	switch {
 	case v.Records().ExternalNodes || !v.Records().Raft:
-		return Data{Unknown: "not recorded: the FSM is the application's own"}
+		return FSMData{Unknown: "not recorded: the FSM is the application's own"}
 	case !life.Known():
-		return Data{Unknown: "not known before the node starts"}
+		return FSMData{Unknown: "not known before the node starts"}
 	}
 	h.trace(v, life, math.MaxUint64)
-	values := make(values, min(len(h.writes), glimpseEntries))
+	values := make(keyValues, min(len(h.writes), glimpseEntries))
 	if values.apply(h.writes, h.left < 0); h.past != nil {
 		h.applyStretches(values)
 	}
 	if h.unknown != "" {
-		return Data{Unknown: h.unknown}
+		return FSMData{Unknown: h.unknown}
 	}
-	d := Data{Pairs: values.pairs(), Applied: v.Node(node).Applied, partial: h.left < 0}
+	d := FSMData{Pairs: values.pairs(), Applied: v.Node(node).Applied, partial: h.left < 0}
 	if d.Applied == 0 {
 		d.Applied = life.Number(catalog.AttrData)
 	}
@@ -77,7 +77,7 @@ func (h *lineage) data(v replay.View, node string) Data {
 const emptyHash = "0000000000000000"
 
 // check compares the pairs with a recorded state hash, and drops them if they differ.
-func (d *Data) check(recorded string) {
+func (d *FSMData) check(recorded string) {
 	var hash uint64
 	for _, p := range d.Pairs {
 		if isCut(p.Key) || isCut(p.Value) {
@@ -87,24 +87,24 @@ func (d *Data) check(recorded string) {
 		hash ^= catalog.HashOfPair(unquote(p.Key), unquote(p.Value))
 	}
 	if want, err := strconv.ParseUint(recorded, 16, 64); err != nil || hash != want {
-		*d = Data{Unknown: "not known: the recorded entries do not give the node's state hash"}
+		*d = FSMData{Unknown: "not known: the recorded entries do not give the node's state hash"}
 		return
 	}
 	d.Hash = recorded
 }
 
-// lineage follows data back in time, until it was empty: through the entries of a life to the snapshot that it has restored or the
+// dataLineage follows data back in time, until it was empty: through the entries of a life to the snapshot that it has restored or the
 // data that it has found on disk, and then through the life that has made those.
-type lineage struct {
-	writes  []write // the newest first
-	hash    string  // the newest recorded one
-	left    int     // how many more machines it may look at; negative if it has given up
+type dataLineage struct {
+	writes  []dataChange // the newest first
+	hash    string       // the newest recorded one
+	left    int          // how many more machines it may look at; negative if it has given up
 	unknown string
 	past    *longPast // nil if it only looks at one timeline. Otherwise it notes stretches instead of writes
 }
 
-// stretch is the entries that a life has applied between two positions: those after one index, up to another.
-type stretch struct {
+// appliedRange is the entries that a life has applied between two positions: those after one index, up to another.
+type appliedRange struct {
 	node          string
 	born          int // the position of the life's birth
 	from, to      int
@@ -116,13 +116,13 @@ type stretch struct {
 type longPast struct {
 	ctx       context.Context
 	end       replay.View
-	stretches []stretch // the newest first
+	stretches []appliedRange // the newest first
 	err       error
 }
 
 // at returns the moment after a number of events. t is the timeline that has led there.
-func (h *lineage) at(t *replay.Timeline, events int) replay.View {
-	if h.past != nil && !window.Has(t.View(), events) {
+func (h *dataLineage) at(t *replay.Timeline, events int) replay.View {
+	if h.past != nil && !window.IsExactFrom(t.View(), events) {
 		v, err := window.LoadBetween(h.past.ctx, h.past.end, events, events)
 		if t = v.Timeline(); err != nil {
 			h.past.err, h.unknown = err, err.Error()
@@ -132,17 +132,17 @@ func (h *lineage) at(t *replay.Timeline, events int) replay.View {
 }
 
 // applyStretches applies the writes of all stretches, the oldest first. So only the keys need to fit into memory.
-func (h *lineage) applyStretches(to values) {
+func (h *dataLineage) applyStretches(to keyValues) {
 	for _, s := range slices.Backward(h.past.stretches) {
 		if h.past.err != nil {
 			return
 		}
 		h.past.err = window.ScanBetween(h.past.ctx, h.past.end, s.from, s.to, func(p window.Part) error {
-			part := lineage{left: math.MaxInt}
+			part := dataLineage{left: math.MaxInt}
 			s.from = p.From
 			part.entries(p.View, s)
 			for i, w := range part.writes { // a label keeps the texts of a whole frame in memory
-				part.writes[i].Pair = Pair{strings.Clone(w.Key), strings.Clone(w.Value)}
+				part.writes[i].KeyValue = KeyValue{strings.Clone(w.Key), strings.Clone(w.Value)}
 			}
 			to.apply(part.writes, false)
 			if h.unknown = cmp.Or(part.unknown, h.unknown); !s.hasHash {
@@ -154,16 +154,16 @@ func (h *lineage) applyStretches(to values) {
 }
 
 // spend reports whether the lineage may look at one more machine.
-func (h *lineage) spend() bool {
+func (h *dataLineage) spend() bool {
 	h.left--
 	return h.left >= 0 && h.unknown == ""
 }
 
 // trace adds what has made the data of a life, without its entries after upTo. Each turn is at an earlier event.
-func (h *lineage) trace(v replay.View, life replay.MachineView, upTo uint64) {
+func (h *dataLineage) trace(v replay.View, life replay.MachineView, upTo uint64) {
 	for life.Known() && h.spend() {
 		restore := h.lastRestore(v, life)
-		s := stretch{node: life.Node(), born: life.BornEvent(), from: life.BornEvent(), to: v.Events(), upTo: upTo, hasHash: h.hash != ""}
+		s := appliedRange{node: life.Node(), born: life.BornEvent(), from: life.BornEvent(), to: v.Events(), upTo: upTo, hasHash: h.hash != ""}
 		if restore.Known() {
 			s.from, s.covered = restore.BornEvent(), restore.Number(catalog.AttrIndex)
 		}
@@ -190,7 +190,7 @@ func (h *lineage) trace(v replay.View, life replay.MachineView, upTo uint64) {
 }
 
 // lastRestore returns the last restore that has replaced the data of a life, or the zero view.
-func (h *lineage) lastRestore(v replay.View, life replay.MachineView) replay.MachineView {
+func (h *dataLineage) lastRestore(v replay.View, life replay.MachineView) replay.MachineView {
 	for _, m := range slices.Backward(v.ByKindOn(catalog.Restore, life.Node())) {
 		if m.BornEvent() < life.BornEvent() || !h.spend() {
 			break
@@ -203,7 +203,7 @@ func (h *lineage) lastRestore(v replay.View, life replay.MachineView) replay.Mac
 }
 
 // entries adds the entries of a stretch, up to a view. A node applies entries in the order of their births.
-func (h *lineage) entries(v replay.View, s stretch) {
+func (h *dataLineage) entries(v replay.View, s appliedRange) {
 	for _, m := range slices.Backward(v.ByKindOn(catalog.Entry, s.node)) {
 		_, index, _ := m.Position()
 		if m.BornEvent() < s.born || index <= s.covered || !h.spend() {
@@ -224,7 +224,7 @@ func (h *lineage) entries(v replay.View, s stretch) {
 }
 
 // snapshotOf finds the life that has taken the snapshot of a restore, and the last entry in it. Copies of a snapshot have no hash.
-func (h *lineage) snapshotOf(v replay.View, restore replay.MachineView) (_ replay.View, life replay.MachineView, upTo uint64) {
+func (h *dataLineage) snapshotOf(v replay.View, restore replay.MachineView) (_ replay.View, life replay.MachineView, upTo uint64) {
 	hash := restore.Text(catalog.AttrHash)
 	if hash == emptyHash {
 		return v, life, 0
@@ -249,7 +249,7 @@ func (h *lineage) snapshotOf(v replay.View, restore replay.MachineView) (_ repla
 }
 
 // lifeThatLeft finds the earlier life whose data a life has found on disk, at its end.
-func (h *lineage) lifeThatLeft(t *replay.Timeline, life replay.MachineView, hash string) (replay.View, replay.MachineView) {
+func (h *dataLineage) lifeThatLeft(t *replay.Timeline, life replay.MachineView, hash string) (replay.View, replay.MachineView) {
 	for {
 		v := h.at(t, life.BornEvent())
 		if life = v.Newest(catalog.Node, life.Node()); !life.Known() {
@@ -265,7 +265,7 @@ func (h *lineage) lifeThatLeft(t *replay.Timeline, life replay.MachineView, hash
 }
 
 // crashedInRestore reports whether a life has ended with a restore that has replaced its data, but has recorded no hash.
-func (h *lineage) crashedInRestore(v replay.View, life replay.MachineView) bool {
+func (h *dataLineage) crashedInRestore(v replay.View, life replay.MachineView) bool {
 	r := h.lastRestore(v, life)
 	return r.Known() && r.DoneAnyway()
 }

@@ -61,7 +61,7 @@ func TestDataEqualsReads(t *testing.T) {
 			}
 			key, got := catalog.ParseRequest(m.Label()).Args, catalog.ResultNone
 			key, _, _ = strings.Cut(key, " ")
-			if i := slices.IndexFunc(d.Pairs, func(p inspect.Pair) bool { return p.Key == key }); i >= 0 {
+			if i := slices.IndexFunc(d.Pairs, func(p inspect.KeyValue) bool { return p.Key == key }); i >= 0 {
 				got = d.Pairs[i].Value
 			}
 			if want := m.Now().Text(catalog.AttrResult); got != want || d.Hash == "" && !d.Cut {

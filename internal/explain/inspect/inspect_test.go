@@ -79,7 +79,7 @@ func TestPrintDoesNotChangeTheRun(t *testing.T) {
 	golden.Same(t, "testdata/prints.txt", text)
 }
 
-func find(s inspect.Sheet, name string) any {
+func find(s inspect.FieldSheet, name string) any {
 	for _, f := range slices.Concat(s...) {
 		if f.Name == name {
 			return f.Value
@@ -96,7 +96,7 @@ func TestTimersFireInTheirWindows(t *testing.T) {
 		for node, name := range map[string]string{"n1": "lease ends in", "n2": "campaigns in", "n3": "campaigns in"} {
 			fired := firstMoveAfter(tl.View().Newest(catalog.Node, node), cut)
 			now := cut + 10e6
-			w, ok := find(inspect.Node(tl.AtTime(now).Later(now), node), name).(inspect.Window)
+			w, ok := find(inspect.Node(tl.AtTime(now).Later(now), node), name).(inspect.DurationBounds)
 			const checkEvery = 10e6 // raft's minCheckInterval
 			if !ok || fired < now+w.Lo || fired > now+w.Hi+checkEvery {
 				t.Errorf("%s: %s %s %v, but it took %d ns", options, node, name, w, fired-now)

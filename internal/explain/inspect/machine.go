@@ -28,11 +28,11 @@ func Title(v replay.View, m replay.MachineView) string {
 }
 
 func isCurrentLife(v replay.View, m replay.MachineView) bool {
-	return facts.Is(m, catalog.Node) && v.Newest(catalog.Node, m.Node()).Machine == m.Machine
+	return facts.IsKind(m, catalog.Node) && v.Newest(catalog.Node, m.Node()).Machine == m.Machine
 }
 
 // Machine returns the fields of a machine. It shows every attribute, also those of kinds that it does not know.
-func Machine(v replay.View, m replay.MachineView) Sheet {
+func Machine(v replay.View, m replay.MachineView) FieldSheet {
 	if isCurrentLife(v, m) {
 		return Node(v, m.Node())
 	}
@@ -53,7 +53,7 @@ func Machine(v replay.View, m replay.MachineView) Sheet {
 		in.remark("Its state " + replay.OutdatedWords + ".")
 	}
 	in.snapshotSteps()
-	return in.Sheet
+	return in.FieldSheet
 }
 
 // snapshotSteps adds the syncs and the rename of a snapshot, if they are known.
@@ -71,7 +71,7 @@ func (in *inspector) snapshotSteps() {
 
 // inspector collects the fields of one machine.
 type inspector struct {
-	Sheet
+	FieldSheet
 	v     replay.View
 	m     replay.MachineView
 	attrs []replay.Attr // those that no field shows yet
@@ -79,11 +79,11 @@ type inspector struct {
 
 func newInspector(v replay.View, m replay.MachineView) *inspector {
 	hidden := func(a replay.Attr) bool { return sm.IsReal(a.Key) || a.Key == catalog.AttrDue }
-	return &inspector{Sheet: make(Sheet, 0, 12), v: v, m: m, attrs: slices.DeleteFunc(m.Attrs(), hidden)}
+	return &inspector{FieldSheet: make(FieldSheet, 0, 12), v: v, m: m, attrs: slices.DeleteFunc(m.Attrs(), hidden)}
 }
 
-// take returns an attribute, and leaves it out of the others.
-func (in *inspector) take(key string) (a replay.Attr, ok bool) {
+// takeAttr returns an attribute, and leaves it out of the others.
+func (in *inspector) takeAttr(key string) (a replay.Attr, ok bool) {
 	i := slices.IndexFunc(in.attrs, func(a replay.Attr) bool { return a.Key == key })
 	if i < 0 {
 		return a, false
@@ -95,7 +95,7 @@ func (in *inspector) take(key string) (a replay.Attr, ok bool) {
 
 // field takes an attribute as a field with a name. It is the zero Field if the machine lacks it.
 func (in *inspector) field(name, key string) Field {
-	if a, ok := in.take(key); ok {
+	if a, ok := in.takeAttr(key); ok {
 		return fieldOf(name, a)
 	}
 	return Field{}
@@ -107,9 +107,9 @@ func (in *inspector) position(name, termKey, indexKey string) Field {
 	if _, hasIndex := in.m.Attr(indexKey); !hasTerm || !hasIndex {
 		return Field{}
 	}
-	in.take(termKey)
-	in.take(indexKey)
-	return Field{name, Position{Term: in.m.Number(termKey), Index: in.m.Number(indexKey)}}
+	in.takeAttr(termKey)
+	in.takeAttr(indexKey)
+	return Field{name, LogPosition{Term: in.m.Number(termKey), Index: in.m.Number(indexKey)}}
 }
 
 func fieldOf(name string, a replay.Attr) Field {
@@ -119,7 +119,7 @@ func fieldOf(name string, a replay.Attr) Field {
 	case a.Key == catalog.AttrRetransmit && a.Num == 0: // it no longer waits
 		return Field{}
 	case catalog.IsTime(a.Key):
-		return Field{name, Window{sm.Time(a.Num), sm.Time(a.Num)}}
+		return Field{name, DurationBounds{sm.Time(a.Num), sm.Time(a.Num)}}
 	}
 	switch a.Key {
 	case catalog.AttrBytes, catalog.AttrSize, catalog.AttrFileSize:
@@ -143,7 +143,7 @@ func (in *inspector) hold() {
 	}
 	by := in.field(name, catalog.AttrHeldBy)
 	if by.Value != nil {
-		in.take(catalog.AttrHeld)
+		in.takeAttr(catalog.AttrHeld)
 	}
 	in.add(by, in.field("outlives its sender", catalog.AttrOutlives))
 }
@@ -180,7 +180,7 @@ func (in *inspector) entry() {
 	in.changes()
 	in.batch()
 	if write := in.v.Writer(in.m.Machine); write.Known() {
-		in.take(catalog.AttrExec)
+		in.takeAttr(catalog.AttrExec)
 		in.addText("written by", write.Name())
 	}
 	in.add(in.field("state hash", catalog.AttrHash))
@@ -208,23 +208,23 @@ func (in *inspector) effect(m replay.MachineView, role string) (first replay.Mac
 // request adds the fields of a client's call.
 func (in *inspector) request() {
 	var entry Field
-	var changes Sheet
+	var changes FieldSheet
 	proposal := cmp.Or(in.effect(in.m, catalog.Proposes), in.m)
 	if m := in.effect(proposal, catalog.Becomes); m.Known() {
 		term, index, _ := m.Position()
-		entry = Field{"entry", Position{Term: term, Index: index}}
+		entry = Field{"entry", LogPosition{Term: term, Index: index}}
 		if m.App() != "" {
 			e := newInspector(in.v, m)
-			e.take(catalog.AttrAnswer) // it is the result
+			e.takeAttr(catalog.AttrAnswer) // it is the result
 			e.changes()
 			e.batch()
-			changes = e.Sheet
+			changes = e.FieldSheet
 		}
 	}
 	in.add(in.on(), entry, in.field("told", catalog.AttrTold), in.field("result", catalog.AttrResult), in.fate(), in.stored())
 	in.weakCopies(in.effect(proposal, catalog.Becomes).Machine)
 	in.served()
-	in.Sheet = append(in.Sheet, changes...)
+	in.FieldSheet = append(in.FieldSheet, changes...)
 }
 
 // stored returns what the answer told the client about its entry.
@@ -265,7 +265,7 @@ func (in *inspector) operation() {
 		in.remark(text)
 	}
 	in.pace()
-	if facts.Is(in.m, catalog.Restore) {
+	if facts.IsKind(in.m, catalog.Restore) {
 		in.changes()
 	}
 	in.failure()

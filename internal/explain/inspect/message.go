@@ -10,14 +10,14 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Reason is why a node has rejected a request.
-type Reason struct {
+// RejectionReason is why a node has rejected a request.
+type RejectionReason struct {
 	catalog.Rejection
 	catalog.Route
 }
 
 // String names the nodes, because the recorded text says "here", which is wrong on the sender's side.
-func (r Reason) String() string {
+func (r RejectionReason) String() string {
 	switch r.Cause {
 	case catalog.RejectOlderTerm:
 		return fmt.Sprintf("term %d is older than %s's term %d", r.Asked, r.To, r.Term)
@@ -34,7 +34,7 @@ func (in *inspector) message() {
 	in.add(in.field("term", catalog.AttrTerm), in.position("prev", catalog.AttrPrevTerm, catalog.AttrPrevIndex),
 		in.position("last", catalog.AttrLastTerm, catalog.AttrLastIndex), in.field("commit", catalog.AttrCommit))
 	var entries Field
-	if _, ok := in.take(catalog.AttrEntries); ok {
+	if _, ok := in.takeAttr(catalog.AttrEntries); ok {
 		entries = textField("entries", "none")
 		if prev, n := in.m.Number(catalog.AttrPrevIndex), in.m.Number(catalog.AttrEntries); n > 0 {
 			entries = entriesField(prev+1, prev+n)
@@ -78,13 +78,13 @@ func (in *inspector) answer() {
 		in.add(in.field("reason", catalog.AttrReason))
 		return
 	}
-	in.take(catalog.AttrReason) // the sender learns less than the receiver knows
+	in.takeAttr(catalog.AttrReason) // the sender learns less than the receiver knows
 	from, to, _ := handling.Ends()
 	why := cmp.Or(handling.Text(catalog.AttrReason), "not recorded")
-	in.add(Field{"reason", Reason{catalog.ParseRejection(why), catalog.Route{From: from, To: to}}})
+	in.add(Field{"reason", RejectionReason{catalog.ParseRejection(why), catalog.Route{From: from, To: to}}})
 	if n := in.v.Timeline().At(facts.LastMove(handling)).Node(to); n.Term > 0 {
-		var last Position
-		last.Index, last.Term = narrate.Remembered(n)
+		var last LogPosition
+		last.Index, last.Term = narrate.CachedLastEntry(n)
 		in.add(Field{to + " had term", Number(n.Term)}, Field{"last", last})
 	}
 }

@@ -25,7 +25,7 @@ func NodeTitle(v replay.View, name string) string {
 }
 
 // Node returns the fields of a node. Its cost does not grow with the log.
-func Node(v replay.View, name string) (s Sheet) {
+func Node(v replay.View, name string) (s FieldSheet) {
 	life, n := v.Newest(catalog.Node, name), v.Node(name)
 	if !life.Known() {
 		s.remark(absent(v, n))
@@ -33,9 +33,9 @@ func Node(v replay.View, name string) (s Sheet) {
 	}
 	in := newInspector(v, life)
 	for _, shown := range []string{catalog.AttrTerm, catalog.AttrLeader, catalog.AttrCommit, catalog.AttrSnapshot, catalog.AttrUntracked, catalog.AttrHash, catalog.AttrChanges} {
-		in.take(shown)
+		in.takeAttr(shown)
 	}
-	in.take(catalog.AttrTimedOut) // it marks one instant, and is no state of the node
+	in.takeAttr(catalog.AttrTimedOut) // it marks one instant, and is no state of the node
 	if since := v.DiffersSince(name); since > 0 {
 		in.add(Field{"differs since", Number(since)})
 	}
@@ -55,19 +55,19 @@ func Node(v replay.View, name string) (s Sheet) {
 		in.data(n)
 	}
 	if in.m.Text(catalog.AttrConfig) == in.m.Text(catalog.AttrConfigCommitted) {
-		in.take(catalog.AttrConfigCommitted)
+		in.takeAttr(catalog.AttrConfigCommitted)
 	}
 	in.others()
-	return in.Sheet
+	return in.FieldSheet
 }
 
 // absent says why a node has no life.
 func absent(v replay.View, n replay.NodeState) string {
-	switch narrate.Down(v, n) {
+	switch narrate.DownWords(v, n) {
 	case narrate.NotKnown:
 		return "The start of this node is not in the recording."
 	case narrate.NotRecorded:
-		return "This server is not recorded: " + narrate.Doing(v, n.Name).Text + ". You only see its messages to and from the others."
+		return "This server is not recorded: " + narrate.ActivityOf(v, n.Name).Text + ". You only see its messages to and from the others."
 	}
 	return "This node has not started yet."
 }
@@ -77,7 +77,7 @@ func (in *inspector) log(n replay.NodeState) {
 	log, snapshot := textField("log", "empty"), Field{Name: "no snapshot"}
 	var stored, untracked Field
 	if span.Last > 0 {
-		log.Value = Range{span.First, span.Last}
+		log.Value = IndexRange{span.First, span.Last}
 	}
 	if span.Stored < span.Last {
 		stored = Field{"on disk up to", Number(span.Stored)}
@@ -86,14 +86,14 @@ func (in *inspector) log(n replay.NodeState) {
 		}
 	}
 	if span.Untracked.Last > 0 {
-		untracked = Field{"untracked", Range(span.Untracked)}
+		untracked = Field{"untracked", IndexRange(span.Untracked)}
 	}
 	if span.Snapshot > 0 {
-		snapshot = Field{"snapshot", Position{Term: span.SnapTerm, Index: span.Snapshot}}
+		snapshot = Field{"snapshot", LogPosition{Term: span.SnapTerm, Index: span.Snapshot}}
 	}
 	in.add(log, stored, untracked, Field{"commit", Number(n.Commit)}, Field{"applied", Number(n.Applied)}, snapshot)
 	if b, _ := facts.ApplyBlockage(in.v, n.Name); b.Exists() {
-		in.remark(human.Sentence(latency.Variable(b).Clause()))
+		in.remark(human.Sentence(latency.ChangedVariable(b).Clause()))
 	} else if n.Up && n.Applied < n.Commit {
 		for _, e := range in.v.LogBetween(n.Name, n.Commit, n.Commit) {
 			if what := e.Label(); what == catalog.TypeNoOp || what == catalog.TypeBarrier {
@@ -132,7 +132,7 @@ func (in *inspector) followers(leader string) {
 		}
 		in.add(textField("", peer), Field{"next", Number(p.Next)}, Field{"match", Number(p.Match)}, mode, inFlight)
 		if b := facts.SendBlockage(in.v, leader, peer); b.Exists() {
-			in.remark(human.Sentence(latency.Variable(b).Clause()))
+			in.remark(human.Sentence(latency.ChangedVariable(b).Clause()))
 		}
 	}
 }
@@ -153,7 +153,7 @@ func (in *inspector) data(n replay.NodeState) {
 		in.addText(label, cmp.Or(d.Unknown, "none"))
 		return
 	}
-	line := append(make(Line, 0, glimpsePairs+1), Field{Name: label})
+	line := append(make(FieldLine, 0, glimpsePairs+1), Field{Name: label})
 	for _, p := range d.Pairs[:min(len(d.Pairs), glimpsePairs)] {
 		line = append(line, Field{Value: p})
 	}

@@ -26,10 +26,10 @@ func (p Printer) outcomes(ctx context.Context, w io.Writer, onlyFailed bool) err
 		printTable = replay.PrintNarrowCalls
 	}
 
-	var answers knownbugs.Answers
+	var answers knownbugs.CheckedAnswers
 	err := printTable(w, "", func(add func(replay.CallRow)) error {
 		next := 1
-		answers = knownbugs.Answers{} // the table may be read twice
+		answers = knownbugs.CheckedAnswers{} // the table may be read twice
 		inOrder := func(p window.Part) (all []*replay.Machine) {
 			answers.Add(p.View, p.From)
 			for ; p.Exec(next).Known(); next++ {
@@ -50,7 +50,7 @@ func (p Printer) outcomes(ctx context.Context, w io.Writer, onlyFailed bool) err
 // printFailed reads the run once to measure the table, and once for each fate that occurs.
 func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
 	const commandMax, errorMax = 40, 80
-	each := func(do func(facts.Fate, []string)) error {
+	each := func(do func(facts.WriteFate, []string)) error {
 		return facts.EachFinal(ctx, end, 0, facts.FailedIn, func(v replay.View, m *replay.Machine) {
 			fate := facts.FateOf(v, m)
 			do(fate, []string{m.Name(), m.Node(), human.Clip(m.Command(), commandMax), latency.FateNames[fate], human.ClipError(latency.ErrorOf(v.Of(m)), errorMax)})
@@ -60,7 +60,7 @@ func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
 	var counts latency.FateCounts
 	header := []string{"call", "node", "command", "fate", "client was told"}
 	tab.Measure(header...)
-	if err := each(func(fate facts.Fate, cells []string) { tab.Measure(cells...); counts[fate]++ }); err != nil {
+	if err := each(func(fate facts.WriteFate, cells []string) { tab.Measure(cells...); counts[fate]++ }); err != nil {
 		return err
 	}
 	out := bufio.NewWriter(w)
@@ -73,7 +73,7 @@ func printFailed(ctx context.Context, w io.Writer, end replay.View) error {
 		if n == 0 {
 			continue
 		}
-		err := each(func(fate facts.Fate, cells []string) {
+		err := each(func(fate facts.WriteFate, cells []string) {
 			if int(fate) == listed {
 				out.WriteString(tab.Line(cells...))
 			}

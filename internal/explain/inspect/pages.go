@@ -17,7 +17,7 @@ func (p Printer) pages(ctx context.Context, w io.Writer, of cond.Ref) error {
 	switch {
 	case !op.Known():
 		return fmt.Errorf("there is no %s", of)
-	case facts.Is(op, catalog.Snapshot):
+	case facts.IsKind(op, catalog.Snapshot):
 		return pages.SnapshotSection(p.View, op).Print(w)
 	case !pages.IsStoreCall(op):
 		return fmt.Errorf("%s writes no pages. Name an append, truncate, compact, meta or snapshot, like append@n1", of)

@@ -37,7 +37,7 @@ func PrintNode(w io.Writer, v replay.View, node string) error {
 // PrintData is PrintNode for the node's keys and values. For an app, it prints the fields of all nodes.
 func PrintData(ctx context.Context, w io.Writer, v replay.View, node string) error {
 	if app := v.Timeline().App(); app != "" {
-		var s Sheet
+		var s FieldSheet
 		s.states(v, math.MaxInt)
 		return s.print(w, "the state of "+app+" on all nodes")
 	}
@@ -50,7 +50,7 @@ func PrintData(ctx context.Context, w io.Writer, v replay.View, node string) err
 		return err
 	}
 	if d.Unknown != "" {
-		return Sheet{}.print(w, node+"'s data is "+d.Unknown)
+		return FieldSheet{}.print(w, node+"'s data is "+d.Unknown)
 	}
 	title := node + " has " + human.Count(len(d.Pairs), "key")
 	if !v.Node(node).Up {
@@ -64,7 +64,7 @@ func PrintData(ctx context.Context, w io.Writer, v replay.View, node string) err
 	} else if len(d.Pairs) > 0 && d.Hash != "" {
 		title += ", checked against its state hash " + d.Hash
 	}
-	var s Sheet
+	var s FieldSheet
 	for _, p := range d.Pairs {
 		s.add(Field{Value: p})
 	}
@@ -74,11 +74,11 @@ func PrintData(ctx context.Context, w io.Writer, v replay.View, node string) err
 // between separates the fields of a line.
 const between = "   "
 
-func (s Sheet) print(w io.Writer, title string) error {
+func (s FieldSheet) print(w io.Writer, title string) error {
 	var b strings.Builder
 	b.WriteString(human.Clean(title) + "\n")
 	for _, line := range s {
-		if t, ok := line[0].Value.(Table); ok {
+		if t, ok := line[0].Value.(NodeTable); ok {
 			b.WriteString(t.String() + "\n")
 			continue
 		}

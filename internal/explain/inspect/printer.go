@@ -38,11 +38,11 @@ type Printer struct {
 	Narrow bool
 }
 
-// Refusal is the error of a command that makes no sense at the moment.
-type Refusal struct{ error }
+// RefusedError is the error of a command that makes no sense at the moment.
+type RefusedError struct{ error }
 
 // Unwrap returns the reason.
-func (r Refusal) Unwrap() error { return r.error }
+func (r RefusedError) Unwrap() error { return r.error }
 
 // NeedsTarget reports whether a command looks into raft.
 func NeedsTarget(c grammar.Print) bool {
@@ -70,7 +70,7 @@ func (p Printer) Print(ctx context.Context, w io.Writer, c grammar.Print) error 
 	}
 	var b bytes.Buffer
 	if err := p.state(ctx, &b, c); err != nil {
-		return Refusal{err}
+		return RefusedError{err}
 	}
 	_, err := b.WriteTo(w)
 	return err
@@ -144,7 +144,7 @@ func (p Printer) tree(w io.Writer, of cond.Ref, opt grammar.PrintOptions) error 
 	if !root.Known() {
 		return fmt.Errorf("there is no %s", of)
 	}
-	return Tree{View: p.View, Root: root.ID()}.Print(w, opt)
+	return TreePrinter{View: p.View, Root: root.ID()}.Print(w, opt)
 }
 
 func (p Printer) digest(ctx context.Context, w io.Writer) (err error) {

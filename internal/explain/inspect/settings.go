@@ -60,7 +60,7 @@ func settingText(v replay.View, o grammar.Option) string {
 func settingsOf(v replay.View, node string) grammar.Cluster {
 	options, _ := v.Settings(node)
 	c := *options
-	if t := facts.TimeoutsOf(v, node); t != (facts.Timeouts{}) {
+	if t := facts.TimeoutsOf(v, node); t != (facts.NodeTimeouts{}) {
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = time.Duration(t.Heartbeat), time.Duration(t.Election), time.Duration(t.Lease)
 	}
 	return c

@@ -10,11 +10,11 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// Table has a column for each node. Its first row names them.
-type Table []Row
+// NodeTable has a column for each node. Its first row names them.
+type NodeTable []NodeTableRow
 
-// Row is a field on all nodes.
-type Row struct {
+// NodeTableRow is a field on all nodes.
+type NodeTableRow struct {
 	Name    string
 	Cells   []string
 	Differs bool
@@ -26,7 +26,7 @@ const (
 	gutter      = 2 // columns before each name and cell
 )
 
-func (t Table) String() string {
+func (t NodeTable) String() string {
 	var lines []string
 	for line := range t.Lines(printWidth) {
 		lines = append(lines, line)
@@ -36,7 +36,7 @@ func (t Table) String() string {
 
 // Lines yields clean lines for a width, and whether their row differs. A cut could hide the difference, so a long name gets a line
 // of its own, and long values go below each other. Such lines can exceed the width.
-func (t Table) Lines(width int) iter.Seq2[string, bool] {
+func (t NodeTable) Lines(width int) iter.Seq2[string, bool] {
 	nodes, nameW, cellW := t[0].Cells, 0, t[0].cellWidth()
 	for _, r := range t {
 		if w := r.cellWidth(); gutter+len(t[1].Name)+len(nodes)*(gutter+w) <= width {
@@ -59,14 +59,14 @@ func (t Table) Lines(width int) iter.Seq2[string, bool] {
 	}
 }
 
-func (r Row) cellWidth() (w int) {
+func (r NodeTableRow) cellWidth() (w int) {
 	for _, cell := range r.Cells {
 		w = max(w, utf8.RuneCountInString(cell))
 	}
 	return w
 }
 
-func (r Row) lines(nodes []string, nameW, cellW int) (lines []string) {
+func (r NodeTableRow) lines(nodes []string, nameW, cellW int) (lines []string) {
 	name := "  " + r.Name
 	if r.Differs {
 		name = differsMark + " " + r.Name

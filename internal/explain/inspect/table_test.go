@@ -7,7 +7,7 @@ import (
 )
 
 func TestNarrowTableCutsNothing(t *testing.T) {
-	table := inspect.Table{
+	table := inspect.NodeTable{
 		{Name: "field", Cells: []string{"n1", "n2"}},
 		{Name: "after entry", Cells: []string{"7", "7"}},
 		{Name: "Owner", Cells: []string{"a long name", "a long game"}, Differs: true},

@@ -27,11 +27,11 @@ func (in *inspector) timers(n replay.NodeState) {
 }
 
 // deadline adds a timer that fires between two times. Raft is late if its main goroutine waits, such as for the disk.
-func (in *inspector) deadline(name string, at facts.Bounds) {
+func (in *inspector) deadline(name string, at facts.TimeBounds) {
 	if now := in.v.Now(); at.Hi < now {
 		in.addText(name, "when raft next checks")
 	} else {
-		in.add(Field{name + " in", Window{max(0, at.Lo-now), at.Hi - now}})
+		in.add(Field{name + " in", DurationBounds{max(0, at.Lo-now), at.Hi - now}})
 	}
 }
 
@@ -61,7 +61,7 @@ func (in *inspector) lease(n replay.NodeState, quiet bool) {
 	slices.Sort(latest)
 	from, to := earliest[len(earliest)-needs], latest[len(latest)-needs]
 	lease := facts.TimeoutsOf(in.v, n.Name).Lease
-	in.deadline("lease ends", facts.Bounds{Lo: from + lease, Hi: to + lease})
+	in.deadline("lease ends", facts.TimeBounds{Lo: from + lease, Hi: to + lease})
 	if from < to {
 		in.remark(noHeartbeats)
 	}
@@ -76,7 +76,7 @@ func (in *inspector) heartbeatTimer(n replay.NodeState) {
 	if n.Leader == "" {
 		in.addText("leader", "none")
 	} else {
-		in.add(textField("leader", n.Leader), Field{"heard", ago{now - to, now - from}})
+		in.add(textField("leader", n.Leader), Field{"heard", elapsedBounds{now - to, now - from}})
 	}
 	switch first := facts.YieldsTo(in.v, n); {
 	case !in.v.Quorum(n.Name).HasVote():
@@ -84,7 +84,7 @@ func (in *inspector) heartbeatTimer(n replay.NodeState) {
 	case first != "":
 		in.addText("campaigns", "not before "+first+" has led")
 	case from < to && to == now:
-		in.add(Field{"campaigns after", silence{t.Timeout, 3 * t.Timeout}})
+		in.add(Field{"campaigns after", silenceBounds{t.Timeout, 3 * t.Timeout}})
 	default:
 		in.deadline("campaigns", t.Campaigns)
 	}

@@ -15,8 +15,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Tree prints a machine's tree with the headline and the words of the cockpit.
-type Tree struct {
+// TreePrinter prints a machine's tree with the headline and the words of the cockpit.
+type TreePrinter struct {
 	View  replay.View // in a long run, it needs the lifetime of the root: see window.WithLifetime
 	Root  sm.ID
 	Entry sm.ID // if set, Root is the install that has brought this entry to a node without a copy
@@ -24,14 +24,14 @@ type Tree struct {
 }
 
 // Print returns w's error.
-func (t Tree) Print(w io.Writer, opt grammar.PrintOptions) error {
+func (t TreePrinter) Print(w io.Writer, opt grammar.PrintOptions) error {
 	tree := t.grow(replay.Options{
 		Depth: opt.Depth, Kinds: opt.Kinds, All: opt.All,
 		Story: !opt.JSON, // programs rely on the rows of JSON
 		Waits: latency.TreeWaits(t.View, t.View.Machine(t.Root).Machine),
 	})
 	tree.SetWords(t.words)
-	style := replay.Style{Moves: opt.Moves, Real: opt.Real}
+	style := replay.TreeStyle{Moves: opt.Moves, Real: opt.Real}
 	if opt.JSON {
 		return tree.JSON(w, style)
 	}
@@ -42,7 +42,7 @@ func (t Tree) Print(w io.Writer, opt grammar.PrintOptions) error {
 	return tree.Text(w, style)
 }
 
-func (t Tree) grow(opt replay.Options) *replay.Tree {
+func (t TreePrinter) grow(opt replay.Options) *replay.Tree {
 	root := t.View.Machine(t.Root).Machine
 	if t.Up {
 		return t.View.UpTreeToward(root, t.View.Machine(t.Entry).Machine, opt)
@@ -51,20 +51,20 @@ func (t Tree) grow(opt replay.Options) *replay.Tree {
 }
 
 // words returns what the cockpit calls a machine.
-func (t Tree) words(m *replay.Machine) (what, detail string) {
+func (t TreePrinter) words(m *replay.Machine) (what, detail string) {
 	v := t.View
 	label := narrate.LabelOf(v, m)
 	if v.Timeline().Derived() { // the cockpit shows the lines of the logs instead of a tree, so its label does not name them
 		return label.What, m.Subject()
 	}
-	if t.Up && facts.Is(v.Of(m), catalog.Entry) { // an entry's causes can include the one that took its index
+	if t.Up && facts.IsKind(v.Of(m), catalog.Entry) { // an entry's causes can include the one that took its index
 		return "entry " + m.Subject(), label.Detail
 	}
 	return label.What, label.Detail
 }
 
 // headline returns the text above the rows.
-func (t Tree) headline() string {
+func (t TreePrinter) headline() string {
 	v := t.View
 	root := v.Machine(t.Root)
 	h, why := narrate.Describe(v, root.Machine, nil)

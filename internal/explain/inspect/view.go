@@ -71,7 +71,7 @@ func printMessages(w io.Writer, v replay.View) {
 		fmt.Fprintln(w, "there are no recent messages")
 	}
 
-	fates := map[sequence.Fate]string{sequence.Flying: ", in flight", sequence.Held: ", held", sequence.Lost: ", lost"}
+	fates := map[sequence.MessageFate]string{sequence.Flying: ", in flight", sequence.Held: ", held", sequence.Lost: ", lost"}
 	for _, m := range all {
 		fmt.Fprintf(w, "%s  %s to %s: %s%s\n", human.Seconds(m.Sent), m.From, m.To, m.Text, fates[m.Fate])
 	}

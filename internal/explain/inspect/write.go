@@ -14,15 +14,15 @@ import (
 
 // This file reads the labels of package kv, and repeats what its store does. The state hash shows if the two disagree.
 
-// write is what an entry has done to the data.
-type write struct {
-	Pair
+// dataChange is what an entry has done to the data.
+type dataChange struct {
+	KeyValue
 	verb  string
 	fault string // the verb of a catalog.Fault
 }
 
 // writeOf reads an entry that was applied at an event. If it cannot, it says why.
-func writeOf(v replay.View, entry replay.MachineView, applied int) (w write, unknown string) {
+func writeOf(v replay.View, entry replay.MachineView, applied int) (w dataChange, unknown string) {
 	if _, clipped := strip.ParseClipped(entry.Label()); clipped {
 		return w, "not known: the recording leaves out the payload"
 	}
@@ -31,14 +31,14 @@ func writeOf(v replay.View, entry replay.MachineView, applied int) (w write, unk
 	if at := len(args) - len(" #") - len(emptyHash); at > 0 && strings.HasPrefix(args[at:], " #") && !strings.HasSuffix(args, `"`) {
 		args = args[:at] // the hash after a text that is cut
 	}
-	w, ok := write{verb: request.Verb, fault: faultOf(v.Timeline(), entry, applied)}, true
+	w, ok := dataChange{verb: request.Verb, fault: faultOf(v.Timeline(), entry, applied)}, true
 	switch at := strings.LastIndexByte(args, ' '); {
 	case w.verb == catalog.VerbDelete:
 		w.Key = args
 	case w.verb == catalog.VerbAdd && at > 0:
-		w.Pair = Pair{args[:at], args[at+1:]}
+		w.KeyValue = KeyValue{args[:at], args[at+1:]}
 	case w.verb == catalog.VerbSet:
-		w.Pair, ok = splitSet(v, entry, args)
+		w.KeyValue, ok = splitSet(v, entry, args)
 	default:
 		ok = false
 	}
@@ -49,7 +49,7 @@ func writeOf(v replay.View, entry replay.MachineView, applied int) (w write, unk
 }
 
 // splitSet splits KEY=VALUE. Both can contain "=". Then the client's request tells, because it has a space after the key.
-func splitSet(v replay.View, entry replay.MachineView, args string) (p Pair, ok bool) {
+func splitSet(v replay.View, entry replay.MachineView, args string) (p KeyValue, ok bool) {
 	quoted := ""
 	if strings.HasPrefix(args, `"`) {
 		quoted, _ = strconv.QuotedPrefix(args)
@@ -59,12 +59,12 @@ func splitSet(v replay.View, entry replay.MachineView, args string) (p Pair, ok 
 			continue
 		}
 		if !ok {
-			p, ok = Pair{args[:at], args[at+1:]}, true
+			p, ok = KeyValue{args[:at], args[at+1:]}, true
 			if !strings.Contains(p.Value, "=") {
 				break
 			}
 		} else if call := v.Writer(entry.Machine); call.Known() && catalog.ParseRequest(call.Label()).HasKey(args[:at]) {
-			return Pair{args[:at], args[at+1:]}, true
+			return KeyValue{args[:at], args[at+1:]}, true
 		}
 	}
 	return p, ok
@@ -83,11 +83,11 @@ func faultOf(t *replay.Timeline, entry replay.MachineView, applied int) string {
 	return ""
 }
 
-// values has the value of each key that was written. That of a deleted key is "", since an empty value is quoted.
-type values map[string]string
+// keyValues has the value of each key that was written. That of a deleted key is "", since an empty value is quoted.
+type keyValues map[string]string
 
 // apply applies writes, which are the newest first. If they are partial, the data had unknown keys before.
-func (all values) apply(writes []write, partial bool) {
+func (all keyValues) apply(writes []dataChange, partial bool) {
 	for _, w := range slices.Backward(writes) {
 		value, ok := w.Value, w.fault != catalog.FaultFails && w.fault != catalog.FaultFailed
 		if old, known := all[w.Key]; ok && w.verb == catalog.VerbAdd {
@@ -104,14 +104,14 @@ func (all values) apply(writes []write, partial bool) {
 }
 
 // pairs returns the keys that exist, in order.
-func (all values) pairs() []Pair {
-	pairs := make([]Pair, 0, len(all))
+func (all keyValues) pairs() []KeyValue {
+	pairs := make([]KeyValue, 0, len(all))
 	for key, value := range all {
 		if value != "" {
-			pairs = append(pairs, Pair{key, value})
+			pairs = append(pairs, KeyValue{key, value})
 		}
 	}
-	slices.SortFunc(pairs, func(a, b Pair) int { return cmp.Compare(a.Key, b.Key) })
+	slices.SortFunc(pairs, func(a, b KeyValue) int { return cmp.Compare(a.Key, b.Key) })
 	return pairs
 }
 

@@ -14,9 +14,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Answers counts how many calls of an app's handler were checked. A run that passes proves nothing about the others.
+// CheckedAnswers counts how many calls of an app's handler were checked. A run that passes proves nothing about the others.
 // The zero value is ready.
-type Answers struct {
+type CheckedAnswers struct {
 	calls, answered, checked int
 	unchecked                map[string]int    // by reason
 	firstError               map[string]string // by reason, in quotes
@@ -24,7 +24,7 @@ type Answers struct {
 }
 
 // Add counts the events of a view from a position on.
-func (a *Answers) Add(v replay.View, from int) {
+func (a *CheckedAnswers) Add(v replay.View, from int) {
 	if v.Timeline().App() == "" {
 		return
 	}
@@ -34,7 +34,7 @@ func (a *Answers) Add(v replay.View, from int) {
 }
 
 // Take counts the next event.
-func (a *Answers) Take(e *sm.Event) {
+func (a *CheckedAnswers) Take(e *sm.Event) {
 	if e.Type != sm.Attributed {
 		return
 	}
@@ -67,13 +67,13 @@ func (a *Answers) Take(e *sm.Event) {
 }
 
 // EndRun makes it ready for the events of another run.
-func (a *Answers) EndRun() { clear(a.open) }
+func (a *CheckedAnswers) EndRun() { clear(a.open) }
 
 // NoneChecked reports whether a handler was called, but no answer was checked.
-func (a *Answers) NoneChecked() bool { return a.calls > 0 && a.checked == 0 }
+func (a *CheckedAnswers) NoneChecked() bool { return a.calls > 0 && a.checked == 0 }
 
 // String returns sentences, the most frequent reason first. It is empty if no handler was called.
-func (a *Answers) String() string {
+func (a *CheckedAnswers) String() string {
 	if a.calls == 0 {
 		return ""
 	}

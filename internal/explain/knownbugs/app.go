@@ -22,15 +22,15 @@ const (
 )
 
 // InApp reports whether the violation shows in the user's code, and no known bug of raft explains it.
-func (c Class) InApp() bool {
+func (c ViolationClass) InApp() bool {
 	return slices.Contains([]string{inCode, inFSM, inServer, inStore, inSnapshots, atLock}, c.Place)
 }
 
 // Leaks reports whether the user's code leaves goroutines behind.
-func (c Class) Leaks() bool { return c.symptom == catalog.LeakedGoroutine }
+func (c ViolationClass) Leaks() bool { return c.symptom == catalog.LeakedGoroutine }
 
 // symptom returns what chooses the advice, if the rule does not.
-func (s *scene) symptom() catalog.ViolationCause {
+func (s *violationContext) symptom() catalog.ViolationCause {
 	cause := s.Violation.Reason.Cause
 	hasWritten := func(call replay.MachineView) bool { return call.Text(catalog.AttrStored) == catalog.StoredYes }
 	if cause == catalog.MissedEntry && slices.ContainsFunc(s.involved(catalog.Exec), hasWritten) {
@@ -39,14 +39,14 @@ func (s *scene) symptom() catalog.ViolationCause {
 	return cause
 }
 
-// remedy is the advice for a failure of an app.
-type remedy struct {
+// appAdvice is the advice for a failure of an app.
+type appAdvice struct {
 	check  string
 	option string // a field of sim.App that may help
 }
 
 // remedies are by rule.
-var remedies = map[string]remedy{
+var remedies = map[string]appAdvice{
 	rules.StateMachineSafety: {"Does Apply use the clock, random numbers, the order of a map or a global? Does it repeat entries after a restart?", "State"},
 	catalog.RuleSameAnswer:   {"Does the result depend on the clock, random numbers or the order of a map?", "Answer"},
 	catalog.RuleSnapshotRestores: {"Persist must write everything that Apply uses, and Restore must read all of it. " +
@@ -61,7 +61,7 @@ var remedies = map[string]remedy{
 }
 
 // remediesBySymptom take precedence.
-var remediesBySymptom = map[catalog.ViolationCause]remedy{
+var remediesBySymptom = map[catalog.ViolationCause]appAdvice{
 	catalog.LeakedGoroutine: {check: "Goroutines must end with their call, or else with ctx, because Serve runs many times in one process."},
 
 	catalog.MissedEntry:    {"Does it read without VerifyLeader, or on a new leader before a Barrier?", "Stale"},
@@ -71,9 +71,9 @@ var remediesBySymptom = map[catalog.ViolationCause]remedy{
 	catalog.OtherAnswer:    {"The single server starts anew for each request. Does the answer depend on the node, or on the handler's own memory?", "Answer"},
 }
 
-func (c Class) remedy() remedy {
+func (c ViolationClass) remedy() appAdvice {
 	if c.batches.differ() {
-		return remedy{check: "The entry came in different batches: " + c.batches.String() + ". ApplyBatch must give the same result " +
+		return appAdvice{check: "The entry came in different batches: " + c.batches.String() + ". ApplyBatch must give the same result " +
 			"however raft groups the entries. If it does, something else in it is not deterministic."}
 	}
 	if c.symptom == catalog.LaterApply { // the two state machines need not have applied the entry at the same time
@@ -86,7 +86,7 @@ func (c Class) remedy() remedy {
 }
 
 // Blame says where to look for the cause of a class for which InApp holds.
-func (c Class) Blame() string {
+func (c ViolationClass) Blame() string {
 	where := "No known bug of raft explains this, so look at " + c.Place + " first. "
 	switch {
 	case c.Rule == catalog.RuleStateVisible:
@@ -111,7 +111,7 @@ func (c Class) Blame() string {
 var withoutRaft = []string{catalog.RuleSnapshotFrozen, catalog.RuleRestoreReplaces, catalog.RuleAppliedOnce}
 
 // Option returns the field of sim.App that may help, or "". Events do not show whether it is set: see app.App.Suggest.
-func (c Class) Option() string {
+func (c ViolationClass) Option() string {
 	if !c.InApp() {
 		return ""
 	}
@@ -119,22 +119,22 @@ func (c Class) Option() string {
 }
 
 // DeathClass returns the class for a cluster's process that has died or is stuck. blame is nil unless the user's code did it.
-func DeathClass(blame *source.Blame) Class {
+func DeathClass(blame *source.Blame) ViolationClass {
 	switch {
 	case blame == nil:
-		return Class{Rule: ProcessRule}
+		return ViolationClass{Rule: ProcessRule}
 	case blame.Cause == source.CauseLock:
-		return Class{Rule: ProcessRule, Place: atLock, Hangs: true}
+		return ViolationClass{Rule: ProcessRule, Place: atLock, Hangs: true}
 	case blame.Cause == source.CauseHang, blame.Cause == source.CauseOutside: // any goroutine may keep this one waiting
-		return Class{Rule: ProcessRule, Place: inCode, Hangs: true}
+		return ViolationClass{Rule: ProcessRule, Place: inCode, Hangs: true}
 	case blame.Serves:
-		return Class{Rule: ProcessRule, Place: inServer}
+		return ViolationClass{Rule: ProcessRule, Place: inServer}
 	}
-	return Class{Rule: ProcessRule, Place: inCode}
+	return ViolationClass{Rule: ProcessRule, Place: inCode}
 }
 
 // placeInApp returns the part of the user's code that a violation is about.
-func (s *scene) placeInApp() string {
+func (s *violationContext) placeInApp() string {
 	switch s.Rule {
 	case catalog.RuleLogStore:
 		return inStore
@@ -147,35 +147,35 @@ func (s *scene) placeInApp() string {
 }
 
 // followsUpgrade reports whether nodes differ or fail after one has been upgraded. The spare state machines only run one release.
-func (s *scene) followsUpgrade() bool {
-	nodeFails := s.breaks(catalog.RuleFSMReturns, catalog.RuleSnapshotRestores) && len(s.lives) > 0
-	return s.Violation.App && (nodeFails || s.breaks(rules.StateMachineSafety, catalog.RuleSameAnswer)) &&
+func (s *violationContext) followsUpgrade() bool {
+	nodeFails := s.breaksRule(catalog.RuleFSMReturns, catalog.RuleSnapshotRestores) && len(s.lives) > 0
+	return s.Violation.App && (nodeFails || s.breaksRule(rules.StateMachineSafety, catalog.RuleSameAnswer)) &&
 		slices.ContainsFunc(s.ByKind(catalog.Node), func(life *replay.Machine) bool { return s.Of(life).Upgraded() })
 }
 
 // causeInApp is causeOf for a violation by the user's code. That code is excused if raft has given it wrong entries or data.
 // The detectors of most findings only fit raft's own rules, so they are not asked.
-func (r *run) causeInApp(s *scene) cause {
+func (r *runDiagnosis) causeInApp(s *violationContext) violationCause {
 	switch {
-	case s.breaks(catalog.RuleStateVisible, catalog.RuleLogStore, catalog.RuleSnapshotStore):
-		return cause{}
+	case s.breaksRule(catalog.RuleStateVisible, catalog.RuleLogStore, catalog.RuleSnapshotStore):
+		return violationCause{}
 	case r.misled != nil:
 		return *r.misled
 	case s.Overridden, s.differentData() && s.byUser():
-		return cause{byUser: true}
-	case failedInstall.explains(s), s.breaks(catalog.RuleFSMReturns) && (data{s.View, s.culprit}).hasFailedInstall():
-		return cause{finding: &failedInstall}
-	case s.breaks(catalog.RuleOneServer) && lateAnswer.explains(s):
-		return cause{finding: &lateAnswer}
-	case s.breaks(catalog.RuleOneServer) && nonvoterRead.explains(s):
-		return cause{finding: &nonvoterRead}
+		return violationCause{byUser: true}
+	case failedInstall.explains(s), s.breaksRule(catalog.RuleFSMReturns) && (nodeData{s.View, s.culprit}).hasFailedInstall():
+		return violationCause{finding: &failedInstall}
+	case s.breaksRule(catalog.RuleOneServer) && lateAnswer.explains(s):
+		return violationCause{finding: &lateAnswer}
+	case s.breaksRule(catalog.RuleOneServer) && nonvoterRead.explains(s):
+		return violationCause{finding: &nonvoterRead}
 	case s.differsByBackup():
-		return cause{finding: &lostRestore}
+		return violationCause{finding: &lostRestore}
 	}
-	return cause{}
+	return violationCause{}
 }
 
 // misleadsApp reports whether state machines may get different entries after the violation.
-func (s *scene) misleadsApp() bool {
-	return s.breaks(rules.ElectionSafety, rules.LeaderAppendOnly, rules.LogMatching, rules.LeaderCompleteness, rules.StateMachineSafety, rules.OneConfiguration)
+func (s *violationContext) misleadsApp() bool {
+	return s.breaksRule(rules.ElectionSafety, rules.LeaderAppendOnly, rules.LogMatching, rules.LeaderCompleteness, rules.StateMachineSafety, rules.OneConfiguration)
 }

@@ -10,20 +10,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// batches says how two nodes with different results have got the same entry. The zero value means that this is not known.
-type batches struct{ here, there batch }
+// comparedBatches says how two nodes with different results have got the same entry. The zero value means that this is not known.
+type comparedBatches struct{ here, there applyBatch }
 
-// batch is one call of a state machine.
-type batch struct {
+// applyBatch is one call of a state machine.
+type applyBatch struct {
 	node           string
 	entries        int
 	configurations int // among them
 }
 
-func (b batches) differ() bool { return b.here.entries != b.there.entries }
+func (b comparedBatches) differ() bool { return b.here.entries != b.there.entries }
 
 // String returns a sentence like "n1 applied it in a batch of 2, and n2 alone".
-func (b batches) String() string {
+func (b comparedBatches) String() string {
 	there := b.there.node
 	if there == b.here.node {
 		there = "before its restart"
@@ -31,7 +31,7 @@ func (b batches) String() string {
 	return fmt.Sprintf("%s applied it %s, and %s %s", b.here.node, b.here.how(), there, b.there.how())
 }
 
-func (b batch) how() string {
+func (b applyBatch) how() string {
 	switch {
 	case b.entries == 1:
 		return "alone"
@@ -42,9 +42,9 @@ func (b batch) how() string {
 }
 
 // batches returns the calls whose states or answers a violation compares. The other one is the first that has that result.
-func (s *scene) batches() batches {
-	if !s.Violation.App || !s.breaks(rules.StateMachineSafety, catalog.RuleSameAnswer) || len(s.entries) != 1 {
-		return batches{}
+func (s *violationContext) batches() comparedBatches {
+	if !s.Violation.App || !s.breaksRule(rules.StateMachineSafety, catalog.RuleSameAnswer) || len(s.entries) != 1 {
+		return comparedBatches{}
 	}
 
 	here := s.entries[0]
@@ -56,17 +56,17 @@ func (s *scene) batches() batches {
 		}
 
 		other := s.Of(m)
-		hasResult := s.breaks(catalog.RuleSameAnswer) || other.Text(catalog.AttrHash) != "" // only a batch's last entry has a hash
+		hasResult := s.breaksRule(catalog.RuleSameAnswer) || other.Text(catalog.AttrHash) != "" // only a batch's last entry has a hash
 		if _, end, ok := applying(other); ok && hasResult && end < firstEnd {
 			first, firstEnd = other, end
 		}
 	}
-	return batches{s.batchOf(here), s.batchOf(first)}
+	return comparedBatches{s.batchOf(here), s.batchOf(first)}
 }
 
 // batchOf counts the entries that a node was applying together with one.
-func (s *scene) batchOf(entry replay.MachineView) batch {
-	b := batch{node: entry.Node()}
+func (s *violationContext) batchOf(entry replay.MachineView) applyBatch {
+	b := applyBatch{node: entry.Node()}
 	begin, end, _ := applying(entry)
 	for _, m := range s.ByKind(catalog.Entry) {
 		if m.Node() != entry.Node() || m.Life() != entry.Life() {

@@ -24,9 +24,9 @@ const (
 	ProcessRule = "process"
 )
 
-// Class says what kind of violation something is. Violations of the same class count as one bug. It
+// ViolationClass says what kind of violation something is. Violations of the same class count as one bug. It
 // has no times, nodes or indexes, so it stays the same while a scenario shrinks.
-type Class struct {
+type ViolationClass struct {
 	Rule     string   `json:"rule"`
 	Findings []string `json:"findings"` // names of the findings that explain it, sorted; none if it is new
 	Place    string   `json:"place"`    // file and function in raft, like "raft.go, appendEntries"; "" if unknown; see also InApp
@@ -41,19 +41,19 @@ type Class struct {
 
 	// These only choose the advice.
 	symptom catalog.ViolationCause
-	batches batches
+	batches comparedBatches
 }
 
 // New reports whether nothing explains the class.
-func (c Class) New() bool { return len(c.Findings) == 0 && !c.NearMiss }
+func (c ViolationClass) New() bool { return len(c.Findings) == 0 && !c.NearMiss }
 
 // Equal reports whether both have the same rule, explanation and place.
-func (c Class) Equal(o Class) bool {
+func (c ViolationClass) Equal(o ViolationClass) bool {
 	return c.Rule == o.Rule && c.NearMiss == o.NearMiss && c.Place == o.Place && slices.Equal(c.Findings, o.Findings)
 }
 
 // String returns one line, like "state-machine-safety by wrong-commit in raft.go, appendEntries".
-func (c Class) String() string {
+func (c ViolationClass) String() string {
 	s := c.Rule
 	if c.NearMiss {
 		s += " after a disk error"
@@ -68,7 +68,7 @@ func (c Class) String() string {
 
 // Diagnosis is a violation with its class.
 type Diagnosis struct {
-	Class     Class           `json:"class"`
+	Class     ViolationClass  `json:"class"`
 	Violation rules.Violation `json:"violation"`
 
 	inWindow bool // it was made without the beginning of the run

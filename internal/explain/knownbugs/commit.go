@@ -7,7 +7,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var wrongCommit = Finding{
+var wrongCommit = RaftBug{
 	Name:  "wrong-commit",
 	Title: "A follower commits entries that the leader does not have",
 	Rules: []string{rules.StateMachineSafety, rules.Catalogue},
@@ -15,10 +15,13 @@ var wrongCommit = Finding{
 	Cause: "A follower commits up to the last index of its own log, not up to the last entry in the message (raft.go, " +
 		"appendEntries). The paper's figure 2 says \"index of last new entry\". This happens after one disk error during " +
 		"a truncation, if the logs differ by more entries than one message carries.",
-	explains: func(s *scene) bool { r := s.commitsTooFar(); return r.Known() && r.Number(catalog.AttrEntries) > 0 },
+	explains: func(s *violationContext) bool {
+		r := s.commitsTooFar()
+		return r.Known() && r.Number(catalog.AttrEntries) > 0
+	},
 }
 
-var emptyCommit = Finding{
+var emptyCommit = RaftBug{
 	Name:  "empty-commit",
 	Title: "A request without entries makes a follower commit a lost write",
 	Rules: []string{rules.StateMachineSafety, rules.Catalogue},
@@ -27,12 +30,12 @@ var emptyCommit = Finding{
 		"This needs no disk error. A new leader reads the end of its log, waits before it retries a follower, " +
 		"and then reads its commit index (replication.go, replicateTo). If it has committed its first entry meanwhile, " +
 		"the request has no entries and a higher commit index. The follower applies its own entry at that index.",
-	explains: (*scene).commitsByEmptyRequest,
+	explains: (*violationContext).commitsByEmptyRequest,
 }
 
 // commitsByEmptyRequest reports whether a request without entries commits too far. Raft only sends one from what was the end of its log
 // at some time in its term. If entries of older terms follow, that is another bug.
-func (s *scene) commitsByEmptyRequest() bool {
+func (s *violationContext) commitsByEmptyRequest() bool {
 	request := s.commitsTooFar()
 	if !request.Known() || request.Number(catalog.AttrEntries) > 0 {
 		return false
@@ -46,8 +49,8 @@ func (s *scene) commitsByEmptyRequest() bool {
 
 // commitsTooFar returns the request that made a follower commit an entry of the violation, although
 // the request ended before that entry and its sender had another one there.
-func (s *scene) commitsTooFar() replay.MachineView {
-	if !s.breaks(rules.StateMachineSafety, rules.Catalogue, rules.LeaderCompleteness) {
+func (s *violationContext) commitsTooFar() replay.MachineView {
+	if !s.breaksRule(rules.StateMachineSafety, rules.Catalogue, rules.LeaderCompleteness) {
 		return replay.MachineView{}
 	}
 	for _, entry := range s.entries {
@@ -56,7 +59,7 @@ func (s *scene) commitsTooFar() replay.MachineView {
 			continue
 		}
 		sent := facts.CauseAs(s.View, request, catalog.ArrivesAs)
-		if sent.Known() && !copyOn(s.before(sent), sent.Node(), entry).Known() && lost(s.View, entry) {
+		if sent.Known() && !copyOn(s.before(sent), sent.Node(), entry).Known() && isOverwritten(s.View, entry) {
 			return request
 		}
 	}
@@ -65,15 +68,15 @@ func (s *scene) commitsTooFar() replay.MachineView {
 
 // mayAccept reports whether a request passes raft's checks of its term and of the entry before. Raft compares that entry with its
 // memory, so one that the node has had is enough.
-func (s *scene) mayAccept(request replay.MachineView) bool {
+func (s *violationContext) mayAccept(request replay.MachineView) bool {
 	node, index := request.Node(), request.Number(catalog.AttrPrevIndex)
 	differs := inLog(s.View, node, index) && index > s.Node(node).Snapshot && !s.Entry(node, request.Number(catalog.AttrPrevTerm), index).Known()
 	return !differs && request.Number(catalog.AttrTerm) >= s.before(request).Node(node).Term
 }
 
 // committedBy returns the request that told a follower to commit an entry, or the zero view.
-func (s *scene) committedBy(entry replay.MachineView) replay.MachineView {
-	at, ok := entered(entry, catalog.Committed)
+func (s *violationContext) committedBy(entry replay.MachineView) replay.MachineView {
+	at, ok := lastEntered(entry, catalog.Committed)
 	if !ok {
 		return replay.MachineView{}
 	}
@@ -85,7 +88,7 @@ func (s *scene) committedBy(entry replay.MachineView) replay.MachineView {
 		if m.Life() != entry.Life() {
 			break
 		}
-		if then, ok := entered(s.Timeline().View().Of(m.Machine), catalog.Done); ok && m.StateName() == catalog.Received &&
+		if then, ok := lastEntered(s.Timeline().View().Of(m.Machine), catalog.Done); ok && m.StateName() == catalog.Received &&
 			s.Timeline().At(then).Now() == v.Now() && m.Number(catalog.AttrCommit) >= index {
 			begins = m
 		}

@@ -11,8 +11,8 @@ import (
 	"raftscope/replay"
 )
 
-// Culprit is where a run comes closest to the faulty code of a finding: in the stack of an event, or in parked goroutines.
-type Culprit struct {
+// FaultyCode is where a run comes closest to the faulty code of a finding: in the stack of an event, or in parked goroutines.
+type FaultyCode struct {
 	At    replay.View // the moment, at the end of an instant
 	Node  string
 	Event int          // a position in At. Its stack only counts if there are no Jobs
@@ -22,30 +22,30 @@ type Culprit struct {
 	Function string // that has the line at fault, as Frame.Name spells it
 	Says     string // what that function does wrong, in a sentence or two
 
-	line Source
+	line RaftSourceLine
 }
 
 // CulpritIn returns the culprit in a run of the finding's scenario. The step is that of StepIn.
-func (e Exhibit) CulpritIn(s Step) (Culprit, error) {
+func (e GalleryEntry) CulpritIn(s CockpitStep) (FaultyCode, error) {
 	t := s.After.Timeline()
 	filter, err := t.ParseFilter("node:" + e.site.node + " " + e.site.event)
 	if err != nil {
-		return Culprit{}, fmt.Errorf("the filter %q: %w", e.site.event, err)
+		return FaultyCode{}, fmt.Errorf("the filter %q: %w", e.site.event, err)
 	}
 	function := e.site.function
 	for i := s.After.Events() - 1; i >= 0; i-- {
 		if filter.Event(t, i) {
-			return Culprit{
+			return FaultyCode{
 				At: t.At(t.EndOfInstant(i)), Node: e.site.node, Event: i, Jobs: e.site.jobs, Peer: e.site.peer,
 				Function: function, Says: function + " " + e.site.does, line: e.Source,
 			}, nil
 		}
 	}
-	return Culprit{}, fmt.Errorf("this run does not reach the fault in %s", function)
+	return FaultyCode{}, fmt.Errorf("this run does not reach the fault in %s", function)
 }
 
-// Trace is what the running program shows of a culprit.
-type Trace struct {
+// FaultyCodeTrace is what the running program shows of a culprit.
+type FaultyCodeTrace struct {
 	Stack  source.Stack       // of the event, or of the first parked goroutine
 	Parked []source.Goroutine // those with the culprit's jobs
 
@@ -56,7 +56,7 @@ type Trace struct {
 }
 
 // Trace looks into the run. It takes as long as a call of the target.
-func (c Culprit) Trace(ctx context.Context, target source.Target) (t Trace, err error) {
+func (c FaultyCode) Trace(ctx context.Context, target source.Target) (t FaultyCodeTrace, err error) {
 	if len(c.Jobs) == 0 {
 		t.Stack, err = target.Stack(ctx, c.At, c.Event)
 	} else if t.Parked, err = c.parked(ctx, target); err == nil {
@@ -65,16 +65,16 @@ func (c Culprit) Trace(ctx context.Context, target source.Target) (t Trace, err 
 		t.Stack = t.Parked[0].Stack
 	}
 	if err != nil {
-		return Trace{}, err
+		return FaultyCodeTrace{}, err
 	}
 	nearest := max(0, slices.IndexFunc(t.Stack, c.inFunction))
 	t.Line, t.Exact = c.lineNear(t.Stack[nearest])
 	return t, nil
 }
 
-func (c Culprit) inFunction(f source.Frame) bool { return f.Name() == c.Function }
+func (c FaultyCode) inFunction(f source.Frame) bool { return f.Name() == c.Function }
 
-func (c Culprit) parked(ctx context.Context, target source.Target) (found []source.Goroutine, err error) {
+func (c FaultyCode) parked(ctx context.Context, target source.Target) (found []source.Goroutine, err error) {
 	node, err := target.Node(ctx, c.At, c.Node)
 	for _, job := range c.Jobs {
 		for _, g := range node.Goroutines {
@@ -90,7 +90,7 @@ func (c Culprit) parked(ctx context.Context, target source.Target) (found []sour
 }
 
 // lineNear searches the source of this build for the faulty code. If that fails, it returns the frame.
-func (c Culprit) lineNear(frame source.Frame) (_ source.Frame, exact bool) {
+func (c FaultyCode) lineNear(frame source.Frame) (_ source.Frame, exact bool) {
 	at := source.Frame{Function: source.RaftModule + ".(*Raft)." + c.Function, File: path.Join(path.Dir(frame.File), c.line.File), Line: 1}
 	file, err := source.FileOf(at)
 	if err != nil {

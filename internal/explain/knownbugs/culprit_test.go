@@ -67,7 +67,7 @@ func TestCulprits(t *testing.T) {
 	}
 }
 
-func damageOf(t *testing.T, name string, e knownbugs.Exhibit) knownbugs.Step {
+func damageOf(t *testing.T, name string, e knownbugs.GalleryEntry) knownbugs.CockpitStep {
 	file, err := input.ShippedScenario(name)
 	if err != nil {
 		t.Fatal(err)

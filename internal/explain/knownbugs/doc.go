@@ -1,7 +1,7 @@
 // Package knownbugs says which known bugs of hashicorp/raft explain what went wrong in a run.
 //
-// A known bug, called a [Finding] in the code, has a scenario and leaves traces in the events. [Diagnose] looks for these traces.
-// What they do not explain is new.
+// Each [RaftBug] has a scenario and leaves traces in the events. [Diagnose] looks for these traces. What they do not explain
+// is new. JSON, the scenarios and the comments here also call a known bug a finding.
 //
 // # Add a known bug
 //

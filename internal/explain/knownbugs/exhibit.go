@@ -7,10 +7,10 @@ import (
 	"raftscope/replay/cond"
 )
 
-// Exhibit is how the gallery shows a finding: one step of its scenario, and what an operator can do.
+// GalleryEntry is how the gallery shows a finding: one step of its scenario, and what an operator can do.
 // In the texts, keys and commands are in `backquotes`.
-type Exhibit struct {
-	Harm Harm
+type GalleryEntry struct {
+	Harm BugSeverity
 
 	Damage string // a condition that begins to hold with the step
 	Show   string // commands of the cockpit's prompt that choose the view and the selection, before the step
@@ -20,93 +20,95 @@ type Exhibit struct {
 	After string // what it has done
 
 	Notice, Repair, Avoid string
-	Try                   string // commands that repair the cluster after the step; empty if none can, or none have to
-	Details               []Note // how to tell it from similar bugs, and how to check or do the repair
+	Try                   string        // commands that repair the cluster after the step; empty if none can, or none have to
+	Details               []LabeledText // how to tell it from similar bugs, and how to check or do the repair
 
-	Source  Source
+	Source  RaftSourceLine
 	Reports []int // public issues of hashicorp/raft that describe the bug
 
-	site site
+	site faultyCodeSite
 }
 
-// Harm says how bad a finding is.
-type Harm int
+// BugSeverity says how bad a finding is.
+type BugSeverity int
 
 // The harms, the worst one first.
 const (
-	LosesWrites   Harm = iota // a client was told ok, and its write is gone
-	WrongData                 // a state machine applies what was never committed
-	StopsWrites               // the cluster accepts no writes
-	CrashesNode               // raft panics on one node
-	StopsFollower             // one node falls behind, so the cluster tolerates one failure less
-	StaleReads                // reads get old values
-	Harmless                  // it breaks a rule, but no client notices
+	LosesWrites   BugSeverity = iota // a client was told ok, and its write is gone
+	WrongData                        // a state machine applies what was never committed
+	StopsWrites                      // the cluster accepts no writes
+	CrashesNode                      // raft panics on one node
+	StopsFollower                    // one node falls behind, so the cluster tolerates one failure less
+	StaleReads                       // reads get old values
+	Harmless                         // it breaks a rule, but no client notices
 )
 
 // String returns a few words, like "Loses confirmed writes".
-func (h Harm) String() string {
+func (h BugSeverity) String() string {
 	return [...]string{
 		LosesWrites: "Loses confirmed writes", WrongData: "Leaves wrong data on a node", StopsWrites: "Stops all writes",
 		CrashesNode: "Crashes a node", StopsFollower: "Stops a follower", StaleReads: "Allows stale reads", Harmless: "Harms no client",
 	}[h]
 }
 
-// Source is a line in the source of hashicorp/raft v1.7.3.
-type Source struct {
+// RaftSourceLine is a line in the source of hashicorp/raft v1.7.3.
+type RaftSourceLine struct {
 	File string
 	Line int
-	Code string // a part of the line, by which Culprit.Trace finds it in any release
+	Code string // a part of the line, by which FaultyCode.Trace finds it in any release
 }
 
 const repository = "https://github.com/hashicorp/raft"
 
 // URL returns the address of the line.
-func (s Source) URL() string { return fmt.Sprintf("%s/blob/v1.7.3/%s#L%d", repository, s.File, s.Line) }
+func (s RaftSourceLine) URL() string {
+	return fmt.Sprintf("%s/blob/v1.7.3/%s#L%d", repository, s.File, s.Line)
+}
 
-// Note is a text with a short label.
-type Note struct{ Label, Text string }
+// LabeledText is a text with a short label.
+type LabeledText struct{ Label, Text string }
 
 // LabelWidth is a number of columns that holds every label, and two spaces after it.
 const LabelWidth = 9
 
 // Advice returns what an operator can do.
-func (e Exhibit) Advice() []Note {
-	return []Note{{"Notice", e.Notice}, {"Repair", e.Repair}, {"Avoid", e.Avoid}}
+func (e GalleryEntry) Advice() []LabeledText {
+	return []LabeledText{{"Notice", e.Notice}, {"Repair", e.Repair}, {"Avoid", e.Avoid}}
 }
 
 // Trial returns how to try the repair in the cockpit. It is empty if there is nothing to try.
-func (e Exhibit) Trial() []Note {
+func (e GalleryEntry) Trial() []LabeledText {
 	if e.Try == "" {
 		return nil
 	}
-	return []Note{{"Try it", "After the damage, repair the cluster and let time pass: `:" + e.Commands() + "`"}}
+	return []LabeledText{{"Try it", "After the damage, repair the cluster and let time pass: `:" + e.Commands() + "`"}}
 }
 
 // Commands returns the commands of Try, and one that gives the cluster the time to recover.
-func (e Exhibit) Commands() string { return e.Try + " ; advance 3s" }
+func (e GalleryEntry) Commands() string { return e.Try + " ; advance 3s" }
 
 // Links returns the addresses of the source and of the reports.
-func (e Exhibit) Links() []Note {
-	all := []Note{{"Source", e.Source.URL()}}
+func (e GalleryEntry) Links() []LabeledText {
+	all := []LabeledText{{"Source", e.Source.URL()}}
 	for _, n := range e.Reports {
-		all = append(all, Note{"Report", fmt.Sprintf("%s/issues/%d", repository, n)})
+		all = append(all, LabeledText{"Report", fmt.Sprintf("%s/issues/%d", repository, n)})
 	}
 	return all
 }
 
-// Step is one step of the cockpit. It ends at the next visible instant, or when the run ends.
-type Step struct{ Before, After replay.View }
+// CockpitStep is one step of the cockpit. It ends at the next visible instant, or when the run ends.
+type CockpitStep struct{ Before, After replay.View }
 
 // StepIn returns the first step of a run with which the damage is done. ok is false if there is
 // none. It fails if Damage is not a condition about this run.
-func (e Exhibit) StepIn(run replay.View) (s Step, ok bool, err error) {
+func (e GalleryEntry) StepIn(run replay.View) (s CockpitStep, ok bool, err error) {
 	t := run.Timeline()
 	damage, err := cond.Parse(1, e.Damage, t.Scope())
 	if err != nil {
-		return Step{}, false, fmt.Errorf("the condition %q: %w", e.Damage, err)
+		return CockpitStep{}, false, fmt.Errorf("the condition %q: %w", e.Damage, err)
 	}
 	for s.After, ok = t.At(0), true; ok; {
-		s = Step{s.After, run}
+		s = CockpitStep{s.After, run}
 		var next int
 		if next, ok = t.NextVisible(s.Before.Events(), 1); ok {
 			s.After = t.At(next)
@@ -115,5 +117,5 @@ func (e Exhibit) StepIn(run replay.View) (s Step, ok bool, err error) {
 			return s, true, nil
 		}
 	}
-	return Step{}, false, nil
+	return CockpitStep{}, false, nil
 }

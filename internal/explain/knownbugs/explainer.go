@@ -21,7 +21,7 @@ const (
 type Explainer struct {
 	From uint64 // violations before this event only serve to explain later ones
 
-	run
+	runDiagnosis
 	all     []Diagnosis
 	last    rules.Violation // the newest one that it has seen
 	loads   int
@@ -29,10 +29,10 @@ type Explainer struct {
 }
 
 // Take diagnoses the new violations of the rules, up to the moment of a view.
-func (e *Explainer) Take(v replay.View) { e.TakeLast(v, history.Verdict{}) }
+func (e *Explainer) Take(v replay.View) { e.TakeLast(v, history.CheckVerdict{}) }
 
 // TakeLast is Take for the end of a run, with the verdict on its history.
-func (e *Explainer) TakeLast(v replay.View, verdict history.Verdict) {
+func (e *Explainer) TakeLast(v replay.View, verdict history.CheckVerdict) {
 	if v.CountBroken("") > 0 || !verdict.OK() {
 		e.take(v, verdict)
 	}
@@ -45,7 +45,7 @@ func (e *Explainer) Diagnoses() []Diagnosis {
 	return slices.DeleteFunc(slices.Clone(e.all), func(d Diagnosis) bool { return d.Class.New() && (e.partial || d.inWindow) })
 }
 
-func (e *Explainer) take(v replay.View, verdict history.Verdict) {
+func (e *Explainer) take(v replay.View, verdict history.CheckVerdict) {
 	if v.Timeline().Traced() { // all findings are about hashicorp/raft
 		return
 	}
@@ -55,14 +55,14 @@ func (e *Explainer) take(v replay.View, verdict history.Verdict) {
 			continue
 		}
 		e.last = broken
-		if !window.Has(v, 0) && !covers(around, broken) {
+		if !window.IsExactFrom(v, 0) && !covers(around, broken) {
 			e.leaveWindow()
 			if around = e.viewAround(v, broken); !covers(around, broken) {
 				continue
 			}
 		}
-		d, matters := e.diagnose(sceneOf(around, broken))
-		d.inWindow = !window.Has(around, 0)
+		d, matters := e.diagnose(contextOf(around, broken))
+		d.inWindow = !window.IsExactFrom(around, 0)
 		if matters && broken.Seq >= e.From && !slices.ContainsFunc(e.all, func(o Diagnosis) bool { return o.Class.Equal(d.Class) }) {
 			e.all = append(e.all, d)
 		}
@@ -81,7 +81,7 @@ func positionOf(v replay.View, broken rules.Violation) int {
 
 // covers reports whether a view has a violation, and what led to it.
 func covers(v replay.View, broken rules.Violation) bool {
-	return broken.Seq <= v.Seq() && window.Has(v, positionOf(v, broken))
+	return broken.Seq <= v.Seq() && window.IsExactFrom(v, positionOf(v, broken))
 }
 
 // viewAround returns a view that covers a violation of v. It returns v if it cannot load one.
@@ -97,5 +97,5 @@ func (e *Explainer) viewAround(v replay.View, broken rules.Violation) replay.Vie
 
 // leaveWindow forgets the damages that would keep a timeline in memory.
 func (e *Explainer) leaveWindow() {
-	e.damages = slices.DeleteFunc(e.damages, func(d damage) bool { return d.local })
+	e.damages = slices.DeleteFunc(e.damages, func(d lastingDamage) bool { return d.local })
 }

@@ -16,7 +16,7 @@ import (
 func Claims(v replay.View) (names []string) {
 	for _, broken := range violations(v, history.CheckRun(context.Background(), v)) {
 		for _, f := range All() {
-			if f.explains != nil && !slices.Contains(names, f.Name) && f.explains(sceneOf(v, broken)) {
+			if f.explains != nil && !slices.Contains(names, f.Name) && f.explains(contextOf(v, broken)) {
 				names = append(names, f.Name)
 			}
 		}

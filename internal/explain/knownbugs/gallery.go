@@ -1,7 +1,7 @@
 package knownbugs
 
 // Exhibit returns how the gallery shows the finding. ok is false if nobody has written that yet.
-func (f Finding) Exhibit() (e Exhibit, ok bool) {
+func (f RaftBug) Exhibit() (e GalleryEntry, ok bool) {
 	e, ok = exhibits[f.Name]
 	e.site = sites[f.Name]
 	return e, ok
@@ -17,10 +17,10 @@ const (
 	sameInstall = `The follower installs the same snapshot again and again. It logs "Installed remote snapshot" and "failed to get previous log".`
 )
 
-var replaceNode = Note{"Replace", "Do not just wipe a voter: it would forget its vote and the entries that it has acknowledged. " +
+var replaceNode = LabeledText{"Replace", "Do not just wipe a voter: it would forget its vote and the entries that it has acknowledged. " +
 	"Call RemoveServer, stop the node, wipe its directory, start it, and call AddVoter."}
 
-var exhibits = map[string]Exhibit{
+var exhibits = map[string]GalleryEntry{
 	wrongCommit.Name: {
 		Harm:    WrongData,
 		Damage:  "violation state-machine-safety",
@@ -32,8 +32,8 @@ var exhibits = map[string]Exhibit{
 		Repair:  restartSoon,
 		Try:     "run until logs equal ; crash n3 ; restart n3",
 		Avoid:   exitAtError + " That does not avoid empty-commit.",
-		Details: []Note{replaceNode},
-		Source:  Source{"raft.go", 1568, "min(a.LeaderCommitIndex, r.getLastIndex())"},
+		Details: []LabeledText{replaceNode},
+		Source:  RaftSourceLine{"raft.go", 1568, "min(a.LeaderCommitIndex, r.getLastIndex())"},
 	},
 	emptyCommit.Name: {
 		Harm:    WrongData,
@@ -46,8 +46,8 @@ var exhibits = map[string]Exhibit{
 		Repair:  restartSoon,
 		Try:     "run until logs equal ; crash n1 ; restart n1",
 		Avoid:   "No setting avoids it. Raft must only commit up to the last entry of the request.",
-		Details: []Note{replaceNode},
-		Source:  Source{"raft.go", 1568, "min(a.LeaderCommitIndex, r.getLastIndex())"},
+		Details: []LabeledText{replaceNode},
+		Source:  RaftSourceLine{"raft.go", 1568, "min(a.LeaderCommitIndex, r.getLastIndex())"},
 	},
 	staleEntries.Name: {
 		Harm:    WrongData,
@@ -60,8 +60,8 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Transfer the leadership. " + restartSoon,
 		Try:     "crash n1 ; transfer n2 wait ; restart n1",
 		Avoid:   "Use a MonotonicLogStore, like raft-wal. Raft empties it at an install, but see emptied-log.",
-		Details: []Note{replaceNode},
-		Source:  Source{"raft.go", 1946, "r.compactLogs(req.LastLogIndex)"},
+		Details: []LabeledText{replaceNode},
+		Source:  RaftSourceLine{"raft.go", 1946, "r.compactLogs(req.LastLogIndex)"},
 	},
 	borrowedTerm.Name: {
 		Harm:    WrongData,
@@ -73,8 +73,8 @@ var exhibits = map[string]Exhibit{
 		Notice:  "Raft logs nothing about it. " + compareData,
 		Repair:  "Replace the node with an empty one, before it leads again. A restart does not help.",
 		Avoid:   noFastPath,
-		Details: []Note{replaceNode},
-		Source:  Source{"raft.go", 1248, "term := r.getCurrentTerm()"},
+		Details: []LabeledText{replaceNode},
+		Source:  RaftSourceLine{"raft.go", 1248, "term := r.getCurrentTerm()"},
 		Reports: []int{695},
 	},
 	fallingTerm.Name: {
@@ -86,9 +86,9 @@ var exhibits = map[string]Exhibit{
 		After:   "n3 has voted twice in term 3. Here, n2 had won without that vote. Otherwise, two leaders could store different entries.",
 		Notice:  "Raft logs nothing about it. The term in a node's Stats goes down after its disk has stalled.",
 		Repair:  compareData + " Replace a node whose data differs.",
-		Details: []Note{replaceNode},
+		Details: []LabeledText{replaceNode},
 		Avoid:   noFastPath,
-		Source:  Source{"raft.go", 2143, "r.stable.SetUint64(keyCurrentTerm, t)"},
+		Source:  RaftSourceLine{"raft.go", 2143, "r.stable.SetUint64(keyCurrentTerm, t)"},
 	},
 	tornVote.Name: {
 		Harm:    LosesWrites,
@@ -100,7 +100,7 @@ var exhibits = map[string]Exhibit{
 		Notice:  `A node logs "duplicate requestVote from" right after a crash during an election.`,
 		Repair:  "Raft cannot bring the write back. Copy the directory of a node that is still down, and read the entry there.",
 		Avoid:   "Leave pre-votes on: they compare the logs first. Then only a leadership transfer, which skips them, can cause it.",
-		Source:  Source{"raft.go", 2131, "SetUint64(keyLastVoteTerm, term)"},
+		Source:  RaftSourceLine{"raft.go", 2131, "SetUint64(keyLastVoteTerm, term)"},
 		Reports: []int{661},
 	},
 	phantomConfiguration.Name: {
@@ -114,7 +114,7 @@ var exhibits = map[string]Exhibit{
 		Repair: "Restart that node at once. It reads the configuration from its log again.",
 		Try:    "crash n3 ; restart n3",
 		Avoid:  exitAtError,
-		Source: Source{"raft.go", 1237, "r.setLatestConfiguration(configuration, index)"},
+		Source: RaftSourceLine{"raft.go", 1237, "r.setLatestConfiguration(configuration, index)"},
 	},
 	failedInstall.Name: {
 		Harm:    WrongData,
@@ -127,8 +127,8 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Restart the follower. It loads the snapshot from its disk. If it has taken a snapshot by then, replace it.",
 		Try:     "crash n1 ; restart n1",
 		Avoid:   "Make your FSM's Restore keep the old data if it fails, or exit the process.",
-		Details: []Note{replaceNode},
-		Source:  Source{"raft.go", 1925, `"failed to restore snapshot"`},
+		Details: []LabeledText{replaceNode},
+		Source:  RaftSourceLine{"raft.go", 1925, `"failed to restore snapshot"`},
 	},
 	lostRestore.Name: {
 		Harm:    WrongData,
@@ -141,8 +141,8 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Repeat the restore until it succeeds. Or replace the node that was the leader.",
 		Try:     "restore from=n2 wait",
 		Avoid:   "Only restore into a fresh cluster, as raft's documentation says. Never assume that a failed restore did nothing.",
-		Details: []Note{replaceNode},
-		Source:  Source{"raft.go", 1161, "sink.Close()"},
+		Details: []LabeledText{replaceNode},
+		Source:  RaftSourceLine{"raft.go", 1161, "sink.Close()"},
 	},
 	snapshotRace.Name: {
 		Harm:    StopsFollower,
@@ -155,7 +155,7 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Let the leader take a snapshot, or transfer the leadership.",
 		Try:     "snapshot n1 wait",
 		Avoid:   "No setting avoids it. With a large TrailingLogs, followers need fewer snapshots.",
-		Source:  Source{"snapshot.go", 202, "r.setLastSnapshot(snapReq.index, snapReq.term)"},
+		Source:  RaftSourceLine{"snapshot.go", 202, "r.setLastSnapshot(snapReq.index, snapReq.term)"},
 		Reports: []int{248},
 	},
 	lateSnapshot.Name: {
@@ -169,7 +169,7 @@ var exhibits = map[string]Exhibit{
 		Repair: "Restart the node. It loads its newest snapshot.",
 		Try:    "crash n1 ; restart n1",
 		Avoid:  "Keep TrailingLogs large, so that the log still has the entries after an older snapshot.",
-		Source: Source{"raft.go", 1931, "r.setLastApplied(req.LastLogIndex)"},
+		Source: RaftSourceLine{"raft.go", 1931, "r.setLastApplied(req.LastLogIndex)"},
 	},
 	leaderOverwrites.Name: {
 		Harm:   Harmless,
@@ -181,7 +181,7 @@ var exhibits = map[string]Exhibit{
 		Notice: `The leader logs "failed to commit logs", and steps down.`,
 		Repair: "There is nothing to repair. Check the disk.",
 		Avoid:  exitAtError,
-		Source: Source{"raft.go", 1266, "r.logs.StoreLogs(logs)"},
+		Source: RaftSourceLine{"raft.go", 1266, "r.logs.StoreLogs(logs)"},
 	},
 	leftoverEntries.Name: {
 		Harm:   LosesWrites,
@@ -194,7 +194,7 @@ var exhibits = map[string]Exhibit{
 		Repair: "Before the node restarts, write until the leader's entries have replaced all old ones.",
 		Try:    "write n2 set y 1 x4 wait",
 		Avoid:  exitAtError,
-		Source: Source{"raft.go", 1525, "r.logs.DeleteRange(entry.Index, lastLogIdx)"},
+		Source: RaftSourceLine{"raft.go", 1525, "r.logs.DeleteRange(entry.Index, lastLogIdx)"},
 	},
 	emptiedLog.Name: {
 		Harm:    LosesWrites,
@@ -207,8 +207,8 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Restart the follower while the leader keeps running. If a node without these entries wins an election first, they are lost.",
 		Try:     "crash n1 ; restart n1",
 		Avoid:   "No setting avoids it. With a large TrailingLogs, followers need fewer snapshots.",
-		Details: []Note{{"Similar", "Other stores keep these entries: see late-snapshot, snapshot-loop and stuck-install."}},
-		Source:  Source{"raft.go", 1943, "r.removeOldLogs()"},
+		Details: []LabeledText{{"Similar", "Other stores keep these entries: see late-snapshot, snapshot-loop and stuck-install."}},
+		Source:  RaftSourceLine{"raft.go", 1943, "r.removeOldLogs()"},
 	},
 	stuckFollower.Name: {
 		Harm:    StopsFollower,
@@ -221,8 +221,8 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Restart the follower. The mistake is only in its memory.",
 		Try:     "crash n3 ; restart n3",
 		Avoid:   exitAtError,
-		Details: []Note{{"Similar", `If no "failed to append to logs" came first, see trailing-zero.`}},
-		Source:  Source{"raft.go", 1541, "TODO: leaving r.getLastLog() in the wrong"},
+		Details: []LabeledText{{"Similar", `If no "failed to append to logs" came first, see trailing-zero.`}},
+		Source:  RaftSourceLine{"raft.go", 1541, "TODO: leaving r.getLastLog() in the wrong"},
 	},
 	snapshotLoop.Name: {
 		Harm:   StopsFollower,
@@ -235,9 +235,9 @@ var exhibits = map[string]Exhibit{
 		Repair: "Write until last_log_index in the leader's Stats() is above last-index in that warning. Then call Snapshot on the leader.",
 		Try:    "write n1 set y 1 x10 wait ; snapshot n1 wait",
 		Avoid:  "No setting avoids it. With a large TrailingLogs, followers need fewer snapshots.",
-		Details: []Note{{"Similar", "stuck-install logs the same lines. Compare the follower's last_log_term with the leader's term in Stats(). " +
+		Details: []LabeledText{{"Similar", "stuck-install logs the same lines. Compare the follower's last_log_term with the leader's term in Stats(). " +
 			"If it is lower, you have snapshot-loop. If they are equal, you have stuck-install. This repair ends both."}, replaceNode},
-		Source:  Source{"raft.go", 1946, "r.compactLogs(req.LastLogIndex)"},
+		Source:  RaftSourceLine{"raft.go", 1946, "r.compactLogs(req.LastLogIndex)"},
 		Reports: []int{697},
 	},
 	stuckInstall.Name: {
@@ -251,9 +251,9 @@ var exhibits = map[string]Exhibit{
 		Repair: "Call Snapshot on the leader.",
 		Try:    "snapshot n3 wait",
 		Avoid:  "No setting avoids it. With a large TrailingLogs, followers need fewer snapshots.",
-		Details: []Note{{"Similar", "snapshot-loop logs the same lines. Compare the follower's last_log_term with the leader's term in Stats(). " +
+		Details: []LabeledText{{"Similar", "snapshot-loop logs the same lines. Compare the follower's last_log_term with the leader's term in Stats(). " +
 			"If they are equal, you have stuck-install. If it is lower, you have snapshot-loop, which also needs new writes."}, replaceNode},
-		Source:  Source{"raft.go", 1484, "r.logs.GetLog(a.PrevLogEntry, &prevLog)"},
+		Source:  RaftSourceLine{"raft.go", 1484, "r.logs.GetLog(a.PrevLogEntry, &prevLog)"},
 		Reports: []int{205},
 	},
 	trailingZero.Name: {
@@ -267,9 +267,9 @@ var exhibits = map[string]Exhibit{
 		Repair: "Call Snapshot on the leader. It then sends the snapshot instead of entries.",
 		Try:    "snapshot n1 wait",
 		Avoid:  "Keep TrailingLogs well above the number of writes that can be in flight.",
-		Details: []Note{{"Similar", `If you also see "Installed remote snapshot" again and again, it is snapshot-loop or stuck-install. ` +
+		Details: []LabeledText{{"Similar", `If you also see "Installed remote snapshot" again and again, it is snapshot-loop or stuck-install. ` +
 			`If "failed to append to logs" came first, it is stuck-follower.`}, replaceNode},
-		Source:  Source{"raft.go", 1484, "r.logs.GetLog(a.PrevLogEntry, &prevLog)"},
+		Source:  RaftSourceLine{"raft.go", 1484, "r.logs.GetLog(a.PrevLogEntry, &prevLog)"},
 		Reports: []int{205},
 	},
 	stuckReplication.Name: {
@@ -283,7 +283,7 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Transfer the leadership to another follower. Then kill the old leader, because its shutdown would hang.",
 		Try:     "client stop ; transfer n2 wait",
 		Avoid:   "Set MaxRPCsInFlight to 1 in the transport. That turns pipelining off.",
-		Source:  Source{"replication.go", 557, "if !resp.Success"},
+		Source:  RaftSourceLine{"replication.go", 557, "if !resp.Success"},
 		Reports: []int{612},
 	},
 	stuckTransfer.Name: {
@@ -297,7 +297,7 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Restart the leader.",
 		Try:     "crash n1 ; restart n1",
 		Avoid:   "Only transfer to a node that answers and has caught up. Do not retry after a timeout.",
-		Source:  Source{"raft.go", 1002, "repl.triggerDeferErrorCh <- err"},
+		Source:  RaftSourceLine{"raft.go", 1002, "repl.triggerDeferErrorCh <- err"},
 		Reports: []int{696},
 	},
 	hungDisk.Name: {
@@ -311,7 +311,7 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Kill the leader's process. A leadership transfer would hang too.",
 		Try:     "crash n3",
 		Avoid:   "Make your log store exit the process when a write takes too long.",
-		Source:  Source{"raft.go", 1266, "r.logs.StoreLogs(logs)"},
+		Source:  RaftSourceLine{"raft.go", 1266, "r.logs.StoreLogs(logs)"},
 		Reports: []int{503},
 	},
 	lateAnswer.Name: {
@@ -324,7 +324,7 @@ var exhibits = map[string]Exhibit{
 		Notice: "Raft logs nothing about it. Only clients can notice, when a read misses a confirmed write.",
 		Repair: "There is nothing to repair on the nodes. The old leader steps down by itself.",
 		Avoid:  avoidVerify,
-		Source: Source{"replication.go", 437, "s.notifyAll(resp.Success)"},
+		Source: RaftSourceLine{"replication.go", 437, "s.notifyAll(resp.Success)"},
 	},
 	nonvoterRead.Name: {
 		Harm:   StaleReads,
@@ -336,7 +336,7 @@ var exhibits = map[string]Exhibit{
 		Notice: "Raft logs nothing about it. Only clients can notice, when a read misses a confirmed write.",
 		Repair: "There is nothing to repair on the nodes. The old leader steps down when its lease expires.",
 		Avoid:  avoidVerify,
-		Source: Source{"raft.go", 981, "range r.leaderState.replState"},
+		Source: RaftSourceLine{"raft.go", 981, "range r.leaderState.replState"},
 	},
 	unknownCandidate.Name: {
 		Harm:   StopsWrites,
@@ -349,7 +349,7 @@ var exhibits = map[string]Exhibit{
 		Repair: "Start a voter that the node knows. If there is none, force a configuration with RecoverCluster.",
 		Try:    "restart n1",
 		Avoid:  "Only change the members while all voters that stay are up to date.",
-		Source: Source{"raft.go", 1757, "!inConfiguration(r.configurations.latest, candidateID)"},
+		Source: RaftSourceLine{"raft.go", 1757, "!inConfiguration(r.configurations.latest, candidateID)"},
 	},
 	stuckRemoval.Name: {
 		Harm:    StopsWrites,
@@ -362,7 +362,7 @@ var exhibits = map[string]Exhibit{
 		Repair:  "Stop both nodes, and force a configuration with RecoverCluster.",
 		Try:     "stop n1 ; stop n2 ; recover n2 peers=n2 ; restart n2",
 		Avoid:   "Transfer the leadership first. Then ask the new leader to remove the old one.",
-		Source:  Source{"raft.go", 242, "if hasVote(r.configurations.latest, r.localID)"},
+		Source:  RaftSourceLine{"raft.go", 242, "if hasVote(r.configurations.latest, r.localID)"},
 		Reports: []int{635},
 	},
 	rememberedLeader.Name: {
@@ -376,7 +376,7 @@ var exhibits = map[string]Exhibit{
 		Repair: "Restart the node that refuses, or start the old leader.",
 		Try:    "crash n2 ; restart n2",
 		Avoid:  "After a transfer has timed out, wait until all voters follow a leader before you stop the old one.",
-		Source: Source{"raft.go", 1763, `leaderAddr != "" && leaderAddr != candidate {`},
+		Source: RaftSourceLine{"raft.go", 1763, `leaderAddr != "" && leaderAddr != candidate {`},
 	},
 	longLease.Name: {
 		Harm:   StaleReads,
@@ -388,6 +388,6 @@ var exhibits = map[string]Exhibit{
 		Notice: "Two nodes say that they lead, in different terms, for up to one lease.",
 		Repair: "There is nothing to repair. The old leader steps down by itself.",
 		Avoid:  "Call Barrier before a read. Or set MaxRPCsInFlight to 1 in the transport.",
-		Source: Source{"replication.go", 554, "s.setLastContact()"},
+		Source: RaftSourceLine{"replication.go", 554, "s.setLastContact()"},
 	},
 }

@@ -14,13 +14,13 @@ import (
 // Any request may fail during a fault, so no rule of the paper notices a raft in which it always fails. healthyRule judges the
 // requests that have no excuse: a write has just reached all members, and nothing else happens until the answer.
 
-// turn is the time from one command or fault to the next. Commands that only wait or look do not count.
-type turn struct {
+// commandInterval is the time from one command or fault to the next. Commands that only wait or look do not count.
+type commandInterval struct {
 	command       grammar.Command // nil for a fault
 	before, after replay.View
 }
 
-func turnsOf(v replay.View) (all []turn) {
+func turnsOf(v replay.View) (all []commandInterval) {
 	t := v.Timeline()
 	for i := range v.Events() {
 		var command grammar.Command
@@ -35,13 +35,13 @@ func turnsOf(v replay.View) (all []turn) {
 		if len(all) > 0 {
 			all[len(all)-1].after = now
 		}
-		all = append(all, turn{command, now, v})
+		all = append(all, commandInterval{command, now, v})
 	}
 	return all
 }
 
-// unserved returns the first violation of healthyRule, unless another rule breaks before it.
-func unserved(v replay.View) []rules.Violation {
+// healthyRuleViolation returns the first violation of healthyRule, unless another rule breaks before it.
+func healthyRuleViolation(v replay.View) []rules.Violation {
 	turns := turnsOf(v)
 	for i := 1; i < len(turns) && turns[i].after.CountBroken("") == 0; i++ {
 		t := turns[i]
@@ -58,14 +58,14 @@ func unserved(v replay.View) []rules.Violation {
 }
 
 // first returns the first machine of a kind that is born in the turn, or the zero view.
-func (t turn) first(kind *sm.Kind) replay.MachineView {
+func (t commandInterval) first(kind *sm.Kind) replay.MachineView {
 	return t.after.Nth(kind, t.before.Count(kind, "")+1)
 }
 
 // request returns the machine of the turn's request, as it is at the end. It is unknown if raft has got none.
 //
 //raftscope:covers adminRequestKind
-func (t turn) request() (none replay.MachineView) {
+func (t commandInterval) request() (none replay.MachineView) {
 	var kind *sm.Kind
 	switch t.command.(type) {
 	case grammar.Read:
@@ -88,14 +88,14 @@ func (t turn) request() (none replay.MachineView) {
 }
 
 // provesHealth reports whether the turn is a write that all members have applied, and leaves nothing that could disturb a request.
-func (t turn) provesHealth() bool {
+func (t commandInterval) provesHealth() bool {
 	v := t.after
 	if _, writes := t.command.(grammar.Write); !writes || v.LastExec().StateName() != catalog.Done {
 		return false
 	}
 	leader := v.Node(v.Leader())
 	isFresh := leader.Last > t.before.Node(leader.Name).Last && leader.Term == t.before.Node(leader.Name).Term
-	if !isFresh || v.RunningClients() > 0 || v.Patience() == 0 {
+	if !isFresh || v.RunningClients() > 0 || v.LivenessDeadline() == 0 {
 		return false
 	}
 	//raftscope:covers adminRequestKind
@@ -135,13 +135,13 @@ func isUnhindered(v replay.View, node string) bool {
 }
 
 // flaw says how a request's result differs from what raft's API promises, or returns "".
-func (t turn) flaw(request replay.MachineView) string {
+func (t commandInterval) flaw(request replay.MachineView) string {
 	switch {
 	case t.mayFail(request.Node()):
 		return ""
 	case request.Failed():
 		return "fails: " + request.Reason()
-	case request.Open() && t.after.Now()-request.Born() > sm.Time(t.before.Patience()):
+	case request.Open() && t.after.Now()-request.Born() > sm.Time(t.before.LivenessDeadline()):
 		return "gets no response"
 	case request.StateName() != catalog.Done:
 		return ""
@@ -150,7 +150,7 @@ func (t turn) flaw(request replay.MachineView) string {
 }
 
 // wrongEffect is flaw for a request that has succeeded.
-func (t turn) wrongEffect(request replay.MachineView) string {
+func (t commandInterval) wrongEffect(request replay.MachineView) string {
 	const losesLeader = "is followed by the end of the leadership"
 	leader := t.before.Node(t.before.Leader())
 	now := t.after.Node(leader.Name)
@@ -191,7 +191,7 @@ func (t turn) wrongEffect(request replay.MachineView) string {
 }
 
 // mayFail reports whether even a healthy cluster need not serve the request, which a node has got.
-func (t turn) mayFail(node string) bool {
+func (t commandInterval) mayFail(node string) bool {
 	switch c := t.command.(type) {
 	case grammar.Transfer:
 		return len(t.before.Voters(node)) < 2 || c.Node != "" && t.before.Suffrage(c.Node) != replay.Voter

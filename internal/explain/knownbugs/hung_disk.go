@@ -10,19 +10,19 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var hungDisk = Finding{
+var hungDisk = RaftBug{
 	Name:  "hung-disk",
 	Title: "A leader whose disk hangs is never replaced",
 	Rules: []string{rules.WriteCommits},
 	Place: inDispatchLogs,
 	Cause: "A leader writes to its log in its main loop, without a timeout (raft.go, dispatchLogs). Other goroutines send " +
 		"the heartbeats. If its disk hangs, it answers no client, and nobody starts an election.",
-	explains: (*scene).leaderHangs,
+	explains: (*violationContext).leaderHangs,
 }
 
 // leaderHangs reports whether a leader that makes no progress is waiting for its own disk, for entries or a backup.
-func (s *scene) leaderHangs() bool {
-	if s.breaks(rules.LeaderExists) {
+func (s *violationContext) leaderHangs() bool {
+	if s.breaksRule(rules.LeaderExists) {
 		return slices.ContainsFunc(s.Roster(), s.hangsInShutdown)
 	}
 	// The violation only names an operation of the disk if that hangs. A disk that is just slow stops no leader.
@@ -31,7 +31,7 @@ func (s *scene) leaderHangs() bool {
 		m := s.Newest(kind, s.culprit)
 		return s.isOverdue(m) && isFor(m, catalog.WhyBackup)
 	}
-	if !s.breaks(rules.WriteCommits) || !hangs {
+	if !s.breaksRule(rules.WriteCommits) || !hangs {
 		return false
 	}
 	// Raft's main loop stores entries, and it also stores and restores a backup (raft.go, restoreUserSnapshot).
@@ -40,7 +40,7 @@ func (s *scene) leaderHangs() bool {
 }
 
 // hangsInShutdown reports whether a leader's Raft.Shutdown waits for its disk, while its heartbeats keep a healthy node from campaigning.
-func (s *scene) hangsInShutdown(leader string) bool {
+func (s *violationContext) hangsInShutdown(leader string) bool {
 	follows := func(node string) bool { return s.Node(node).Leader == leader }
 	n := s.Node(leader)
 	stillLeads := n.Stopping && n.Role == catalog.Leader // Shutdown waits for the main loop, which ends the heartbeats
@@ -48,6 +48,6 @@ func (s *scene) hangsInShutdown(leader string) bool {
 }
 
 // isOverdue reports whether an operation is still running after more time than the cluster's latencies explain.
-func (s *scene) isOverdue(m replay.MachineView) bool {
+func (s *violationContext) isOverdue(m replay.MachineView) bool {
 	return facts.IsOpen(m) && s.Now()-m.Born() >= s.Overdue()
 }

@@ -5,7 +5,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var lateSnapshot = Finding{
+var lateSnapshot = RaftBug{
 	Name:  "late-snapshot",
 	Title: "An old snapshot takes a follower back, and it panics",
 	Rules: []string{rules.DurableLog},
@@ -13,14 +13,14 @@ var lateSnapshot = Finding{
 	Cause: "A late InstallSnapshot takes raft back to an old snapshot, after the entries above it were compacted (raft.go, " +
 		"installSnapshot). No message needs to be late for that: a leader whose entries are refused can send a snapshot that " +
 		"is older than the follower's own.",
-	explains: (*scene).wentBack,
+	explains: (*violationContext).wentBack,
 }
 
 // wentBack reports whether a node lacks entries because it has installed a snapshot that is older than
 // one that it already had.
-func (s *scene) wentBack() bool {
+func (s *violationContext) wentBack() bool {
 	node := s.culprit
-	if !s.lacksEntry() && !s.breaks(rules.CachedLastEntry) {
+	if !s.lacksEntry() && !s.breaksRule(rules.CachedLastEntry) {
 		return false
 	}
 	restore := newestDone(s.View, catalog.Restore, node)
@@ -33,7 +33,7 @@ func (s *scene) wentBack() bool {
 			newest = max(newest, snapshot.Number(catalog.AttrIndex))
 		}
 	}
-	if s.breaks(rules.CachedLastEntry) && s.culpritState.RaftLast > newest {
+	if s.breaksRule(rules.CachedLastEntry) && s.culpritState.RaftLast > newest {
 		return false
 	}
 	// A compaction leaves a gap right after the old snapshot, and a restored backup leaves one later.

@@ -8,41 +8,41 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// data is a node's state machine at some moment.
-type data struct {
+// nodeData is a node's state machine at some moment.
+type nodeData struct {
 	view replay.View
 	node string
 }
 
 // comparedData returns the two state machines that differ, each as it was when it reached the entry.
 // For other violations, it returns nothing.
-func (s *scene) comparedData() []data {
+func (s *violationContext) comparedData() []nodeData {
 	if !s.differentData() || len(s.Violation.Events) == 0 || s.culprit == "" {
 		return nil
 	}
 	nodes := s.nodes // only one, if it differs from its earlier life
-	return []data{{s.Timeline().AtSeq(s.Violation.Events[0]), nodes[0]}, {s.View, nodes[len(nodes)-1]}}
+	return []nodeData{{s.Timeline().AtSeq(s.Violation.Events[0]), nodes[0]}, {s.View, nodes[len(nodes)-1]}}
 }
 
-// stretch is a time in which one node applied entries to the same data.
-type stretch struct {
+// applyInterval is a time in which one node applied entries to the same data.
+type applyInterval struct {
 	end      replay.View
 	since    replay.MachineView // the restore or the life with which it begins
 	snapshot replay.MachineView // what that restore loads, on the node that took it; zero if unknown
 }
 
-// lineage follows a node's data back through snapshots and restarts. It yields the newest stretch first.
-func lineage(v replay.View, node string) iter.Seq[stretch] {
-	return func(yield func(stretch) bool) {
+// dataLineage follows a node's data back through snapshots and restarts. It yields the newest stretch first.
+func dataLineage(v replay.View, node string) iter.Seq[applyInterval] {
+	return func(yield func(applyInterval) bool) {
 		for {
 			life := v.Newest(catalog.Node, node)
 			if !life.Known() {
 				return
 			}
-			s := stretch{end: v, since: life}
+			s := applyInterval{end: v, since: life}
 			var from replay.MachineView
 			if restore := newestDone(v, catalog.Restore, node); restore.Known() && restore.Life() == life.Life() {
-				s.since, s.snapshot = restore, snapshotOf(facts.Before(v, restore), restore)
+				s.since, s.snapshot = restore, snapshotOf(facts.ViewBefore(v, restore), restore)
 				from = s.snapshot
 			} else if life.Number(catalog.AttrData) != 0 { // the data was on disk
 				from = life
@@ -50,7 +50,7 @@ func lineage(v replay.View, node string) iter.Seq[stretch] {
 			if !yield(s) || !from.Known() {
 				return
 			}
-			v, node = facts.Before(v, from), from.Node()
+			v, node = facts.ViewBefore(v, from), from.Node()
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // longLease breaks no rule, so it explains no violation. LongLease finds it.
-var longLease = Finding{
+var longLease = RaftBug{
 	Name:  "long-lease",
 	Title: "A leader that is cut off leads for two leases",
 	Place: "replication.go, pipelineDecode",
@@ -23,9 +23,9 @@ var longLease = Finding{
 
 // LongLease returns the finding of that name, and whether a node was elected while it kept another one leading.
 // lease is the cluster's LeaderLeaseTimeout.
-func LongLease(v replay.View, lease time.Duration) (f Finding, happened bool) {
+func LongLease(v replay.View, lease time.Duration) (f RaftBug, happened bool) {
 	for election := range newestFirst(v, catalog.Election, "") {
-		if at, won := entered(election, catalog.Won); won && window.Has(v, at) {
+		if at, won := lastEntered(election, catalog.Won); won && window.IsExactFrom(v, at) {
 			then := v.Timeline().At(at)
 			outlives := func(node string) bool {
 				answered, counted := hasLease(then, node, lease)

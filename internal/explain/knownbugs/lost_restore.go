@@ -8,7 +8,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var lostRestore = Finding{
+var lostRestore = RaftBug{
 	Name:  "lost-restore",
 	Title: "A restore that fails leaves the old leader with other data",
 	Rules: []string{rules.StateMachineSafety},
@@ -18,13 +18,13 @@ var lostRestore = Finding{
 		"votes as if its log ended with the backup, which can lose confirmed writes. If its store keeps the backup " +
 		"despite an error, the leader does not load it, but may send it to a follower. The doc comment of Restore " +
 		"warns that the leader gets ahead of its followers, and says to use it only for disaster recovery.",
-	explains: func(s *scene) bool {
+	explains: func(s *violationContext) bool {
 		return s.differsByBackup() || s.isStuckAtBackup() || s.votedByBackup() || s.endsWithBackup()
 	},
 }
 
 // differsByBackup reports whether two state machines differ, and only one of them comes from a backup.
-func (s *scene) differsByBackup() bool {
+func (s *violationContext) differsByBackup() bool {
 	pair := s.comparedData()
 	if pair == nil {
 		return false
@@ -35,14 +35,14 @@ func (s *scene) differsByBackup() bool {
 
 // isStuckAtBackup reports whether a follower ignores or refuses entries because of a backup that its
 // leader never had.
-func (s *scene) isStuckAtBackup() bool {
-	return s.breaks(rules.FollowerCatchesUp) && s.isLost(backups(s.View, s.culprit), backups(s.View, s.leader)) &&
+func (s *violationContext) isStuckAtBackup() bool {
+	return s.breaksRule(rules.FollowerCatchesUp) && s.isLost(backups(s.View, s.culprit), backups(s.View, s.leader)) &&
 		(s.culpritState.Snapshot >= s.Node(s.leader).Commit || s.refusesCovered())
 }
 
 // votedByBackup reports whether a leader that lacks an entry got the vote of a node that has it, but
 // takes a lost backup with a higher index and an older term for the end of its log.
-func (s *scene) votedByBackup() bool {
+func (s *violationContext) votedByBackup() bool {
 	return len(s.entries) > 0 && s.electedBy(s.incompleteLeader(), func(vote replay.MachineView) bool {
 		term, _, _ := s.entries[0].Position()
 		v := s.before(vote)
@@ -53,8 +53,8 @@ func (s *scene) votedByBackup() bool {
 
 // endsWithBackup reports whether a node's raft takes its own backup for the last entry, although the
 // snapshot of a leader that never had the backup has replaced it.
-func (s *scene) endsWithBackup() bool {
-	if !s.breaks(rules.CachedLastEntry) {
+func (s *violationContext) endsWithBackup() bool {
+	if !s.breaksRule(rules.CachedLastEntry) {
 		return false
 	}
 	n := s.culpritState
@@ -67,7 +67,7 @@ func (s *scene) endsWithBackup() bool {
 }
 
 // isLost reports whether the newest backup of one node is missing from those of another, and its leader cannot make up for that.
-func (s *scene) isLost(own, others []*replay.Machine) bool {
+func (s *violationContext) isLost(own, others []*replay.Machine) bool {
 	if len(own) == 0 || slices.Contains(others, own[0]) {
 		return false
 	}
@@ -80,7 +80,7 @@ func (s *scene) isLost(own, others []*replay.Machine) bool {
 
 // backups returns the snapshots of the backups in the past of a node's data, newest first.
 func backups(v replay.View, node string) (all []*replay.Machine) {
-	for from := range lineage(v, node) {
+	for from := range dataLineage(v, node) {
 		if isFor(from.snapshot, catalog.WhyBackup) {
 			all = append(all, from.snapshot.Machine)
 		}

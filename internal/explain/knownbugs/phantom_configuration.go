@@ -9,38 +9,38 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var phantomConfiguration = Finding{
+var phantomConfiguration = RaftBug{
 	Name:  "phantom-configuration",
 	Title: "A leader uses a configuration that it could not store",
 	Rules: []string{rules.StoredConfiguration, rules.ElectionSafety},
 	Place: "raft.go, appendConfigurationEntry",
 	Cause: "A leader uses a new configuration even if it could not store the entry (raft.go, appendConfigurationEntry). " +
 		"After two such errors, the cluster splits in two.",
-	explains: (*scene).hasPhantom,
+	explains: (*violationContext).hasPhantom,
 }
 
 // hasPhantom reports whether a node of the violation uses a configuration that a leader failed to
 // store, or has led with one.
-func (s *scene) hasPhantom() bool {
+func (s *violationContext) hasPhantom() bool {
 	uses := func(node string) bool { return usesPhantom(s.View, node) }
 	switch {
-	case s.breaks(rules.StoredConfiguration):
+	case s.breaksRule(rules.StoredConfiguration):
 		return uses(s.culprit)
-	case s.breaks(rules.LeaderExists):
+	case s.breaksRule(rules.LeaderExists):
 		return slices.ContainsFunc(s.nodes, uses)
-	case s.breaks(rules.ElectionSafety, rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety, HistoryRule):
+	case s.breaksRule(rules.ElectionSafety, rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety, HistoryRule):
 		return slices.ContainsFunc(s.nodes, s.wonWithPhantom) && !s.differentData() && !s.electedBySameVoters()
 	}
 	return false
 }
 
 // differentData reports whether the violation is about state machines, not about entries.
-func (s *scene) differentData() bool {
-	return s.breaks(rules.StateMachineSafety) && len(s.entries) < 2
+func (s *violationContext) differentData() bool {
+	return s.breaksRule(rules.StateMachineSafety) && len(s.entries) < 2
 }
 
 // wonWithPhantom reports whether a node has counted its majority by a phantom configuration.
-func (s *scene) wonWithPhantom(node string) bool {
+func (s *violationContext) wonWithPhantom(node string) bool {
 	for election := range newestFirst(s.View, catalog.Election, node) {
 		if (election.Open() || election.StateName() == catalog.Won) && usesPhantom(s.before(election), node) {
 			return true

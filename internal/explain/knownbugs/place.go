@@ -16,25 +16,25 @@ const (
 	inProcessLogs     = "raft.go, processLogs"
 )
 
-// place returns where in raft an unexplained violation happened. It keeps new bugs apart that break
+// placeInRaft returns where in raft an unexplained violation happened. It keeps new bugs apart that break
 // the same rule.
-func (s *scene) place() string {
+func (s *violationContext) placeInRaft() string {
 	switch {
 	case s.Violation.App:
 		return s.placeInApp()
-	case s.breaks(rules.FollowerCatchesUp):
+	case s.breaksRule(rules.FollowerCatchesUp):
 		return s.placeOfLag()
-	case s.breaks(rules.LeaderExists):
+	case s.breaksRule(rules.LeaderExists):
 		return "raft.go, runCandidate"
-	case s.breaks(rules.WriteCommits):
+	case s.breaksRule(rules.WriteCommits):
 		return "raft.go, leaderLoop"
 	case s.isDifference() && len(s.lives) > 0: // any function may have set the variable
 		return ""
-	case s.breaks(rules.CachedLastEntry, rules.StoredConfiguration) && len(s.involved(catalog.Snapshot)) == 0:
+	case s.breaksRule(rules.CachedLastEntry, rules.StoredConfiguration) && len(s.involved(catalog.Snapshot)) == 0:
 		return s.placeOf(s.lastChange(s.culprit))
-	case s.breaks(HistoryRule) && len(s.Violation.Machines) > 0:
+	case s.breaksRule(HistoryRule) && len(s.Violation.Machines) > 0:
 		return s.placeOf(s.Machine(s.Violation.Machines[0]))
-	case s.breaks(rules.LeaderAppendOnly):
+	case s.breaksRule(rules.LeaderAppendOnly):
 		return inDispatchLogs
 	case s.lacksEntry() && len(s.lives) > 0:
 		if crashOf(s.lives[0]).Cause == catalog.PanicAtApply {
@@ -53,7 +53,7 @@ func (s *scene) place() string {
 }
 
 // placeOf returns the function of raft that a machine stands for, or "".
-func (s *scene) placeOf(m replay.MachineView) string {
+func (s *violationContext) placeOf(m replay.MachineView) string {
 	if !m.Known() {
 		return ""
 	}
@@ -87,7 +87,7 @@ func (s *scene) placeOf(m replay.MachineView) string {
 	return ""
 }
 
-func (s *scene) placeOfEntry(m replay.MachineView) string {
+func (s *violationContext) placeOfEntry(m replay.MachineView) string {
 	switch state := m.StateName(); {
 	case state == catalog.Applying || state == catalog.Applied:
 		return "fsm.go, runFSM"
@@ -101,7 +101,7 @@ func (s *scene) placeOfEntry(m replay.MachineView) string {
 	return inDispatchLogs
 }
 
-func (s *scene) placeOfSnapshot(m replay.MachineView) string {
+func (s *violationContext) placeOfSnapshot(m replay.MachineView) string {
 	switch why := m.Text(catalog.AttrWhy); {
 	case facts.IsPartOfInstall(s.View, m):
 		return inInstallSnapshot
@@ -114,7 +114,7 @@ func (s *scene) placeOfSnapshot(m replay.MachineView) string {
 }
 
 // lastChange returns the newest operation that changed a node's log or replaced its data.
-func (s *scene) lastChange(node string) (last replay.MachineView) {
+func (s *violationContext) lastChange(node string) (last replay.MachineView) {
 	for _, kind := range []*sm.Kind{catalog.Append, catalog.Truncate, catalog.Compact, catalog.Restore} {
 		if m := s.Newest(kind, node); m.Known() && (!last.Known() || m.BornEvent() > last.BornEvent()) {
 			last = m
@@ -124,7 +124,7 @@ func (s *scene) lastChange(node string) (last replay.MachineView) {
 }
 
 // placeOfLag says where replication to a follower fails, and why the follower refuses.
-func (s *scene) placeOfLag() string {
+func (s *violationContext) placeOfLag() string {
 	for _, m := range s.refusals() {
 		return inAppendEntries + " (" + facts.RejectionOf(m).Summary() + ")"
 	}

@@ -12,8 +12,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// scene is a violation, and the cluster at that moment.
-type scene struct {
+// violationContext is a violation, and the cluster at that moment.
+type violationContext struct {
 	replay.View
 	rules.Violation
 	end replay.View // of the run, which shows what came of the violation
@@ -27,13 +27,13 @@ type scene struct {
 	culpritState replay.NodeState
 }
 
-// sceneOf returns the scene of a violation in a run.
-func sceneOf(v replay.View, broken rules.Violation) *scene {
-	return newScene(v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken, v)
+// contextOf returns the scene of a violation in a run.
+func contextOf(v replay.View, broken rules.Violation) *violationContext {
+	return newViolationContext(v.Timeline().AtSeq(broken.Seq).Later(broken.At), broken, v)
 }
 
-func newScene(then replay.View, broken rules.Violation, end replay.View) *scene {
-	s := &scene{View: then, Violation: broken, end: end, nodes: broken.Nodes}
+func newViolationContext(then replay.View, broken rules.Violation, end replay.View) *violationContext {
+	s := &violationContext{View: then, Violation: broken, end: end, nodes: broken.Nodes}
 	s.entries, s.lives = s.involved(catalog.Entry), s.involved(catalog.Node)
 	if len(s.nodes) > 0 {
 		s.culprit = s.nodes[0]
@@ -45,13 +45,13 @@ func newScene(then replay.View, broken rules.Violation, end replay.View) *scene 
 	return s
 }
 
-// breaks reports whether the violation is of one of these rules.
-func (s *scene) breaks(names ...string) bool { return slices.Contains(names, s.Rule) }
+// breaksRule reports whether the violation is of one of these rules.
+func (s *violationContext) breaksRule(names ...string) bool { return slices.Contains(names, s.Rule) }
 
 // involved returns the machines of one kind that the violation names.
-func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
+func (s *violationContext) involved(kind *sm.Kind) (all []replay.MachineView) {
 	for _, id := range s.Violation.Machines {
-		if m := s.Machine(id); facts.Is(m, kind) {
+		if m := s.Machine(id); facts.IsKind(m, kind) {
 			all = append(all, m)
 		}
 	}
@@ -59,13 +59,15 @@ func (s *scene) involved(kind *sm.Kind) (all []replay.MachineView) {
 }
 
 // lacksEntry reports whether the violation is that a node's log has a gap, or that raft ran into one.
-func (s *scene) lacksEntry() bool {
+func (s *violationContext) lacksEntry() bool {
 	cause := s.Violation.Reason.Cause
-	return s.breaks(PanicRule) || cause == catalog.LogHasGap || cause == catalog.LogShrank
+	return s.breaksRule(PanicRule) || cause == catalog.LogHasGap || cause == catalog.LogShrank
 }
 
 // before returns the cluster just before a machine was born.
-func (s *scene) before(m replay.MachineView) replay.View { return facts.Before(s.View, m) }
+func (s *violationContext) before(m replay.MachineView) replay.View {
+	return facts.ViewBefore(s.View, m)
+}
 
 // newestFirst yields the machines of a kind on a node, from all its lives.
 func newestFirst(v replay.View, kind *sm.Kind, node string) iter.Seq[replay.MachineView] {
@@ -85,8 +87,8 @@ func newestDone(v replay.View, kind *sm.Kind, node string) replay.MachineView {
 // isOnDisk reports whether a disk has done an operation, even if it then reported an error.
 func isOnDisk(op replay.MachineView) bool { return op.StateName() == catalog.Done || op.DoneAnyway() }
 
-// entered returns the position of the event that last brought a machine into a state.
-func entered(m replay.MachineView, state string) (event int, ok bool) {
+// lastEntered returns the position of the event that last brought a machine into a state.
+func lastEntered(m replay.MachineView, state string) (event int, ok bool) {
 	if s, known := m.Kind().State(state); known {
 		event, _, ok = m.Entered(s)
 	}
@@ -107,8 +109,8 @@ func inLog(v replay.View, node string, index uint64) bool {
 	return len(v.LogBetween(node, index, index)) > 0
 }
 
-// lost reports whether another entry was committed at the index of this one, before this one was.
-func lost(v replay.View, entry replay.MachineView) bool {
+// isOverwritten reports whether another entry was committed at the index of this one, before this one was.
+func isOverwritten(v replay.View, entry replay.MachineView) bool {
 	index := indexOf(entry)
 	var first *replay.Machine
 	firstAt := math.MaxInt
@@ -119,7 +121,7 @@ func lost(v replay.View, entry replay.MachineView) bool {
 		if facts.IndexOf(m) != index {
 			continue
 		}
-		if at, ok := entered(v.Of(m), catalog.Committed); ok && at < firstAt {
+		if at, ok := lastEntered(v.Of(m), catalog.Committed); ok && at < firstAt {
 			first, firstAt = m, at
 		}
 	}

@@ -2,8 +2,8 @@ package knownbugs
 
 import "raftscope/internal/source"
 
-// site says how to find a Culprit in a finding's scenario.
-type site struct {
+// faultyCodeSite says how to find a [FaultyCode] in a finding's scenario.
+type faultyCodeSite struct {
 	node  string
 	event string // a filter. The node's last such event up to the damage gives the moment
 	jobs  []source.Job
@@ -13,7 +13,7 @@ type site struct {
 	does     string // continues a sentence that begins with its name
 }
 
-var sites = map[string]site{
+var sites = map[string]faultyCodeSite{
 	wrongCommit.Name: {
 		node: "n3", event: "kind:entry state:committed", jobs: []source.Job{source.JobMain},
 		function: "appendEntries", does: "commits up to the end of its own log, past the last entry of the request.",

@@ -10,7 +10,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var snapshotLoop = Finding{
+var snapshotLoop = RaftBug{
 	Name:  "snapshot-loop",
 	Title: "A follower with conflicting entries installs the same snapshot forever",
 	Rules: []string{rules.FollowerCatchesUp},
@@ -18,10 +18,10 @@ var snapshotLoop = Finding{
 	Cause: "A follower that installs a snapshot keeps its entries after it, even if they conflict with the leader's (raft.go, " +
 		"installSnapshot). It refuses the leader's next entries, and gets the same snapshot again until the leader has one " +
 		"beyond the end of the follower's log.",
-	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && s.conflicts() },
+	explains: func(s *violationContext) bool { return s.refusesCovered() && s.installed() && s.conflicts() },
 }
 
-var stuckInstall = Finding{
+var stuckInstall = RaftBug{
 	Name:  "stuck-install",
 	Title: "One dropped response makes a follower install the same snapshot forever",
 	Rules: []string{rules.FollowerCatchesUp},
@@ -29,10 +29,10 @@ var stuckInstall = Finding{
 	Cause: "A follower installs a snapshot and stores the next entry, but its response is dropped. The leader repeats its request. " +
 		"The follower looks for the snapshot's last entry in its log, which does not have it (raft.go, appendEntries). So it " +
 		"refuses, and gets the snapshot again. Real clusters install the same snapshot hundreds of times per second.",
-	explains: func(s *scene) bool { return s.refusesCovered() && s.installed() && !s.conflicts() },
+	explains: func(s *violationContext) bool { return s.refusesCovered() && s.installed() && !s.conflicts() },
 }
 
-var trailingZero = Finding{
+var trailingZero = RaftBug{
 	Name:  "trailing-zero",
 	Title: "A follower refuses all entries if its log has none that matches",
 	Rules: []string{rules.FollowerCatchesUp},
@@ -40,7 +40,7 @@ var trailingZero = Finding{
 	Cause: "A follower compares a request with its log, but not with its snapshot (raft.go, appendEntries). With " +
 		"`TrailingLogs=0`, its log may only have entries that conflict with the leader's. It then refuses everything, " +
 		"until the leader compacts its log and has a snapshot that covers the follower's.",
-	explains: func(s *scene) bool { return s.refusesCovered() && !s.installed() },
+	explains: func(s *violationContext) bool { return s.refusesCovered() && !s.installed() },
 }
 
 // The three findings above have one root: a follower refuses a request because of an entry that its
@@ -48,8 +48,8 @@ var trailingZero = Finding{
 
 // refusesCovered reports whether a follower that is behind keeps refusing requests because of an entry
 // that its snapshot covers, although both ends follow raft's other rules.
-func (s *scene) refusesCovered() bool {
-	if !s.breaks(rules.FollowerCatchesUp) {
+func (s *violationContext) refusesCovered() bool {
+	if !s.breaksRule(rules.FollowerCatchesUp) {
 		return false
 	}
 	refusals := slices.DeleteFunc(s.refusals(), s.isOver)
@@ -58,7 +58,7 @@ func (s *scene) refusesCovered() bool {
 
 // isOver reports whether a refusal is too old to explain why a follower is behind now. In a loop, each install leads to
 // another refusal, unless it fails. That happens if the follower has newer snapshots, so that its store reaps this one at once.
-func (s *scene) isOver(refusal replay.MachineView) bool {
+func (s *violationContext) isOver(refusal replay.MachineView) bool {
 	last, installed := refusal, 0
 	for install := range s.Recent(catalog.Install, refusal.Node(), 2) {
 		if install.BornEvent() < refusal.BornEvent() {
@@ -75,13 +75,13 @@ func (s *scene) isOver(refusal replay.MachineView) bool {
 }
 
 // isRecent reports whether a machine ran in the time for which a liveness rule has waited.
-func (s *scene) isRecent(m replay.MachineView) bool {
-	return m.Open() || s.Now()-m.Since() <= sm.Time(s.Patience())
+func (s *violationContext) isRecent(m replay.MachineView) bool {
+	return m.Open() || s.Now()-m.Since() <= sm.Time(s.LivenessDeadline())
 }
 
 // isCovered reports whether a request was refused because of an entry that the follower's snapshot covers. If the log
 // has lost entries after all of its snapshots, that is another bug.
-func (s *scene) isCovered(refusal replay.MachineView) bool {
+func (s *violationContext) isCovered(refusal replay.MachineView) bool {
 	n := s.culpritState
 	covered := n.Snapshot
 	switch r := facts.RejectionOf(refusal); r.Cause {
@@ -103,7 +103,7 @@ func (s *scene) isCovered(refusal replay.MachineView) bool {
 
 // ignoresSnapshot reports whether a follower without entries after its snapshot has refused to continue from there. Raft does
 // compare with the snapshot in that case (state.go, getLastEntry).
-func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
+func (s *violationContext) ignoresSnapshot(refusal replay.MachineView) bool {
 	n, cause := s.Timeline().At(facts.LastEvent(refusal)).Node(refusal.Node()), facts.RejectionOf(refusal).Cause
 	continuesSnapshot := refusal.Number(catalog.AttrPrevIndex) == n.Snapshot && max(n.Last, n.RaftLast) == n.Snapshot
 	if !continuesSnapshot {
@@ -115,7 +115,7 @@ func (s *scene) ignoresSnapshot(refusal replay.MachineView) bool {
 }
 
 // hadEntry reports whether a node has ever stored an entry at an index. If its log ends there, raft prefers that to the snapshot.
-func (s *scene) hadEntry(node string, index uint64) bool {
+func (s *violationContext) hadEntry(node string, index uint64) bool {
 	for entry := range newestFirst(s.View, catalog.Entry, node) {
 		if indexOf(entry) == index {
 			return true
@@ -134,12 +134,12 @@ func neverGoesBack(refusals []replay.MachineView) bool {
 }
 
 // installed reports whether the follower's last snapshot came from a leader.
-func (s *scene) installed() bool {
+func (s *violationContext) installed() bool {
 	return isFor(newestDone(s.View, catalog.Snapshot, s.culprit), catalog.WhyInstall)
 }
 
 // conflicts reports whether the follower's log ends with an entry that the leader does not have.
-func (s *scene) conflicts() bool {
+func (s *violationContext) conflicts() bool {
 	n := s.culpritState
 	last := s.Entry(n.Name, n.LastTerm, n.Last)
 	return last.Known() && n.LastTerm != s.Node(s.leader).Term && !copyOn(s.View, s.leader, last).Known()
@@ -150,7 +150,7 @@ func (s *scene) conflicts() bool {
 const recentRequests = 16
 
 // refusals returns the recent requests of its leader that a follower has refused, newest first.
-func (s *scene) refusals() (all []replay.MachineView) {
+func (s *violationContext) refusals() (all []replay.MachineView) {
 	n, term, seen := s.culpritState, s.Node(s.leader).Term, 0
 	for m := range newestFirst(s.View, catalog.AppendFollower, n.Name) {
 		if m.Life() != n.Life || seen == recentRequests {

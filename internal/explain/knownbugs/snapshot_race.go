@@ -7,7 +7,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var snapshotRace = Finding{
+var snapshotRace = RaftBug{
 	Name:  "snapshot-race",
 	Title: "A leader forgets its newest snapshot, and sends it forever",
 	Rules: []string{rules.FollowerCatchesUp},
@@ -15,13 +15,13 @@ var snapshotRace = Finding{
 	Cause: "A node's own snapshot can end after it has installed a newer one, or restored a backup. Raft then takes the older " +
 		"one for its newest (snapshot.go, takeSnapshot). As a leader, it cannot name the entry with which the newer one " +
 		"ends. So it sends that snapshot again and again.",
-	explains: func(s *scene) bool { return s.leaderForgotSnapshot() || s.followerForgotSnapshot() },
+	explains: func(s *violationContext) bool { return s.leaderForgotSnapshot() || s.followerForgotSnapshot() },
 }
 
 // leaderForgotSnapshot reports whether a follower needs the entries right after a snapshot that its
 // leader has loaded, and then replaced by an older one of its own.
-func (s *scene) leaderForgotSnapshot() bool {
-	if !s.breaks(rules.FollowerCatchesUp) {
+func (s *violationContext) leaderForgotSnapshot() bool {
+	if !s.breaksRule(rules.FollowerCatchesUp) {
 		return false
 	}
 	loaded, forgot := s.forgottenSnapshot(s.leader)
@@ -29,8 +29,8 @@ func (s *scene) leaderForgotSnapshot() bool {
 }
 
 // followerForgotSnapshot reports whether raft has fallen back on a last entry that the forgotten snapshot has removed.
-func (s *scene) followerForgotSnapshot() bool {
-	if !s.breaks(rules.CachedLastEntry) {
+func (s *violationContext) followerForgotSnapshot() bool {
+	if !s.breaksRule(rules.CachedLastEntry) {
 		return false
 	}
 	loaded, forgot := s.forgottenSnapshot(s.culprit)
@@ -38,7 +38,7 @@ func (s *scene) followerForgotSnapshot() bool {
 }
 
 // forgottenSnapshot returns the end of a snapshot that a node has loaded, if an older one of its own has raced with it and won.
-func (s *scene) forgottenSnapshot(node string) (loaded uint64, forgot bool) {
+func (s *violationContext) forgottenSnapshot(node string) (loaded uint64, forgot bool) {
 	n, restore := s.Node(node), newestDone(s.View, catalog.Restore, node)
 	if !restore.Known() || restore.Life() != n.Life {
 		return 0, false
@@ -48,7 +48,7 @@ func (s *scene) forgottenSnapshot(node string) (loaded uint64, forgot bool) {
 }
 
 // overlaps reports whether a node began its snapshot up to an index before a restore ended, and completed it after that began.
-func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
+func (s *violationContext) overlaps(restore replay.MachineView, index uint64) bool {
 	// A snapshot only shows once the main goroutine has told it the members. That is busy until the whole install is over.
 	busyUntil := restore.Since()
 	for _, l := range restore.Causes() {
@@ -58,7 +58,7 @@ func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
 	}
 	busyUntil = s.endOfWrites(restore.Node(), busyUntil)
 	for own := range newestFirst(s.View, catalog.Snapshot, restore.Node()) {
-		if done, ok := entered(own, catalog.Done); ok && own.Number(catalog.AttrIndex) == index && done > restore.BornEvent() && own.Born() <= busyUntil {
+		if done, ok := lastEntered(own, catalog.Done); ok && own.Number(catalog.AttrIndex) == index && done > restore.BornEvent() && own.Born() <= busyUntil {
 			return true
 		}
 	}
@@ -67,7 +67,7 @@ func (s *scene) overlaps(restore replay.MachineView, index uint64) bool {
 
 // endOfWrites returns the end of the writes that a node makes from a moment on, without a pause. Raft's main goroutine
 // picks its next job at random, so a snapshot may have to wait for all of them.
-func (s *scene) endOfWrites(node string, from sm.Time) sm.Time {
+func (s *violationContext) endOfWrites(node string, from sm.Time) sm.Time {
 	for _, kind := range catalog.StoreWriteKinds() {
 		for write := range newestFirst(s.View, kind, node) {
 			if write.Born() == from && write.Since() > from {

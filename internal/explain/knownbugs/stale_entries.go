@@ -9,7 +9,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var staleEntries = Finding{
+var staleEntries = RaftBug{
 	Name:  "stale-entries",
 	Title: "Lost writes survive below a snapshot, and spread from there",
 	Rules: []string{rules.StateMachineSafety, rules.Catalogue},
@@ -17,23 +17,23 @@ var staleEntries = Finding{
 	Cause: "A follower that installs a snapshot keeps up to TrailingLogs entries below it, even if they conflict with the " +
 		"leader's (raft.go, installSnapshot). When it leads later, it sends them to others. A MonotonicLogStore is " +
 		"cleared, so it does not have this problem.",
-	explains: (*scene).hasStaleEntry,
+	explains: (*violationContext).hasStaleEntry,
 }
 
 // hasStaleEntry reports whether the violation is about a lost entry that a leader had kept below
 // an installed snapshot, and then used in a request.
-func (s *scene) hasStaleEntry() bool {
-	if !s.breaks(rules.StateMachineSafety, rules.Catalogue, rules.LogMatching, rules.LeaderCompleteness) {
+func (s *violationContext) hasStaleEntry() bool {
+	if !s.breaksRule(rules.StateMachineSafety, rules.Catalogue, rules.LogMatching, rules.LeaderCompleteness) {
 		return false
 	}
 	return slices.ContainsFunc(s.entries, func(entry replay.MachineView) bool {
-		return slices.ContainsFunc(s.View.Nodes(), func(node string) bool { return s.sentStale(node, entry) }) && lost(s.View, entry)
+		return slices.ContainsFunc(s.View.Nodes(), func(node string) bool { return s.sentStale(node, entry) }) && isOverwritten(s.View, entry)
 	})
 }
 
 // sentStale reports whether a node kept an entry when it installed a snapshot that covers it, and later
 // sent a request that begins below that snapshot.
-func (s *scene) sentStale(node string, entry replay.MachineView) bool {
+func (s *violationContext) sentStale(node string, entry replay.MachineView) bool {
 	index := indexOf(entry)
 	for snapshot := range newestFirst(s.View, catalog.Snapshot, node) {
 		covers := snapshot.Number(catalog.AttrIndex)

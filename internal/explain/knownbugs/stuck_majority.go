@@ -7,9 +7,9 @@ import (
 
 // stuckMajority returns the finding that stops a follower, if a leader commits nothing because of that. The followers that
 // findings stop must complete its majority. Otherwise it would commit nothing without them either.
-func (s *scene) stuckMajority() (first Finding, ok bool) {
+func (s *violationContext) stuckMajority() (first RaftBug, ok bool) {
 	leader := s.culprit
-	if !s.breaks(rules.WriteCommits) || leader == "" {
+	if !s.breaksRule(rules.WriteCommits) || leader == "" {
 		return first, false
 	}
 	lacking, explained := s.Quorum(leader).Needs(), 0
@@ -19,7 +19,7 @@ func (s *scene) stuckMajority() (first Finding, ok bool) {
 		case node == leader || s.keepsUp(node, leader):
 			lacking--
 		default:
-			follower := newScene(s.View, rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{node, leader}}, s.end)
+			follower := newViolationContext(s.View, rules.Violation{Rule: rules.FollowerCatchesUp, Nodes: []string{node, leader}}, s.end)
 			if f, stops := follower.finding(); stops {
 				if explained++; explained == 1 {
 					first = f
@@ -31,7 +31,7 @@ func (s *scene) stuckMajority() (first Finding, ok bool) {
 }
 
 // keepsUp reports whether a follower does its part for its leader's next commit.
-func (s *scene) keepsUp(follower, leader string) bool {
+func (s *violationContext) keepsUp(follower, leader string) bool {
 	n, l := s.Node(follower), s.Node(leader)
 	inTerm := n.Term == l.Term && n.LastTerm == l.Term
 
@@ -46,7 +46,7 @@ func (s *scene) keepsUp(follower, leader string) bool {
 }
 
 // refuses reports whether a node has refused the last request of its leader.
-func (s *scene) refuses(node string) bool {
+func (s *violationContext) refuses(node string) bool {
 	for m := range newestFirst(s.View, catalog.AppendFollower, node) {
 		if !m.Open() {
 			return m.StateName() == catalog.Rejected

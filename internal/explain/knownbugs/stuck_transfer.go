@@ -6,27 +6,27 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var stuckTransfer = Finding{
+var stuckTransfer = RaftBug{
 	Name:  "stuck-transfer",
 	Title: "A leader refuses all writes because of a transfer that is over",
 	Rules: []string{rules.WriteCommits},
 	Place: "raft.go, leadershipTransfer",
 	Cause: "A leader refuses all writes forever, because it never learns that its transfer is over. The goroutine that " +
 		"waits for replication misses the end while its channel is full (raft.go, leadershipTransfer).",
-	explains: (*scene).isTransferStuck,
+	explains: (*violationContext).isTransferStuck,
 }
 
 // isTransferStuck reports whether a leader refuses writes because of a transfer that ended while it waited for room in the
 // channel of a replication. Only an earlier transfer of the same term can have filled that.
-func (s *scene) isTransferStuck() bool {
+func (s *violationContext) isTransferStuck() bool {
 	writes := s.involved(catalog.Exec)
-	if !s.breaks(rules.WriteCommits) || len(writes) == 0 || told(writes[0]) != catalog.FailTransferring {
+	if !s.breaksRule(rules.WriteCommits) || len(writes) == 0 || told(writes[0]) != catalog.FailTransferring {
 		return false
 	}
 	var stuck replay.MachineView
 	for transfer := range newestFirst(s.View, catalog.Transfer, s.culprit) {
-		_, began := entered(transfer, catalog.CatchingUp)
-		_, sent := entered(transfer, catalog.Sent)
+		_, began := lastEntered(transfer, catalog.CatchingUp)
+		_, sent := lastEntered(transfer, catalog.Sent)
 		switch {
 		case transfer.BornEvent() < s.Newest(catalog.Node, s.culprit).BornEvent():
 			return false
@@ -43,9 +43,9 @@ func (s *scene) isTransferStuck() bool {
 }
 
 // shareReplication reports whether two transfers can have waited for the same replication. Raft does not say which target it picks.
-func (s *scene) shareReplication(a, b replay.MachineView) bool {
+func (s *violationContext) shareReplication(a, b replay.MachineView) bool {
 	term := func(transfer replay.MachineView) uint64 {
-		began, _ := entered(transfer, catalog.CatchingUp)
+		began, _ := lastEntered(transfer, catalog.CatchingUp)
 		return s.Timeline().At(began).Node(transfer.Node()).Term
 	}
 	return term(a) == term(b) && (a.Label() == b.Label() || a.Label() == catalog.LabelAnyPeer || b.Label() == catalog.LabelAnyPeer)

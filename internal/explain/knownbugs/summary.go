@@ -42,7 +42,7 @@ func Names(all []Diagnosis) (names []string) {
 }
 
 // ExplainRecording is Explain for a run that may lack events: see Explainer.Diagnoses.
-func ExplainRecording(v replay.View, verdict history.Verdict) []Diagnosis {
+func ExplainRecording(v replay.View, verdict history.CheckVerdict) []Diagnosis {
 	var e Explainer
 	e.TakeLast(v, verdict)
 	return e.Diagnoses()

@@ -106,7 +106,7 @@ func TestStallWithoutMechanism(t *testing.T) {
 			}
 			check := func(change func(*sm.Event), want ...string) {
 				t.Helper()
-				all := knownbugs.Explain(rewritten(t, run, change), history.Verdict{})
+				all := knownbugs.Explain(rewritten(t, run, change), history.CheckVerdict{})
 				i := slices.IndexFunc(all, func(d knownbugs.Diagnosis) bool { return d.Class.Rule == test.rule })
 				if i < 0 || !slices.Equal(all[i].Class.Findings, want) {
 					t.Errorf("expected %s by %q, got %v", test.rule, want, all)

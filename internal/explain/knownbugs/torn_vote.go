@@ -9,7 +9,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var tornVote = Finding{
+var tornVote = RaftBug{
 	Name:  "torn-vote",
 	Title: "A crash in the middle of a vote elects a node that lacks committed entries",
 	Rules: []string{rules.LeaderCompleteness, rules.AcknowledgedWrite, rules.StateMachineSafety},
@@ -17,12 +17,12 @@ var tornVote = Finding{
 	Cause: "A vote is two writes (raft.go, persistVote). A crash between them leaves the new term with an older term's " +
 		"candidate. Raft then takes that candidate's next request for a duplicate and grants it, whatever its log " +
 		"lacks.",
-	explains: (*scene).electedByTornVote,
+	explains: (*violationContext).electedByTornVote,
 }
 
 // electedByTornVote reports whether a leader that lacks an entry got a vote that its voter had never
 // stored, and would have refused by its log.
-func (s *scene) electedByTornVote() bool {
+func (s *violationContext) electedByTornVote() bool {
 	leader := s.incompleteLeader()
 	return s.electedBy(leader, func(vote replay.MachineView) bool {
 		v := s.Timeline().At(facts.LastEvent(vote))
@@ -31,20 +31,20 @@ func (s *scene) electedByTornVote() bool {
 }
 
 // incompleteLeader returns the life of a leader that lacks an entry, if the violation is that. Otherwise it returns the zero view.
-func (s *scene) incompleteLeader() replay.MachineView {
-	if leaders := s.lives; s.breaks(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0 {
+func (s *violationContext) incompleteLeader() replay.MachineView {
+	if leaders := s.lives; s.breaksRule(rules.LeaderCompleteness, rules.AcknowledgedWrite) && len(leaders) > 0 {
 		return leaders[0]
 	}
 	return replay.MachineView{}
 }
 
 // electedBy reports whether a leader got a certain vote for its term. The leader may be the zero view.
-func (s *scene) electedBy(leader replay.MachineView, is func(vote replay.MachineView) bool) bool {
+func (s *violationContext) electedBy(leader replay.MachineView, is func(vote replay.MachineView) bool) bool {
 	return leader.Known() && slices.ContainsFunc(s.votesFor(leader.Node(), leader.Number(catalog.AttrTerm)), is)
 }
 
 // votesFor returns the votes that a node was granted in a term.
-func (s *scene) votesFor(leader string, term uint64) (all []replay.MachineView) {
+func (s *violationContext) votesFor(leader string, term uint64) (all []replay.MachineView) {
 	label := catalog.Label{Form: catalog.LabelTerm, Term: term}.String()
 	for vote := range newestFirst(s.View, catalog.Vote, "") {
 		if from, _, _ := vote.Ends(); from == leader && vote.Label() == label && vote.StateName() == catalog.Done {

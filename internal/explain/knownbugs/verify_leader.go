@@ -9,7 +9,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-var lateAnswer = Finding{
+var lateAnswer = RaftBug{
 	Name:  "late-answer",
 	Title: "VerifyLeader trusts old responses, so a replaced leader serves a read",
 	Rules: []string{HistoryRule},
@@ -17,10 +17,10 @@ var lateAnswer = Finding{
 	Cause: "VerifyLeader counts every response that arrives after the call, even if the request was sent before it (replication.go, " +
 		"notifyAll). If such a response is late, or the leader's process pauses, a successor may have committed writes meanwhile. " +
 		"The read misses them. Ongaro's dissertation asks for a new round of heartbeats (section 6.4).",
-	explains: func(s *scene) bool { c := s.confirmations(); return c.tips(c.voters+c.nonvoters, c.late) },
+	explains: func(s *violationContext) bool { c := s.confirmations(); return c.tips(c.voters+c.nonvoters, c.late) },
 }
 
-var nonvoterRead = Finding{
+var nonvoterRead = RaftBug{
 	Name:  "nonvoter-read",
 	Title: "VerifyLeader counts non-voters, so a replaced leader serves a read",
 	Rules: []string{HistoryRule},
@@ -28,22 +28,22 @@ var nonvoterRead = Finding{
 	Cause: "VerifyLeader needs as many responses as a majority of the voters, but it also asks and counts the non-voters (raft.go, " +
 		"verifyLeader). A leader that reaches only non-voters serves reads until its lease expires, even if it has a successor. " +
 		"With the default timeouts, the lease usually expires before an election. A leadership transfer does not wait for that.",
-	explains: func(s *scene) bool { c := s.confirmations(); return c.tips(c.voters, c.nonvoters) },
+	explains: func(s *violationContext) bool { c := s.confirmations(); return c.tips(c.voters, c.nonvoters) },
 }
 
-// confirmations counts the members whose answers VerifyLeader can have counted for a read, including the leader.
-type confirmations struct {
+// verifyCount counts the members whose answers VerifyLeader can have counted for a read, including the leader.
+type verifyCount struct {
 	voters, nonvoters int // they still followed the leader when the read began
 	late              int // they had moved on by then
 	quorum            int
 }
 
 // tips reports whether some confirmations only make a quorum together with the extra ones.
-func (c confirmations) tips(some, extra int) bool { return some < c.quorum && some+extra >= c.quorum }
+func (c verifyCount) tips(some, extra int) bool { return some < c.quorum && some+extra >= c.quorum }
 
 // confirmations is about a wrong read that VerifyLeader has confirmed. For other violations, it counts nothing.
-func (s *scene) confirmations() (c confirmations) {
-	if !s.breaks(HistoryRule, catalog.RuleOneServer) || len(s.Violation.Machines) == 0 {
+func (s *violationContext) confirmations() (c verifyCount) {
+	if !s.breaksRule(HistoryRule, catalog.RuleOneServer) || len(s.Violation.Machines) == 0 {
 		return c
 	}
 	read := s.Machine(s.Violation.Machines[0])
@@ -62,7 +62,7 @@ func (s *scene) confirmations() (c confirmations) {
 		goesBack := now.Up && now.Term < before.Node(node).Term // then its answer is wrong, not late
 		return node == wait.leader || !answers || goesBack
 	})
-	if facts.Is(read, catalog.Read) && wait.onlyForWakeUp(peers) {
+	if facts.IsKind(read, catalog.Read) && wait.onlyForWakeUp(peers) {
 		return c
 	}
 	for _, node := range append(peers, wait.leader) { // raft counts the leader even if it is no member
@@ -87,14 +87,14 @@ type verifyWait struct {
 }
 
 // waitOf returns the wait of a read. The call of an app's handler does not show when it verifies, so all of it counts.
-func (s *scene) waitOf(read replay.MachineView) verifyWait {
+func (s *violationContext) waitOf(read replay.MachineView) verifyWait {
 	before, leader := s.before(read), read.Node()
 	if to := read.Text(catalog.AttrForwarded); to != "" && before.Node(leader).Role != catalog.Leader {
 		leader = to
 	}
 	w := verifyWait{leader: leader, term: before.Node(leader).Term, from: read.Born()}
 	w.end = facts.AfterInstant(s.View, facts.LastMove(read))
-	if facts.Is(read, catalog.Read) {
+	if facts.IsKind(read, catalog.Read) {
 		if _, at, ok := read.Entered(catalog.ReadVerifying); ok {
 			w.from = at
 		}
@@ -108,7 +108,7 @@ func (w verifyWait) onlyForWakeUp(peers []string) bool {
 	options := facts.OptionsOf(w.end)
 	now, last := w.end.Now(), w
 	last.from = now
-	wakesUp := slices.ContainsFunc(w.end.Pauses(w.leader, now-sm.Time(options.Net.Hi), now), func(p replay.Hold) bool { return p.From <= w.from })
+	wakesUp := slices.ContainsFunc(w.end.Pauses(w.leader, now-sm.Time(options.Net.Hi), now), func(p replay.HoldPeriod) bool { return p.From <= w.from })
 	write := w.end.Newest(catalog.Append, w.leader)
 	hasWritten := write.Known() && write.Since() >= w.from
 	return wakesUp && !hasWritten && !slices.ContainsFunc(peers, last.showsAnswer) && !slices.ContainsFunc(peers, w.fitsQuietAnswer)
@@ -126,7 +126,7 @@ func (w verifyWait) showsAnswer(peer string) bool {
 		for m := range newestFirst(w.end, kind, w.leader) {
 			_, to, _ := m.Ends()
 			confirms := to == peer && m.StateName() == catalog.Done && m.Since() >= w.from && m.Number(catalog.AttrTerm) == w.term
-			if confirms && facts.Before(w.end, m).Node(peer).Term <= w.term { // a peer that accepts an older term has another bug
+			if confirms && facts.ViewBefore(w.end, m).Node(peer).Term <= w.term { // a peer that accepts an older term has another bug
 				return true
 			}
 		}

@@ -15,7 +15,7 @@ import (
 )
 
 // violations returns everything that went wrong in a run, in order.
-func violations(v replay.View, verdict history.Verdict) []rules.Violation {
+func violations(v replay.View, verdict history.CheckVerdict) []rules.Violation {
 	all := v.BrokenRules()
 	for _, p := range panics(v) {
 		// A panic about an entry that the node once had also breaks durable-log.
@@ -24,8 +24,8 @@ func violations(v replay.View, verdict history.Verdict) []rules.Violation {
 		}
 	}
 	// The user's code may fail a request, and only a whole simulated run shows all faults.
-	if v.Timeline().App() == "" && v.Patience() > 0 && window.Has(v, 0) {
-		all = slices.Concat(all, unserved(v), unstored(v))
+	if v.Timeline().App() == "" && v.LivenessDeadline() > 0 && window.IsExactFrom(v, 0) {
+		all = slices.Concat(all, healthyRuleViolation(v), unstored(v))
 	}
 	all = append(all, HistoryViolations(v, verdict)...)
 	slices.SortStableFunc(all, func(a, b rules.Violation) int { return cmp.Compare(a.Seq, b.Seq) })
@@ -77,7 +77,7 @@ func violationBy(m replay.MachineView, rule, sentence string, then replay.View) 
 }
 
 // HistoryViolations returns a violation for each key that is not linearizable. The view is the end of the run.
-func HistoryViolations(v replay.View, verdict history.Verdict) (all []rules.Violation) {
+func HistoryViolations(v replay.View, verdict history.CheckVerdict) (all []rules.Violation) {
 	for _, key := range verdict.KeysWith(history.NotLinearizable) {
 		all = append(all, ofHistory(v, key))
 	}

@@ -47,7 +47,7 @@ func withSentence(t *testing.T, run *replay.Timeline, sentence string) replay.Vi
 	if err := out.Append(events); err != nil {
 		t.Fatal(err)
 	}
-	out.Reach(run.Now())
+	out.AdvanceTo(run.Now())
 	return out.View()
 }
 
@@ -55,7 +55,7 @@ func withSentence(t *testing.T, run *replay.Timeline, sentence string) replay.Vi
 func verdictOf(t *testing.T, run *replay.Timeline) string {
 	t.Helper()
 	verdict := func(v replay.View) string {
-		return strings.Join(knownbugs.Summary(knownbugs.ExplainRecording(v, history.Verdict{})), "\n")
+		return strings.Join(knownbugs.Summary(knownbugs.ExplainRecording(v, history.CheckVerdict{})), "\n")
 	}
 
 	want := verdict(run.View())

@@ -11,8 +11,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Axis is the time that the tree in a picture or on a page shows.
-type Axis struct {
+// TimeAxis is the time that the tree in a picture or on a page shows.
+type TimeAxis struct {
 	From, Length sm.Time
 	Sections     []AxisSection // of equal width; nil if the axis is linear
 }
@@ -43,8 +43,8 @@ const (
 
 // AxisOf returns the axis for the machines of a tree, the root first. It lasts until the root has ended, a little longer if other
 // machines end soon after, and until its entries are removed. It is linear unless an operation on the log would vanish.
-func AxisOf(v replay.View, rows []replay.MachineView) Axis {
-	a := Axis{From: rows[0].Born()}
+func AxisOf(v replay.View, rows []replay.MachineView) TimeAxis {
+	a := TimeAxis{From: rows[0].Born()}
 	_, took := v.Motion(rows[0])
 	removals := map[*replay.Machine]bool{}
 	hasRemoval := false
@@ -70,10 +70,10 @@ func AxisOf(v replay.View, rows []replay.MachineView) Axis {
 	return a
 }
 
-func (a Axis) has(at sm.Time) bool { return at >= a.From && at-a.From <= a.Length }
+func (a TimeAxis) has(at sm.Time) bool { return at >= a.From && at-a.From <= a.Length }
 
 // activity returns the moves and the disk work on the axis.
-func (a Axis) activity(v replay.View, rows []replay.MachineView) (all []timefold.Burst) {
+func (a TimeAxis) activity(v replay.View, rows []replay.MachineView) (all []timefold.Burst) {
 	for _, m := range rows {
 		if facts.IsMessage(m) && Unanswered(v, m) {
 			continue // retries would fill every pause
@@ -95,7 +95,7 @@ func (a Axis) activity(v replay.View, rows []replay.MachineView) (all []timefold
 }
 
 // fold sets the sections, if there is a pause. It takes the largest scale at which all bursts with disk work fit.
-func (a *Axis) fold(activity []timefold.Burst) {
+func (a *TimeAxis) fold(activity []timefold.Burst) {
 	bursts := timefold.Join(activity, min(a.Length/10, pauseFrom))
 	bursts = slices.DeleteFunc(bursts, func(b timefold.Burst) bool { return b.Disk == 0 })
 	if len(bursts) == 0 {
@@ -112,7 +112,7 @@ func (a *Axis) fold(activity []timefold.Burst) {
 }
 
 // cover covers the bursts with sections of a length, and longer gaps with pauses. It gives up once there are too many.
-func (a Axis) cover(bursts []timefold.Burst, length sm.Time) (all []AxisSection) {
+func (a TimeAxis) cover(bursts []timefold.Burst, length sm.Time) (all []AxisSection) {
 	at := a.From
 	resumed := facts.Forever
 	for _, b := range append(slices.Clip(bursts), timefold.Instant(a.From+a.Length)) {
@@ -129,7 +129,7 @@ func (a Axis) cover(bursts []timefold.Burst, length sm.Time) (all []AxisSection)
 }
 
 // Place returns where a time is: 0 at the start of the axis and 1 at its end. It can be outside.
-func (a Axis) Place(at sm.Time) float64 {
+func (a TimeAxis) Place(at sm.Time) float64 {
 	for i, s := range a.Sections {
 		if at <= s.To || i == len(a.Sections)-1 {
 			within := float64(at-s.From) / float64(max(s.To-s.From, 1))
@@ -141,7 +141,7 @@ func (a Axis) Place(at sm.Time) float64 {
 
 // Label returns when a section begins, or "…" for a pause. Seconds after the start, two sections would have the same digits. So
 // only the first one after a pause has its time, and the others count from there: "2.26 s", "+2.00 ms".
-func (a Axis) Label(s AxisSection) string {
+func (a TimeAxis) Label(s AxisSection) string {
 	switch {
 	case s.Pause:
 		return "…"

@@ -47,7 +47,7 @@ func checkAxis(t *testing.T, v replay.View, write *replay.Machine) {
 	var stored, removed replay.MachineView
 	for _, r := range w.Rows {
 		rows = append(rows, r.MachineView)
-		if !stored.Known() && facts.Is(r.MachineView, catalog.Append) {
+		if !stored.Known() && facts.IsKind(r.MachineView, catalog.Append) {
 			stored = r.MachineView
 		}
 		if op := r.RemovedBy(); op.Known() && (!removed.Known() || op.Born() > removed.Born()) {

@@ -17,7 +17,7 @@ type BarSpan struct {
 	State    sm.State
 	Held     bool
 	Name     string // of the state, or "held". It is not cleaned
-	Class    Class
+	Class    ResourceClass
 	Tip      facts.LegFate // of a message whose way ends with this span, or has got this far
 }
 
@@ -83,15 +83,15 @@ func BarMotion(v replay.View, m replay.MachineView) (replay.Motion, sm.Time) {
 	return v.Motion(m)
 }
 
-// Ending is how a machine ended, or why it has not.
-type Ending uint8
+// BarEnding is how a machine ended, or why it has not.
+type BarEnding uint8
 
 const (
-	BarDone        Ending = iota
-	BarFailed             // or its node went down
-	BarRemoved            // an entry that gave way to another one
-	BarInterrupted        // its recording ended, so nobody knows
-	BarLost               // a message whose sender still waits
+	BarDone        BarEnding = iota
+	BarFailed                // or its node went down
+	BarRemoved               // an entry that gave way to another one
+	BarInterrupted           // its recording ended, so nobody knows
+	BarLost                  // a message whose sender still waits
 	BarHeld
 	BarRunning
 	BarStored    // an entry that was on the disk when its node went down
@@ -100,12 +100,12 @@ const (
 )
 
 // IsBad reports whether the machine did not or will not get its job done.
-func (e Ending) IsBad() bool {
+func (e BarEnding) IsBad() bool {
 	return e == BarFailed || e == BarRemoved || e == BarLost || e == BarForgotten
 }
 
 // EndingOf returns how a machine ended, and the reason if there is one. The reason is not cleaned.
-func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
+func EndingOf(v replay.View, m replay.MachineView) (e BarEnding, why string) {
 	if facts.IsMessage(m) && m.Open() {
 		if trip := facts.TripOf(v, m); trip.IsLost() {
 			why, _ = LossWords(v, trip)
@@ -116,7 +116,7 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 	switch loss, isLost := v.CopyLoss(m.Machine); {
 	case isLost:
 		return BarForgotten, "lost " + loss.Cause.Phrase()
-	case v.Caching(m.Machine).State == replay.InCache && !m.Open():
+	case v.CachedCopy(m.Machine).State == replay.InCache && !m.Open():
 		return BarCached, "only cached"
 	case facts.IsTruncatedLater(m):
 		return BarRemoved, m.AfterRestart()
@@ -124,7 +124,7 @@ func EndingOf(v replay.View, m replay.MachineView) (e Ending, why string) {
 		return BarInterrupted, m.Reason()
 	case m.IsHeld(): // its sender may have given up
 		return BarHeld, holdOn(m).String()
-	case m.Abandoned() && facts.Is(m, catalog.Entry) && m.StateName() != catalog.Created:
+	case m.Abandoned() && facts.IsKind(m, catalog.Entry) && m.StateName() != catalog.Created:
 		return BarStored, cmp.Or(m.AfterRestart(), "on "+m.Node()+"'s disk")
 	case IsDoneBeforeCrash(m):
 		return BarDone, "then " + m.Reason()
@@ -146,7 +146,7 @@ func IsDoneBeforeCrash(m replay.MachineView) bool { return m.Abandoned() && m.Do
 func FailureOf(v replay.View, m replay.MachineView) string {
 	if err, _, _ := m.Failure(); catalog.ParseFailure(err) == catalog.FailEnqueueTimeout {
 		write := m.Machine
-		if causes := m.Causes(); facts.Is(m, catalog.Apply) && len(causes) > 0 {
+		if causes := m.Causes(); facts.IsKind(m, catalog.Apply) && len(causes) > 0 {
 			write = causes[0].Machine
 		}
 		if waits := Waits(v, write); len(waits) > 0 && waits[0].Resource != OnApplication {

@@ -10,11 +10,11 @@ import (
 
 // TripSpans calls do for each span of a message's bar. Only the time on the network has the class Network, and the rest is the
 // sender's wait. A span with a tip can be empty. A request that outlives its call has a longer bar than its machine.
-func TripSpans(v replay.View, m replay.MachineView, trip facts.Trip, do func(BarSpan)) {
+func TripSpans(v replay.View, m replay.MachineView, trip facts.RoundTrip, do func(BarSpan)) {
 	holds := m.Holds()
 	state := catalog.AppendRPCSent
 	reached := m.Born()
-	extend := func(until sm.Time, class Class, tip facts.LegFate) {
+	extend := func(until sm.Time, class ResourceClass, tip facts.LegFate) {
 		if until <= reached && tip == facts.LegNotLeft {
 			return
 		}
@@ -73,7 +73,7 @@ func SpansOf(v replay.View, m replay.MachineView, end sm.Time, do func(BarSpan))
 const sliver = sm.Time(bounds.SendTimeMax)
 
 // EndsWithArrival reports whether a part of a write's path ends because its message arrives.
-func (p Part) EndsWithArrival(v replay.View) bool {
+func (p WritePart) EndsWithArrival(v replay.View) bool {
 	m := v.Of(p.Machine)
 	if p.Stage.Class() != Network || !facts.IsMessage(m) {
 		return false
@@ -88,7 +88,7 @@ func (p Part) EndsWithArrival(v replay.View) bool {
 }
 
 // LossWords says how a trip was lost, in a long and in a brief form. They are not cleaned.
-func LossWords(v replay.View, trip facts.Trip) (long, brief string) {
+func LossWords(v replay.View, trip facts.RoundTrip) (long, brief string) {
 	if facts.InLesson(v) {
 		trip.Request.Loss.Fault.By = ""
 		trip.Answer.Loss.Fault.By = ""

@@ -12,10 +12,10 @@ import (
 
 // WaitRow is a row of a write's tree that is no machine: all its waits for one cause.
 type WaitRow struct {
-	Stretch        // the Detail, but From is that of the first wait, and Took the sum of all
-	Spans   []Span // of each wait
+	PathStretch            // the Detail, but From is that of the first wait, and Took the sum of all
+	Spans       []TimeSpan // of each wait
 
-	total Total
+	total CauseTotal
 }
 
 // A wait gets a row if it took waitMin, and one part in waitShare of the write. One healthy disk write ahead of it is too short.
@@ -26,9 +26,9 @@ const (
 )
 
 // WaitRows returns the waits of a write's path that matter, in the order in which they began.
-func WaitRows(path []Stretch) (all []WaitRow) {
+func WaitRows(path []PathStretch) (all []WaitRow) {
 	var total, waited sm.Time
-	isWait := func(s Stretch) bool { return !s.Own && len(s.Chain) > 0 }
+	isWait := func(s PathStretch) bool { return !s.Own && len(s.Chain) > 0 }
 	for _, s := range path {
 		if total += s.Took; isWait(s) {
 			waited += s.Took
@@ -38,7 +38,7 @@ func WaitRows(path []Stretch) (all []WaitRow) {
 	if waited < least {
 		return nil
 	}
-	for _, t := range Totals(slices.DeleteFunc(slices.Clone(path), func(s Stretch) bool { return !isWait(s) })) {
+	for _, t := range Totals(slices.DeleteFunc(slices.Clone(path), func(s PathStretch) bool { return !isWait(s) })) {
 		if t.Took >= least {
 			all = append(all, waitRowOf(t))
 		}
@@ -49,22 +49,22 @@ func WaitRows(path []Stretch) (all []WaitRow) {
 	return all
 }
 
-func waitRowOf(t Total) WaitRow {
-	w := WaitRow{Stretch: t.Detail(), total: t}
+func waitRowOf(t CauseTotal) WaitRow {
+	w := WaitRow{PathStretch: t.Detail(), total: t}
 	w.Took = t.Took
 	w.Open = Last(t.stretches).Open
 	for _, s := range t.stretches {
 		from := cmp.Or(s.began, s.From)
-		w.Spans = append(w.Spans, Span{from, from + s.Took})
+		w.Spans = append(w.Spans, TimeSpan{from, from + s.Took})
 	}
 	w.From = w.Spans[0].From
 	return w
 }
 
-// Name is that of the row's Total.
+// Name is that of the row's [CauseTotal].
 func (w *WaitRow) Name() string { return w.total.Name }
 
-// Sentence is that of the row's Total.
+// Sentence is that of the row's [CauseTotal].
 func (w *WaitRow) Sentence() string { return w.total.Sentence() }
 
 // TreeWaits returns the WaitRows of a machine for replay.Options. Only a write has some.
@@ -79,9 +79,9 @@ func TreeWaits(v replay.View, root *replay.Machine) (all []replay.TreeWait) {
 
 // IsForOne reports whether all the row's time is a wait for its Operation. Only then may the row have that name.
 func (w *WaitRow) IsForOne() bool {
-	isForOther := func(s Stretch) bool {
+	isForOther := func(s PathStretch) bool {
 		op, ok := s.lastOperation()
-		_, hasEnded := s.Root().(Setback) // the write waits for the timer after that request
+		_, hasEnded := s.Root().(RequestFailure) // the write waits for the timer after that request
 		return s.Took > 0 && (!ok || hasEnded || op.Count > 1 || op.Machine != w.Operation() || s.explainedBy(op) < s.Took)
 	}
 	return w.Operation() != nil && !slices.ContainsFunc(w.total.stretches, isForOther)
@@ -131,7 +131,7 @@ func (w *WaitRow) ShortNoun() string {
 
 // work returns the operations that the row waits for, as one. ok is false if they are of several sorts. It is also false for a
 // message: what became of it says more, such as a timeout.
-func (w *WaitRow) work() (all Operation, ok bool) {
+func (w *WaitRow) work() (all OperationBlocker, ok bool) {
 	example, ok := w.lastOperation()
 	if !ok || catalog.IsMessage(example.kind()) {
 		return all, false
@@ -146,7 +146,7 @@ func (w *WaitRow) work() (all Operation, ok bool) {
 
 		took += s.explainedBy(op)
 		if all.Machine != nil {
-			op = all.merge(op).(Operation)
+			op = all.merge(op).(OperationBlocker)
 		}
 		all = op
 	}

@@ -13,33 +13,33 @@ type Blocker interface {
 	Noun() string
 }
 
-// continuer is a Blocker with its own words for when it continues a sentence. Others get ", which waited for" and their noun.
-type continuer interface {
+// continuingBlocker is a Blocker with its own words for when it continues a sentence. Others get ", which waited for" and their noun.
+type continuingBlocker interface {
 	// after returns the words that follow those of another blocker, or of the write's own work if that is nil. is is "is" or "was".
 	after(before Blocker, is string) string
 }
 
-// merger is a Blocker that can stand for several of its sort. Others only merge if they are equal.
-type merger interface {
+// mergingBlocker is a Blocker that can stand for several of its sort. Others only merge if they are equal.
+type mergingBlocker interface {
 	alike(Blocker) bool
 	merge(Blocker) Blocker
 }
 
 func alike(a, b Blocker) bool {
-	if m, ok := a.(merger); ok {
+	if m, ok := a.(mergingBlocker); ok {
 		return m.alike(b)
 	}
 	return a == b
 }
 
 // clauses returns the words of a chain that follows a blocker, in the tense of the stretch.
-func (s Stretch) clauses(before Blocker, chain []Blocker) (text string) {
+func (s PathStretch) clauses(before Blocker, chain []Blocker) (text string) {
 	is, waits := "was", "waited"
 	if s.Open && !s.lifted {
 		is, waits = "is", "waits"
 	}
 	for _, b := range chain {
-		if c, ok := b.(continuer); ok {
+		if c, ok := b.(continuingBlocker); ok {
 			text += c.after(before, is)
 		} else {
 			text += ", which " + waits + " for " + b.Noun()
@@ -65,7 +65,7 @@ type StateMachine struct{ Node string }
 func (g StateMachine) Noun() string { return g.Node + "'s FSM" }
 
 func (g StateMachine) after(before Blocker, is string) string {
-	if op, ok := before.(Operation); ok && (op.kind() == catalog.Install || op.kind() == catalog.UserRestore) {
+	if op, ok := before.(OperationBlocker); ok && (op.kind() == catalog.Install || op.kind() == catalog.UserRestore) {
 		return " and waiting for " + g.Noun()
 	}
 	return ", which " + is + " waiting for " + g.Noun()
@@ -98,17 +98,17 @@ func (q FullQueue) after(_ Blocker, is string) string {
 	return ", which " + is + " blocked by " + q.Noun()
 }
 
-// Fault is a user's rule or command that delays or holds the operation before it in the chain.
-type Fault struct {
+// InjectedFault is a user's rule or command that delays or holds the operation before it in the chain.
+type InjectedFault struct {
 	Held bool         // else delayed
 	By   catalog.Hold // a rule, a command (HoldByHand), or a frozen node
 }
 
 // Noun implements Blocker.
-func (f Fault) Noun() string { return facts.CauseWords(f.By) }
+func (f InjectedFault) Noun() string { return facts.CauseWords(f.By) }
 
 // effect returns what the fault does to any operation: "held by rule 1".
-func (f Fault) effect(is string) string {
+func (f InjectedFault) effect(is string) string {
 	switch {
 	case f.By.Cause == catalog.HoldFreeze:
 		return "while " + f.By.Node + " " + is + " frozen"
@@ -118,8 +118,8 @@ func (f Fault) effect(is string) string {
 	return "delayed by " + f.Noun()
 }
 
-func (f Fault) after(before Blocker, is string) string {
-	op, _ := before.(Operation)
+func (f InjectedFault) after(before Blocker, is string) string {
+	op, _ := before.(OperationBlocker)
 	isOnLog := op.Machine != nil && catalog.IsDisk(op.kind()) && op.kind() != catalog.Snapshot
 	if f.Held || f.By.Cause == catalog.HoldFreeze || !isOnLog {
 		return ", " + f.effect(is)
@@ -136,12 +136,12 @@ func (f Fault) after(before Blocker, is string) string {
 
 // frozenIn returns the node whose freeze is the root of a chain.
 func frozenIn(chain []Blocker) (node string, ok bool) {
-	f, _ := Last(chain).(Fault)
+	f, _ := Last(chain).(InjectedFault)
 	return f.By.Node, f.By.Cause == catalog.HoldFreeze
 }
 
-// Halted is a node whose process does not run.
-type Halted struct {
+// HaltedNode is a node whose process does not run.
+type HaltedNode struct {
 	Node string
 	How  haltCause
 }
@@ -158,14 +158,14 @@ const (
 )
 
 // Noun implements Blocker.
-func (h Halted) Noun() string {
+func (h HaltedNode) Noun() string {
 	if h.How == haltSuspended {
 		return h.cause().Awaited()
 	}
 	return [...]string{"the paused process of ", "the stopped node ", "the crashed node "}[h.How] + h.Node
 }
 
-func (h Halted) cause() Cause {
+func (h HaltedNode) cause() Cause {
 	switch h.How {
 	case haltPaused:
 		return OnFreeze.at(h.Node)
@@ -175,24 +175,24 @@ func (h Halted) cause() Cause {
 	return OnDown.at(h.Node)
 }
 
-func (h Halted) after(before Blocker, is string) string {
+func (h HaltedNode) after(before Blocker, is string) string {
 	if g, ok := before.(MainGoroutine); ok && g.Node == h.Node && h.How == haltPaused {
 		return ", which " + is + " paused with the whole process"
 	}
 	return ", behind " + h.Noun()
 }
 
-// Unexplained ends a chain whose root the events do not show.
-type Unexplained struct {
+// UnknownRoot ends a chain whose root the events do not show.
+type UnknownRoot struct {
 	Unloaded bool // they may, but the timeline of a long run lacks that time
 }
 
 // Noun implements Blocker.
-func (u Unexplained) Noun() string { return "something that is not " + u.lack() }
+func (u UnknownRoot) Noun() string { return "something that is not " + u.lack() }
 
-func (u Unexplained) after(Blocker, string) string { return ", for a reason that is not " + u.lack() }
+func (u UnknownRoot) after(Blocker, string) string { return ", for a reason that is not " + u.lack() }
 
-func (u Unexplained) lack() string {
+func (u UnknownRoot) lack() string {
 	if u.Unloaded {
 		return "loaded"
 	}

@@ -16,7 +16,7 @@ import (
 func (r Resource) isRate() bool { return r == OnBandwidth || r == OnDiskRate }
 
 // payloadOf returns the bytes of an operation, if a rate makes them take time.
-func (t *tracer) payloadOf(op *replay.Machine) (p replay.Payload) {
+func (t *pathTracer) payloadOf(op *replay.Machine) (p replay.Payload) {
 	if t.v.Timeline().HasRates() {
 		p = t.v.Of(op).Payload()
 	}
@@ -27,16 +27,16 @@ func (t *tracer) payloadOf(op *replay.Machine) (p replay.Payload) {
 }
 
 // withPayload names the bytes of an operation in the stretches that add adds.
-func (t *tracer) withPayload(op *replay.Machine, p replay.Payload, add func()) {
+func (t *pathTracer) withPayload(op *replay.Machine, p replay.Payload, add func()) {
 	if t.explains && p.Known() {
-		t.payload = &Bytes{op: op.ID(), payload: p}
+		t.payload = &PayloadSize{op: op.ID(), payload: p}
 	}
 	add()
 	t.payload = nil
 }
 
 // onWire adds the part of a time in which the bytes of a request leave. It returns where that ends, and whether it was all.
-func (t *tracer) onWire(r request, own bool, from, to sm.Time, via []Blocker) (rest sm.Time, all bool) {
+func (t *pathTracer) onWire(r replicationRequest, own bool, from, to sm.Time, via []Blocker) (rest sm.Time, all bool) {
 	p := t.payloadOf(r.Machine)
 	if !p.Known() || p.Wire > 0 && p.Wire < replay.NoticeablePayload {
 		return from, false
@@ -50,14 +50,14 @@ func (t *tracer) onWire(r request, own bool, from, to sm.Time, via []Blocker) (r
 	}
 	rest = min(left, to)
 	if !own {
-		via = t.then(via, r.operation(rest-from), Wire{Peer: r.peer})
+		via = t.extendChain(via, r.operation(rest-from), NetworkTransit{Peer: r.peer})
 	}
 	t.withPayload(r.Machine, p, func() { t.add(OnBandwidth.at(r.peer), own, from, rest, via) })
 	return rest, rest == to
 }
 
 // dueAfterWire corrects when a request arrives. That was a forecast, and its link may have been shared or slowed down since.
-func (t *tracer) dueAfterWire(r request, due sm.Time) sm.Time {
+func (t *pathTracer) dueAfterWire(r replicationRequest, due sm.Time) sm.Time {
 	switch p := t.payloadOf(r.Machine); {
 	case !p.Known():
 		return due
@@ -69,59 +69,59 @@ func (t *tracer) dueAfterWire(r request, due sm.Time) sm.Time {
 }
 
 // behindWrite adds the part of a time in which a pipeline with room still writes its last request. It returns like onWire.
-func (t *tracer) behindWrite(u round, paced bool, from, to sm.Time) (rest sm.Time, all bool) {
+func (t *pathTracer) behindWrite(u senderState, paced bool, from, to sm.Time) (rest sm.Time, all bool) {
 	if paced && t.payloadOf(u.last).Time() < 2*t.timer(commitTimer, u.peer).Set { // that timer is the longer wait
 		return from, false
 	}
-	return t.onWire(t.request(u.last), false, from, to, t.then(nil, Connection{u.peer}))
+	return t.onWire(t.request(u.last), false, from, to, t.extendChain(nil, PipelineConnection{u.peer}))
 }
 
 // byDiskRate divides the time in which a disk runs an operation. It calls add with OnDiskRate for the time of the bytes, and with
 // OnDisk for the rest.
-func (t *tracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cause, from, to sm.Time)) {
+func (t *pathTracer) byDiskRate(op *replay.Machine, from, to sm.Time, add func(c Cause, from, to sm.Time)) {
 	p, delay := t.payloadOf(op), OnDisk.at(op.Node())
 	began := forever
 	if p.Time() >= replay.NoticeablePayload {
-		began = facts.Entered(t.v, op, catalog.Writing)
+		began = facts.FirstEntered(t.v, op, catalog.Writing)
 	}
 	if began == forever {
 		add(delay, from, to)
 		return
 	}
 	ended := began + sm.Time(p.Time())
-	facts.Overlap(from, to, -forever, began, func(from, to sm.Time) { add(delay, from, to) })
-	facts.Overlap(from, to, began, ended, func(from, to sm.Time) {
+	facts.DuringOverlap(from, to, -forever, began, func(from, to sm.Time) { add(delay, from, to) })
+	facts.DuringOverlap(from, to, began, ended, func(from, to sm.Time) {
 		t.withPayload(op, p, func() { add(OnDiskRate.at(op.Node()), from, to) })
 	})
-	facts.Overlap(from, to, ended, forever, func(from, to sm.Time) { add(delay, from, to) })
+	facts.DuringOverlap(from, to, ended, forever, func(from, to sm.Time) { add(delay, from, to) })
 }
 
-// Bytes are the payload of an operation. They never change, so stretches can share them.
+// PayloadSize are the payload of an operation. They never change, so stretches can share them.
 //
 // Several operations only have their rate. A sum of their sizes would count each retry in full, even one that timed out halfway.
-type Bytes struct {
+type PayloadSize struct {
 	op      sm.ID // 0 for several
 	payload replay.Payload
 }
 
 // plus returns what is true of both. Either side may be nil.
-func (b *Bytes) plus(more *Bytes) *Bytes {
+func (b *PayloadSize) plus(more *PayloadSize) *PayloadSize {
 	switch {
 	case b == nil || more == nil:
 		return cmp.Or(b, more)
 	case b.op == more.op && b.op != 0:
 		return b
 	case b.payload.Rate != more.payload.Rate || b.payload.Began != more.payload.Began:
-		return &Bytes{}
+		return &PayloadSize{}
 	}
-	return &Bytes{payload: replay.Payload{Rate: b.payload.Rate, Began: b.payload.Began, OnDisk: b.payload.OnDisk}}
+	return &PayloadSize{payload: replay.Payload{Rate: b.payload.Rate, Began: b.payload.Began, OnDisk: b.payload.OnDisk}}
 }
 
 // String returns "20 MB at 80Mbit", or "at 80Mbit" for several operations. It is empty if these had different rates.
-func (b *Bytes) String() string { return strings.TrimSpace(b.payload.String()) }
+func (b *PayloadSize) String() string { return strings.TrimSpace(b.payload.String()) }
 
 // bytesOf joins the bytes of the stretches that keep accepts. It returns nil if they have none.
-func bytesOf(path []Stretch, keep func(Stretch) bool) (sum *Bytes) {
+func bytesOf(path []PathStretch, keep func(PathStretch) bool) (sum *PayloadSize) {
 	for _, s := range path {
 		if keep(s) {
 			sum = sum.plus(s.Payload)
@@ -131,7 +131,7 @@ func bytesOf(path []Stretch, keep func(Stretch) bool) (sum *Bytes) {
 }
 
 // inParentheses returns " (15 MB at 100Mbit)", or "" if there is nothing to say.
-func inParentheses(p *Bytes) string {
+func inParentheses(p *PayloadSize) string {
 	if p == nil || p.String() == "" {
 		return ""
 	}

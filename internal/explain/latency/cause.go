@@ -55,7 +55,7 @@ const (
 // resourceWords has the name of each resource in JSON, its noun with @ for the node, and what is busy.
 var resourceWords = [resources]struct {
 	name, noun string
-	class      Class
+	class      ResourceClass
 }{
 	OnDisk:          {"disk", "@'s disk", Disk},
 	OnApply:         {"FSM.Apply", "@'s FSM.Apply", Computing},
@@ -130,24 +130,26 @@ func (c Cause) Awaited() string {
 }
 
 // Class says what is busy.
-func (c Cause) Class() Class { return resourceWords[c.Resource].class }
+func (c Cause) Class() ResourceClass { return resourceWords[c.Resource].class }
 
-// Wait is how long a write waited for a cause.
-type Wait struct {
+// CauseWait is how long a write waited for a cause.
+type CauseWait struct {
 	Cause
 	Took sm.Time
 }
 
 // Waits adds up the path of a write by cause, the longest first. For traces of dqlite, which show no causes, it returns nil.
-func Waits(v replay.View, exec *replay.Machine) []Wait {
-	t := tracer{v: v}
+func Waits(v replay.View, exec *replay.Machine) []CauseWait {
+	t := pathTracer{v: v}
 	return waitsOf(exec, t.sumUp(exec))
 }
 
-func waitsOf(exec *replay.Machine, path []Stretch) []Wait { return appendWaits(nil, exec, path) }
+func waitsOf(exec *replay.Machine, path []PathStretch) []CauseWait {
+	return appendWaits(nil, exec, path)
+}
 
 // appendWaits puts the waits into an empty slice.
-func appendWaits(all waits, exec *replay.Machine, path []Stretch) []Wait {
+func appendWaits(all causeWaits, exec *replay.Machine, path []PathStretch) []CauseWait {
 	if exec.Kind().Model() != catalog.Exec {
 		return all
 	}
@@ -159,34 +161,34 @@ func appendWaits(all waits, exec *replay.Machine, path []Stretch) []Wait {
 	return all
 }
 
-// waits has each cause once.
-type waits []Wait
+// causeWaits has each cause once.
+type causeWaits []CauseWait
 
-func (w *waits) add(c Cause, took sm.Time) {
-	if i := slices.IndexFunc(*w, func(x Wait) bool { return x.Cause == c }); i >= 0 {
+func (w *causeWaits) add(c Cause, took sm.Time) {
+	if i := slices.IndexFunc(*w, func(x CauseWait) bool { return x.Cause == c }); i >= 0 {
 		(*w)[i].Took += took
 	} else if took > 0 {
-		*w = append(*w, Wait{c, took})
+		*w = append(*w, CauseWait{c, took})
 	}
 }
 
-func (w *waits) addAll(more []Wait) {
+func (w *causeWaits) addAll(more []CauseWait) {
 	for _, x := range more {
 		w.add(x.Cause, x.Took)
 	}
 }
 
 // of returns the waits for one resource.
-func (w waits) of(r Resource) waits {
-	return slices.DeleteFunc(slices.Clone(w), func(x Wait) bool { return x.Resource != r })
+func (w causeWaits) of(r Resource) causeWaits {
+	return slices.DeleteFunc(slices.Clone(w), func(x CauseWait) bool { return x.Resource != r })
 }
 
-func (w waits) sort() {
-	slices.SortStableFunc(w, func(a, b Wait) int { return cmp.Compare(b.Took, a.Took) })
+func (w causeWaits) sort() {
+	slices.SortStableFunc(w, func(a, b CauseWait) int { return cmp.Compare(b.Took, a.Took) })
 }
 
-// longest returns the zero Wait if there is none.
-func (w waits) longest() (most Wait) {
+// longest returns the zero [CauseWait] if there is none.
+func (w causeWaits) longest() (most CauseWait) {
 	for _, x := range w {
 		if x.Took > most.Took {
 			most = x
@@ -195,9 +197,9 @@ func (w waits) longest() (most Wait) {
 	return most
 }
 
-// most returns the longest waits that make up two thirds of the time, and any other that takes a quarter. More than half is
+// mainWaits returns the longest waits that make up two thirds of the time, and any other that takes a quarter. More than half is
 // enough if all others are small.
-func (w waits) most() waits {
+func (w causeWaits) mainWaits() causeWaits {
 	w = slices.Clone(w)
 	w.sort()
 	total := w.total()
@@ -212,7 +214,7 @@ func (w waits) most() waits {
 	return w
 }
 
-func (w waits) total() (sum sm.Time) {
+func (w causeWaits) total() (sum sm.Time) {
 	for _, x := range w {
 		sum += x.Took
 	}
@@ -220,7 +222,7 @@ func (w waits) total() (sum sm.Time) {
 }
 
 // average divides sums by n. The results add up exactly to the average of the total.
-func (w waits) average(n int) (all waits) {
+func (w causeWaits) average(n int) (all causeWaits) {
 	var total, shared sm.Time
 	for _, x := range w {
 		total += x.Took

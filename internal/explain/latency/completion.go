@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Completion is the end of one attempt of a write. Unless it is retried, it stands for the write.
-type Completion struct {
+// FinishedAttempt is the end of one attempt of a write. Unless it is retried, it stands for the write.
+type FinishedAttempt struct {
 	Attempt replay.MachineView
 	Event   int // at which it ended
 	Status  replay.CallStatus
@@ -21,16 +21,16 @@ type Completion struct {
 	Took  sm.Time         // since that began
 }
 
-// Completions yields the attempts of writes that have ended in a view, in order, from a position on.
-func Completions(v replay.View, from int) iter.Seq[Completion] {
-	return func(yield func(Completion) bool) {
+// FinishedAttempts yields the attempts of writes that have ended in a view, in order, from a position on.
+func FinishedAttempts(v replay.View, from int) iter.Seq[FinishedAttempt] {
+	return func(yield func(FinishedAttempt) bool) {
 		for event, exec := range v.Finished(catalog.Exec, from) {
 			if !IsWrite(v, exec) {
 				continue
 			}
 
-			e := Completion{Attempt: v.Of(exec), Event: event, Status: v.Status(exec)}
-			e.First, e.Took = facts.Elapsed(v, e.Attempt)
+			e := FinishedAttempt{Attempt: v.Of(exec), Event: event, Status: v.Status(exec)}
+			e.First, e.Took = facts.SinceFirstAttempt(v, e.Attempt)
 			if e.Status == replay.CallFailed || e.Status == replay.CallRetried {
 				e.Error = cmp.Or(e.Attempt.Text(catalog.AttrTold), catalog.ToldError) // a trace does not say which
 			}

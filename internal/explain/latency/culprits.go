@@ -13,9 +13,9 @@ import (
 
 // Culprits are why one write took as long as it did.
 type Culprits struct {
-	Causes  []Cause // together, they took most of its time
-	Needs   int     // if there is one cause for each slow follower, and no other: how many of them a commit needs
-	Payload *Bytes  // all that the write waited for, if the last cause is a rate
+	Causes  []Cause      // together, they took most of its time
+	Needs   int          // if there is one cause for each slow follower, and no other: how many of them a commit needs
+	Payload *PayloadSize // all that the write waited for, if the last cause is a rate
 }
 
 // Name returns the causes as a noun.
@@ -44,11 +44,11 @@ func (c Culprits) Because() string {
 }
 
 // CulpritsOf returns the causes of most of the time in the path of a write. For a follower, it adds the others that were as slow.
-func CulpritsOf(v replay.View, exec *replay.Machine, path []Stretch) (c Culprits) {
+func CulpritsOf(v replay.View, exec *replay.Machine, path []PathStretch) (c Culprits) {
 	s := sharesOf(exec, path)
-	main := s.ranked.most()
+	main := s.ranked.mainWaits()
 	var slow []Cause
-	if slices.ContainsFunc(main, func(w Wait) bool { return w.Node == anyFollower }) {
+	if slices.ContainsFunc(main, func(w CauseWait) bool { return w.Node == anyFollower }) {
 		slow, c.Needs = slowFollowers(v, exec, path)
 	}
 
@@ -60,7 +60,7 @@ func CulpritsOf(v replay.View, exec *replay.Machine, path []Stretch) (c Culprits
 		if slices.ContainsFunc(slow, func(other Cause) bool { return other.Resource == w.Resource }) {
 			c.add(slow...)
 		}
-		for _, x := range s.followers.of(w.Resource).most() {
+		for _, x := range s.followers.of(w.Resource).mainWaits() {
 			c.add(x.Cause)
 		}
 	}
@@ -70,7 +70,7 @@ func CulpritsOf(v replay.View, exec *replay.Machine, path []Stretch) (c Culprits
 		c.Needs = 0
 	}
 	if len(c.Causes) > 0 { // the bytes follow the last name
-		c.Payload = bytesOf(path, func(s Stretch) bool {
+		c.Payload = bytesOf(path, func(s PathStretch) bool {
 			return s.Cause.Resource == Last(c.Causes).Resource && slices.Contains(c.Causes, s.Cause.alone())
 		})
 	}
@@ -80,17 +80,17 @@ func CulpritsOf(v replay.View, exec *replay.Machine, path []Stretch) (c Culprits
 // anyFollower stands for the node of a cause, because followers take turns at completing the majority.
 const anyFollower = "*"
 
-// shares divides the time of a write.
-type shares struct {
-	ranked    waits   // with anyFollower
-	followers waits   // those causes with their nodes
-	faults    sm.Time // in operations that a user delays or holds
-	ownTrip   sm.Time // of its own requests
+// timeShares divides the time of a write.
+type timeShares struct {
+	ranked    causeWaits // with anyFollower
+	followers causeWaits // those causes with their nodes
+	faults    sm.Time    // in operations that a user delays or holds
+	ownTrip   sm.Time    // of its own requests
 	total     sm.Time
 }
 
-func sharesOf(exec *replay.Machine, path []Stretch) (s shares) {
-	var earlier waits
+func sharesOf(exec *replay.Machine, path []PathStretch) (s timeShares) {
+	var earlier causeWaits
 	for _, x := range path {
 		if x.Stage == KeyQueue {
 			earlier.add(x.Cause, x.Took)
@@ -118,7 +118,7 @@ func sharesOf(exec *replay.Machine, path []Stretch) (s shares) {
 }
 
 // isPartOfBacklog reports whether a cause is a usual part of round trips, and only adds up because the batches are full.
-func (s shares) isPartOfBacklog(c Cause) bool {
+func (s timeShares) isPartOfBacklog(c Cause) bool {
 	batchesAreFull := s.ranked.longest().Resource == OnBatches
 	mostlyQueued := s.ownTrip < s.total/3
 	isUsual := s.faults == 0 && slices.Contains([]Resource{OnCommitTimeout, OnNetwork, OnPeer, OnReplication, OnRaft, OnHandling}, c.Resource)
@@ -134,7 +134,7 @@ func (c *Culprits) add(causes ...Cause) {
 }
 
 // RootCause is Cause, but a queue in front of the state machine counts as what holds it up: a freeze, or FSM.Apply.
-func (s Stretch) RootCause() Cause {
+func (s PathStretch) RootCause() Cause {
 	if node, ok := frozenIn(s.Chain); ok && s.Cause.Resource != OnFreeze {
 		return OnFreeze.at(node)
 	}
@@ -147,13 +147,13 @@ func (s Stretch) RootCause() Cause {
 
 // slowFollowers returns what kept each voter that was late, and how many of them a commit needs. A path only has
 // the follower that completed the majority, but each slower one would have done as well.
-func slowFollowers(v replay.View, exec *replay.Machine, whole []Stretch) (causes []Cause, needs int) {
-	t := tracer{v: v, explains: true, exec: exec}
+func slowFollowers(v replay.View, exec *replay.Machine, whole []PathStretch) (causes []Cause, needs int) {
+	t := pathTracer{v: v, explains: true, exec: exec}
 	path := within(whole, exec.Born(), t.endOf(exec)) // without its other attempts
 	t.part = replicationOf(path)
 	entry := t.entry()
 	// However late a follower is, it is no cause of a write that spent its time elsewhere, such as in earlier attempts.
-	if isMinor := t.part.Took <= waits(waitsOf(exec, whole)).total()/10; isMinor || entry == nil {
+	if isMinor := t.part.Took <= causeWaits(waitsOf(exec, whole)).total()/10; isMinor || entry == nil {
 		return nil, 0
 	}
 
@@ -170,9 +170,9 @@ func slowFollowers(v replay.View, exec *replay.Machine, whole []Stretch) (causes
 
 		end := t.part.end()
 		if confirmed(last) {
-			end = facts.First(last, halfway.Events(), confirmed).Now()
+			end = facts.FirstView(last, halfway.Events(), confirmed).Now()
 		}
-		var kept waits
+		var kept causeWaits
 		for _, x := range t.waitFor(peer, path, end) {
 			if x.Stage.replicates() {
 				kept.add(x.RootCause().alone(), x.Took)
@@ -191,8 +191,8 @@ func slowFollowers(v replay.View, exec *replay.Machine, whole []Stretch) (causes
 }
 
 // replicationOf returns the time between the leader's disk and the majority. Its Node is the follower that completed that.
-func replicationOf(path []Stretch) Part {
-	p := Part{Stage: Majority, From: forever}
+func replicationOf(path []PathStretch) WritePart {
+	p := WritePart{Stage: Majority, From: forever}
 	for _, s := range path {
 		if !s.Stage.replicates() {
 			continue
@@ -205,11 +205,11 @@ func replicationOf(path []Stretch) Part {
 }
 
 // waitFor returns what kept a follower from the start of the tracer's part. The path of the write says that for one of them.
-func (t *tracer) waitFor(peer string, path []Stretch, until sm.Time) []Stretch {
+func (t *pathTracer) waitFor(peer string, path []PathStretch, until sm.Time) []PathStretch {
 	if peer == t.part.Node {
 		return path
 	}
 	t.path = t.path[:0]
-	t.sender(t.link(peer), false, t.part.From, until)
+	t.waitForSender(t.link(peer), false, t.part.From, until)
 	return t.path
 }

@@ -1,7 +1,7 @@
 // Package latency says where the time of writes went, and what blocked them.
 //
 // Path is the critical path of one write, in a simulated run, on the wall clock or on real servers. The write may have
-// succeeded, failed or still wait. Each Stretch is its own work, or a wait with a chain of blockers that ends at the root:
+// succeeded, failed or still wait. Each [PathStretch] is its own work, or a wait with a chain of blockers that ends at the root:
 //
 //	s := latency.Last(latency.Path(v, exec))
 //	s.Name()      // commit waits for n2's disk
@@ -11,15 +11,14 @@
 // A write can meet one Cause in many stretches, so no stretch speaks for it. [Totals] adds them up, and every view words those sums.
 // Waits has them without words. A Survey adds up the finished writes of a run part by part, and only keeps values.
 //
-// Every count of writes begins with their [Completions], and every percentile comes from a [Histogram].
+// Every count of writes begins with their [FinishedAttempts], and every percentile comes from a [Histogram].
 // An [Observer] gets the exact times of all waits, which package periods adds up. [CulpritsOf] names the causes of one write.
 // A [DiskOperation] looks the other way, from an operation to those that wait for it.
 //
-// A tracer builds paths. leader.go and replication.go say what a write waits for in each stage. The files node_*.go follow a
-// wait for a node's main goroutine, disk or state machine to its root, which can be a pause of its process. The files stall*.go add the other followers that would have done.
-// A [Memo] shares that work among many writes.
+// A [pathTracer] builds paths. It finds what a write waits for in each stage, and follows each wait to its root. During a stall, it
+// also names the other followers that could have completed the majority. A [PathCache] shares that work among many writes.
 //
-// bars.go cuts the life of a machine into the spans of a bar, and bars_waits.go picks the waits that get a row in a tree. The
+// [BarSpans] divides the life of a machine into the spans of a bar, and [WaitRows] picks the waits that get a row in a tree. The
 // screen, pictures and pages only differ in how they draw these.
 //
 // # Add a cause of a slow write

@@ -2,8 +2,8 @@ package latency
 
 import "slices"
 
-// Failure is the writes that got the same error.
-type Failure struct {
+// ErrorGroup is the writes that got the same error.
+type ErrorGroup struct {
 	Error   string `json:"error"`             // empty for all errors beyond the first errorsMax different ones
 	Unknown bool   `json:"unknown"`           // their clients cannot know whether they are applied
 	Retried bool   `json:"retried,omitempty"` // they are attempts after which the client tried again
@@ -21,21 +21,21 @@ type failureKey struct {
 	unknown, retried bool
 }
 
-// failing has the writes of a Failure.
-type failing struct {
+// failedWrites has the writes of a [ErrorGroup].
+type failedWrites struct {
 	failureKey
-	flock
+	writeGroup
 }
 
 // addFailure adds an attempt that got an error, and returns the position of that error.
-func (t *tally) addFailure(key failureKey, w finish) int {
-	same := func(f failing) bool { return f.failureKey == key }
+func (t *writeTally) addFailure(key failureKey, w finishedWrite) int {
+	same := func(f failedWrites) bool { return f.failureKey == key }
 	if len(t.failures) >= errorsMax && !slices.ContainsFunc(t.failures, same) {
 		key.err = ""
 	}
 	i := slices.IndexFunc(t.failures, same)
 	if i < 0 {
-		i, t.failures = len(t.failures), append(t.failures, failing{failureKey: key})
+		i, t.failures = len(t.failures), append(t.failures, failedWrites{failureKey: key})
 	}
 	t.failures[i].add(w)
 	return i

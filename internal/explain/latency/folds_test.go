@@ -27,7 +27,7 @@ func TestWaitRowOnlyNamesItsOnlyOperation(t *testing.T) {
 			}
 
 			var text strings.Builder
-			if err := v.Tree(exec, replay.Options{Story: true, Waits: waits}).Text(&text, replay.Style{}); err != nil {
+			if err := v.Tree(exec, replay.Options{Story: true, Waits: waits}).Text(&text, replay.TreeStyle{}); err != nil {
 				t.Fatal(err)
 			}
 			if isNamed := strings.Contains(text.String(), waits[0].On.Name()); isNamed != c.isNamed {

@@ -17,11 +17,11 @@ var Roughness = fmt.Sprintf("up to %g%% too high", 100*roughness)
 // Histogram counts any number of durations by their first three digits. The zero value is ready. To copy one, merge it into that.
 type Histogram struct {
 	count   int
-	buckets []bucket // only those in use, the shortest first
+	buckets []histogramBucket // only those in use, the shortest first
 }
 
-// bucket has the durations of one group. A long run keeps a million of these.
-type bucket struct {
+// histogramBucket has the durations of one group. A long run keeps a million of these.
+type histogramBucket struct {
 	group   int32
 	count   uint32
 	longest sm.Time
@@ -29,7 +29,7 @@ type bucket struct {
 
 // Add counts a duration.
 func (h *Histogram) Add(took sm.Time) {
-	h.addBucket(bucket{int32(group(took)), 1, took}, 0)
+	h.addBucket(histogramBucket{int32(bucketOf(took)), 1, took}, 0)
 }
 
 // Merge adds the durations of another histogram, which stays as it is.
@@ -46,7 +46,7 @@ func (h *Histogram) Merge(other *Histogram) {
 }
 
 // addBucket adds a bucket that belongs at a position or later, and returns where it is.
-func (h *Histogram) addBucket(b bucket, from int) int {
+func (h *Histogram) addBucket(b histogramBucket, from int) int {
 	h.count += int(b.count)
 
 	i := from
@@ -71,7 +71,7 @@ func (h *Histogram) Percentile(percent int) sm.Time { return h.bucketOf(percent)
 // rank returns the position of a percentile among the sorted durations.
 func (h *Histogram) rank(percent int) int { return min(h.count*percent/100, h.count-1) }
 
-func (h *Histogram) bucketOf(percent int) bucket {
+func (h *Histogram) bucketOf(percent int) histogramBucket {
 	before := h.rank(percent)
 	for _, b := range h.buckets {
 		if before < int(b.count) {
@@ -79,13 +79,13 @@ func (h *Histogram) bucketOf(percent int) bucket {
 		}
 		before -= int(b.count)
 	}
-	return bucket{}
+	return histogramBucket{}
 }
 
-func (b bucket) shortest() sm.Time { return shortest(int(b.group)) }
+func (b histogramBucket) shortest() sm.Time { return shortest(int(b.group)) }
 
-// group returns the group of a duration. It has the same first three digits, and longer durations have higher groups.
-func group(d sm.Time) int {
+// bucketOf returns the group of a duration. It has the same first three digits, and longer durations have higher groups.
+func bucketOf(d sm.Time) int {
 	zeros := 0
 	for ; d >= 1000; d /= 10 {
 		zeros++
@@ -108,13 +108,13 @@ func shortest(group int) sm.Time { return sm.Time(group%1000) * precision(group)
 // exactMax is up to how many durations have exact percentiles.
 const exactMax = 1 << 17
 
-// durations is a histogram with exact percentiles, for as long as its memory allows.
-type durations struct {
+// exactHistogram is a histogram with exact percentiles, for as long as its memory allows.
+type exactHistogram struct {
 	histogram Histogram
 	exact     []sm.Time // nil beyond exactMax
 }
 
-func (d *durations) add(took sm.Time) {
+func (d *exactHistogram) add(took sm.Time) {
 	d.histogram.Add(took)
 	if d.isRough() {
 		d.exact = nil
@@ -123,16 +123,16 @@ func (d *durations) add(took sm.Time) {
 	}
 }
 
-func (d *durations) clone() durations {
-	same := durations{exact: slices.Clone(d.exact)}
+func (d *exactHistogram) clone() exactHistogram {
+	same := exactHistogram{exact: slices.Clone(d.exact)}
 	same.histogram.Merge(&d.histogram)
 	return same
 }
 
-func (d *durations) isRough() bool { return d.histogram.count > exactMax }
+func (d *exactHistogram) isRough() bool { return d.histogram.count > exactMax }
 
 // spread needs at least one duration.
-func (d *durations) spread() Spread {
+func (d *exactHistogram) spread() Spread {
 	slices.Sort(d.exact)
 	percentile := func(percent int) sm.Time {
 		if d.isRough() {

@@ -5,8 +5,8 @@ import (
 	"raftscope/sm"
 )
 
-// Bar says how many writes took at least From and less than To. If To is 0, there is no limit.
-type Bar struct {
+// HistogramBar says how many writes took at least From and less than To. If To is 0, there is no limit.
+type HistogramBar struct {
 	From   sm.Time `json:"from"`
 	To     sm.Time `json:"to,omitempty"`
 	Writes int     `json:"writes"`
@@ -20,7 +20,7 @@ const (
 )
 
 // bars groups the durations of writes. It needs at least one.
-func (h *Histogram) bars(median, p99 sm.Time) []Bar {
+func (h *Histogram) bars(median, p99 sm.Time) []HistogramBar {
 	least := int(h.buckets[0].group)
 	most := least
 	for _, b := range h.buckets {
@@ -36,7 +36,7 @@ func (h *Histogram) bars(median, p99 sm.Time) []Bar {
 	for _, b := range h.buckets {
 		for bars[at].To > 0 && b.shortest() >= bars[at].To {
 			if at++; at == len(bars) {
-				bars = append(bars, Bar{From: bars[at-1].To})
+				bars = append(bars, HistogramBar{From: bars[at-1].To})
 			}
 		}
 		bars[at].Writes += int(b.count)
@@ -46,13 +46,13 @@ func (h *Histogram) bars(median, p99 sm.Time) []Bar {
 
 // evenBars returns bars of one width for the durations from group least to group most. Their limits are round numbers, and
 // there is room for a last bar without limit.
-func evenBars(least, most int) (bars []Bar) {
+func evenBars(least, most int) (bars []HistogramBar) {
 	for unit := precision(most); ; unit *= 10 {
 		for _, round := range []sm.Time{1, 2, 4, 5} {
 			step := round * unit
 			if first, last := shortest(least)/step, shortest(most)/step; last-first < barsMax-1 {
 				for i := first; i <= last; i++ {
-					bars = append(bars, Bar{From: i * step, To: (i + 1) * step})
+					bars = append(bars, HistogramBar{From: i * step, To: (i + 1) * step})
 				}
 				return bars
 			}
@@ -61,15 +61,15 @@ func evenBars(least, most int) (bars []Bar) {
 }
 
 // growingBars is evenBars on a logarithmic scale.
-func growingBars(least, most sm.Time) []Bar {
+func growingBars(least, most sm.Time) []HistogramBar {
 	limits := []sm.Time{human.Step(min(least, most) + 1)}
 	for limits[len(limits)-1] <= most {
 		limits = append(limits, human.Step(limits[len(limits)-1]+1))
 	}
-	bars, last := []Bar{{To: limits[0]}}, len(limits)-1
+	bars, last := []HistogramBar{{To: limits[0]}}, len(limits)-1
 	stride := 1 + (last-1)/(barsMax-2)
 	for i := 0; i < last; i += stride {
-		bars = append(bars, Bar{From: limits[i], To: limits[min(i+stride, last)]})
+		bars = append(bars, HistogramBar{From: limits[i], To: limits[min(i+stride, last)]})
 	}
 	return bars
 }

@@ -21,7 +21,7 @@ func TestPercentilesStayWithinTheirRoughness(t *testing.T) {
 	tier.OneShard(t)
 	const step = 77
 	for _, n := range []int{1, exactMax, exactMax + 1, 3 * exactMax} {
-		var d durations
+		var d exactHistogram
 		for i := range n {
 			d.add(sm.Time(n-i) * step)
 		}
@@ -46,8 +46,8 @@ func TestPercentilesStayWithinTheirRoughness(t *testing.T) {
 func TestRoughPercentilesSaySo(t *testing.T) {
 	tier.OneShard(t)
 	for _, n := range []int{exactMax, exactMax + 1} {
-		var writes tally
-		calls := callTimes{took: map[callee]*durations{}}
+		var writes writeTally
+		calls := callTimes{took: map[nodeMethod]*exactHistogram{}}
 		for i := range n {
 			writes.ok.add(sm.Time(i))
 			calls.count(callTime{node: "n1", To: sm.Time(i)}, "")
@@ -70,7 +70,7 @@ func TestHistogramEqualsANaiveSort(t *testing.T) {
 	for _, n := range []int{1, 2, 99, 100, 101, 5000} {
 		r := rand.New(rand.NewPCG(1, uint64(n)))
 		var all []sm.Time
-		var whole durations
+		var whole exactHistogram
 		var parts [3]Histogram
 		for range n {
 			took := sm.Time(math.Pow(10, 11*r.Float64())) - 1

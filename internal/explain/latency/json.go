@@ -6,18 +6,18 @@ import (
 	"raftscope/sm"
 )
 
-// JSON is a summary with the slowest writes as JSON. Fields never change their meaning, but there
+// SummaryJSON is a summary with the slowest writes as JSON. Fields never change their meaning, but there
 // can be new ones.
-type JSON struct {
-	OK        int         `json:"ok"`
-	Failed    int         `json:"failed"`
-	Unknown   int         `json:"unknown"`
-	Average   sm.Time     `json:"average"`
-	Parts     []PartJSON  `json:"parts"`
-	Median    sm.Time     `json:"median"`
-	P99       sm.Time     `json:"p99"`
-	Histogram []Bar       `json:"histogram"`
-	Slowest   []WriteJSON `json:"slowest"`
+type SummaryJSON struct {
+	OK        int            `json:"ok"`
+	Failed    int            `json:"failed"`
+	Unknown   int            `json:"unknown"`
+	Average   sm.Time        `json:"average"`
+	Parts     []PartJSON     `json:"parts"`
+	Median    sm.Time        `json:"median"`
+	P99       sm.Time        `json:"p99"`
+	Histogram []HistogramBar `json:"histogram"`
+	Slowest   []WriteJSON    `json:"slowest"`
 
 	Path     []StretchJSON `json:"path,omitempty"`
 	Unseen   int           `json:"not_recorded,omitempty"`
@@ -28,8 +28,8 @@ type JSON struct {
 	Slow     []SlowJSON    `json:"slow,omitempty"`
 	Disks    []DiskWrites  `json:"disks,omitempty"`
 
-	StateMachines []Calls   `json:"state_machines,omitempty"`
-	Failures      []Failure `json:"errors,omitempty"`
+	StateMachines []FSMCalls   `json:"state_machines,omitempty"`
+	Failures      []ErrorGroup `json:"errors,omitempty"`
 
 	Pending        int         `json:"pending,omitempty"`
 	SlowestPending []WriteJSON `json:"slowest_pending,omitempty"`
@@ -82,9 +82,9 @@ type StretchJSON struct {
 }
 
 // ToJSON returns a summary and the slowest writes.
-func ToJSON(s Summary, slowest []Listed) JSON {
-	j := JSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts, s.joined), Median: s.Median, P99: s.P99,
-		Histogram: append([]Bar{}, s.Histogram...), Slowest: []WriteJSON{},
+func ToJSON(s Summary, slowest []ListedWrite) SummaryJSON {
+	j := SummaryJSON{OK: s.OK, Failed: s.Failed, Unknown: s.Unknown, Average: s.Took, Parts: partsJSON(s.Parts, s.joined), Median: s.Median, P99: s.P99,
+		Histogram: append([]HistogramBar{}, s.Histogram...), Slowest: []WriteJSON{},
 		Path: pathJSON(s.Path, s.Waits), Unseen: s.Unseen, Never: s.Never, Inferred: s.Inferred, Waits: WaitsJSON(s.Waits), Limit: s.Limit, Disks: s.Disks,
 		StateMachines: s.StateMachines, Failures: s.Failures, Pending: s.Pending, MayBePauses: s.mayHavePauses()}
 	if s.Rough {
@@ -106,7 +106,7 @@ func ToJSON(s Summary, slowest []Listed) JSON {
 
 // partsJSON keeps the meaning that programs rely on: queue includes the key queue and, except on real servers, applying includes
 // the FSM queue. The path tells them apart.
-func partsJSON(parts []Part, joined bool) []PartJSON {
+func partsJSON(parts []WritePart, joined bool) []PartJSON {
 	all := []PartJSON{}
 	for _, p := range parts {
 		switch {
@@ -128,7 +128,7 @@ func partsJSON(parts []Part, joined bool) []PartJSON {
 }
 
 // pathJSON returns nil if there are no waits: a trace of dqlite only has parts.
-func pathJSON(path []Stretch, waits []Wait) (all []StretchJSON) {
+func pathJSON(path []PathStretch, waits []CauseWait) (all []StretchJSON) {
 	if len(waits) == 0 {
 		return nil
 	}
@@ -140,7 +140,7 @@ func pathJSON(path []Stretch, waits []Wait) (all []StretchJSON) {
 		if op := s.Operation(); op != nil {
 			j.Machine = op.Name()
 		}
-		if f, ok := s.Root().(Fault); ok {
+		if f, ok := s.Root().(InjectedFault); ok {
 			j.Rule = f.By.Rule
 		}
 		all = append(all, j)
@@ -149,8 +149,8 @@ func pathJSON(path []Stretch, waits []Wait) (all []StretchJSON) {
 }
 
 // WaitsJSON returns waits as JSON, the longest first. There, a cause has only one node.
-func WaitsJSON(sums []Wait) (all []WaitJSON) {
-	var byNode waits
+func WaitsJSON(sums []CauseWait) (all []WaitJSON) {
+	var byNode causeWaits
 	for _, w := range sums {
 		byNode.add(w.Resource.at(w.Node), w.Took)
 	}

@@ -34,9 +34,9 @@ func (e EarlierWrites) Noun() string {
 }
 
 // keyQueue explains the time before a command can read: first for its turn, then for other writes of its key and for barriers.
-func (t *tracer) keyQueue(p Part) {
+func (t *pathTracer) keyQueue(p WritePart) {
 	from, to := p.From, p.end()
-	if from < facts.Entered(t.v, t.exec, catalog.AwaitFSM) {
+	if from < facts.FirstEntered(t.v, t.exec, catalog.AwaitFSM) {
 		c := OnTurn.at(p.Node)
 		if t.contendedKey() {
 			c.Resource = OnKey
@@ -55,7 +55,7 @@ func (t *tracer) keyQueue(p Part) {
 		if from < born {
 			t.earlierWrites(OnKey.at(p.Node), from, born, false)
 		}
-		t.barrier(link.Machine, born, end)
+		t.waitForBarrier(link.Machine, born, end)
 		if from = end; from == to {
 			return
 		}
@@ -74,7 +74,7 @@ func command(exec *replay.Machine) (key string, reads bool) {
 }
 
 // contendedKey reports whether the commands that read, and began about when the write did, all have its key.
-func (t *tracer) contendedKey() bool {
+func (t *pathTracer) contendedKey() bool {
 	const around = 8
 	all := t.v.ByKindOn(catalog.Exec, t.exec.Node())
 	i := sort.Search(len(all), func(i int) bool { return all[i].BornEvent() >= t.exec.BornEvent() })
@@ -82,7 +82,7 @@ func (t *tracer) contendedKey() bool {
 	others := 0
 	for _, m := range all[max(0, i-around):min(len(all), i+around)] {
 		key, reads := command(m)
-		if m == t.exec || !reads || m.Born() > facts.Entered(t.v, t.exec, catalog.Queued) {
+		if m == t.exec || !reads || m.Born() > facts.FirstEntered(t.v, t.exec, catalog.Queued) {
 			continue
 		}
 		if key != own {
@@ -98,7 +98,7 @@ const writesBack = 20_000
 
 // earlierWrites adds a wait for the commands that read, or else for the other writes of the key. If one of them took most of
 // the time, the chain continues with what that one waited for.
-func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
+func (t *pathTracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 	if !t.explains {
 		t.wait(c, from, to)
 		return
@@ -108,23 +108,23 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 	own, _ := command(t.exec)
 	earlier := EarlierWrites{SameKey: true}
 	var longest *replay.Machine
-	var most Span
+	var most TimeSpan
 	left := to - from
 	for _, m := range slices.Backward(all[max(0, len(all)-writesBack):]) {
 		key, reads := command(m)
 		if m == t.exec || reads != readers || !readers && key != own {
 			continue
 		}
-		began, end := facts.Entered(t.v, m, catalog.AwaitFSM, catalog.Executed), t.endOf(m)
+		began, end := facts.FirstEntered(t.v, m, catalog.AwaitFSM, catalog.Executed), t.endOf(m)
 		if began > to || end <= from || began == to && from < to {
 			continue
 		}
-		s := Span{max(from, began), min(to, end)}
+		s := TimeSpan{max(from, began), min(to, end)}
 		earlier.Count, earlier.SameKey = earlier.Count+1, earlier.SameKey && key == own
 		if longest == nil || s.To-s.From > most.To-most.From {
 			longest, most = m, s
 		}
-		if left -= s.To - s.From; readers && left <= 0 || s == (Span{from, to}) {
+		if left -= s.To - s.From; readers && left <= 0 || s == (TimeSpan{from, to}) {
 			break
 		}
 	}
@@ -133,14 +133,14 @@ func (t *tracer) earlierWrites(c Cause, from, to sm.Time, readers bool) {
 	}
 	chain := []Blocker{earlier}
 	if longest != nil && 2*(most.To-most.From) >= to-from && !t.nested {
-		chain = append(append(chain, operation(longest, most.To-most.From)), t.blockersOf(longest, most)...)
+		chain = append(append(chain, operationBlocker(longest, most.To-most.From)), t.blockersOf(longest, most)...)
 	}
 	t.wait(c, from, to, chain...)
 }
 
 // explainedBy returns how much of a stretch is a wait for its last operation. A chain through earlier writes only has the longest
 // wait of one of them.
-func (s Stretch) explainedBy(last Operation) sm.Time {
+func (s PathStretch) explainedBy(last OperationBlocker) sm.Time {
 	isQueue := func(b Blocker) bool {
 		_, ok := b.(EarlierWrites)
 		return ok
@@ -152,8 +152,8 @@ func (s Stretch) explainedBy(last Operation) sm.Time {
 }
 
 // blockersOf returns the chain of the longest stretch that another write had in some time.
-func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
-	other := tracer{v: t.v, explains: true, nested: true}
+func (t *pathTracer) blockersOf(exec *replay.Machine, in TimeSpan) []Blocker {
+	other := pathTracer{v: t.v, explains: true, nested: true}
 	most := Longest(other.during(exec, in))
 	switch {
 	case most.Unnamed():
@@ -161,29 +161,29 @@ func (t *tracer) blockersOf(exec *replay.Machine, in Span) []Blocker {
 	case !most.Own:
 		return most.Chain
 	case len(most.Chain) > 0: // its own work only matters if a fault slows it down
-		return append([]Blocker{operation(most.Machine, most.Took)}, most.Chain...)
+		return append([]Blocker{operationBlocker(most.Machine, most.Took)}, most.Chain...)
 	}
 	return nil
 }
 
-// barrier adds a wait for a call of Raft.Barrier. Its entry takes the way of a write, up to the state machine.
-func (t *tracer) barrier(apply *replay.Machine, from, to sm.Time) {
-	node, via := apply.Node(), t.then(nil, operation(apply, to-from))
+// waitForBarrier adds a wait for a call of Raft.Barrier. Its entry takes the way of a write, up to the state machine.
+func (t *pathTracer) waitForBarrier(apply *replay.Machine, from, to sm.Time) {
+	node, via := apply.Node(), t.extendChain(nil, operationBlocker(apply, to-from))
 	for _, next := range [...]string{catalog.Appending, catalog.Replicating, catalog.Committed, catalog.Done} {
-		at := facts.Entered(t.v, apply, next)
+		at := facts.FirstEntered(t.v, apply, next)
 		if at <= from {
 			continue
 		}
 		end := min(at, to)
 		switch next {
 		case catalog.Appending:
-			t.main(node, from, end, OnRaft, via...)
+			t.waitForMain(node, from, end, OnRaft, via...)
 		case catalog.Replicating:
 			t.barrierDisk(apply, from, end, via)
 		case catalog.Committed:
 			t.barrierMajority(apply, from, end, via)
 		default:
-			t.fsm(node, from, end, via...)
+			t.waitForFSM(node, from, end, via...)
 		}
 		if from = end; from == to {
 			return
@@ -191,16 +191,16 @@ func (t *tracer) barrier(apply *replay.Machine, from, to sm.Time) {
 	}
 }
 
-// Commit is the replication of a barrier to a majority.
-type Commit struct{}
+// BarrierCommit is the replication of a barrier to a majority.
+type BarrierCommit struct{}
 
 // Noun implements Blocker.
-func (Commit) Noun() string { return "a majority" }
+func (BarrierCommit) Noun() string { return "a majority" }
 
-func (t *tracer) barrierDisk(apply *replay.Machine, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) barrierDisk(apply *replay.Machine, from, to sm.Time, via []Blocker) {
 	for entry := range t.v.Of(apply).EffectsBack {
 		if disk := facts.EffectAs(t.v, t.v.Of(entry.Machine), catalog.StoredBy); disk.Known() {
-			t.disk(disk.Machine, from, to, via...)
+			t.waitForDiskOperation(disk.Machine, from, to, via...)
 			return
 		}
 	}

@@ -45,12 +45,12 @@ func TestParts(t *testing.T) {
 }
 
 // stagesOf adds up the path of a write by stage.
-func stagesOf(v replay.View, exec *replay.Machine) (all []latency.Part) {
+func stagesOf(v replay.View, exec *replay.Machine) (all []latency.WritePart) {
 	for _, s := range latency.Path(v, exec) {
-		if i := slices.IndexFunc(all, func(p latency.Part) bool { return p.Stage == s.Stage }); i >= 0 {
+		if i := slices.IndexFunc(all, func(p latency.WritePart) bool { return p.Stage == s.Stage }); i >= 0 {
 			all[i].Took += s.Took
 		} else {
-			all = append(all, latency.Part{Stage: s.Stage, Node: s.Node, Took: s.Took})
+			all = append(all, latency.WritePart{Stage: s.Stage, Node: s.Node, Took: s.Took})
 		}
 	}
 	return all

@@ -2,28 +2,28 @@ package latency
 
 import "raftscope/sm"
 
-// leader explains a part in which a write only depends on its own node.
-func (t *tracer) leader(p Part) {
+// traceOnLeader explains a part in which a write only depends on its own node.
+func (t *pathTracer) traceOnLeader(p WritePart) {
 	node, from, to := t.proposer(), p.From, p.end()
 	switch p.Stage {
 	case KeyQueue:
 		t.keyQueue(p)
 	case Queue:
-		t.main(node, from, to, OnRaft)
+		t.waitForMain(node, from, to, OnRaft)
 	case ToCommit:
-		t.commit(from, to)
+		t.traceCommit(from, to)
 	case LeaderDisk:
 		t.ownDisk(p.Machine, from, to)
 	case FSMQueue:
-		t.fsm(node, from, to)
+		t.waitForFSM(node, from, to)
 	case FSMSnapshot:
-		t.capture(OnSnapshot.at(node), from, to, t.then(nil, StateMachine{node}))
+		t.waitForCapture(OnSnapshot.at(node), from, to, t.extendChain(nil, StateMachine{node}))
 	case Applying:
 		t.applying(p)
 	default:
 		t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 			if paused {
-				t.paused(node, from, to, nil)
+				t.waitForPausedNode(node, from, to, nil)
 			} else {
 				t.add(OnApplication.at(node), true, from, to, nil)
 			}
@@ -32,7 +32,7 @@ func (t *tracer) leader(p Part) {
 }
 
 // applying explains the call that applies the write. In a batch, a fault of another entry slows it down too.
-func (t *tracer) applying(p Part) {
+func (t *pathTracer) applying(p WritePart) {
 	entry := p.Machine
 	if t.explains {
 		_, index, _ := entry.Position()
@@ -40,11 +40,11 @@ func (t *tracer) applying(p Part) {
 			entry = call.entry
 		}
 	}
-	t.own(OnApply.at(p.Node), entry, p.From, p.end())
+	t.addOwnWork(OnApply.at(p.Node), entry, p.From, p.end())
 }
 
-// dqlite explains a part of an SQL statement. A trace does not say what blocks one.
-func (t *tracer) dqlite(p Part) {
+// traceDqlite explains a part of an SQL statement. A trace does not say what blocks one.
+func (t *pathTracer) traceDqlite(p WritePart) {
 	c := OnApplication.at(p.Node)
 	switch p.Stage {
 	case LeaderDisk, FollowerDisk:

@@ -8,39 +8,39 @@ import (
 	"raftscope/sm"
 )
 
-// ledger has the running totals of what blocked a node's main goroutine, or a link. With it, adding up a wait behind thousands of
+// waitLedger has the running totals of what blocked a node's main goroutine, or a link. With it, adding up a wait behind thousands of
 // operations is a binary search.
-type ledger struct {
-	Span
+type waitLedger struct {
+	TimeSpan
 	leader   string // of a link
-	accounts []account
+	accounts []causeAccount
 
-	neededUntil int // the last call whose pieces refer to it; see tracer.calls
+	neededUntil int // the last call whose pieces refer to it; see pathTracer.calls
 }
 
-type account struct {
+type causeAccount struct {
 	cause    Cause
 	own      bool
-	bookings []booking
+	bookings []bookedTime
 }
 
-// booking is a time that counts for one cause.
-type booking struct {
-	Span
+// bookedTime is a time that counts for one cause.
+type bookedTime struct {
+	TimeSpan
 	before sm.Time // the total of the earlier ones
 }
 
-func (t *tracer) ledgerFor(key ledgerKey) *ledger {
+func (t *pathTracer) ledgerFor(key ledgerKey) *waitLedger {
 	l := t.ledgers[key]
 	if l == nil {
-		l = new(ledger)
+		l = new(waitLedger)
 		t.ledgers[key] = l
 	}
 	return l
 }
 
 // fromLedger adds one stretch for each resource that blocked a main goroutine in some time. It returns where they end.
-func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
+func (t *pathTracer) fromLedger(node string, from, to sm.Time) sm.Time {
 	key := ledgerKey{node, forMain}
 	l := t.ledgers[key]
 	if l == nil || from < l.From {
@@ -50,7 +50,7 @@ func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
 		if l != nil {
 			start -= l.To - from
 		}
-		l = &ledger{Span: Span{start, start}}
+		l = &waitLedger{TimeSpan: TimeSpan{start, start}}
 		t.ledgers[key] = l
 	}
 	if l.To < to {
@@ -62,9 +62,9 @@ func (t *tracer) fromLedger(node string, from, to sm.Time) sm.Time {
 }
 
 // addBooked adds one stretch for each account, and returns where they end.
-func (t *tracer) addBooked(l *ledger, from, to sm.Time) sm.Time {
+func (t *pathTracer) addBooked(l *waitLedger, from, to sm.Time) sm.Time {
 	l.neededUntil = max(l.neededUntil, t.calls)
-	t.log(from, to, source{ledger: l})
+	t.noteWaitInterval(from, to, waitSource{ledger: l})
 
 	end := from
 	for _, a := range l.accounts {
@@ -77,20 +77,20 @@ func (t *tracer) addBooked(l *ledger, from, to sm.Time) sm.Time {
 }
 
 // book adds the next stretches.
-func (l *ledger) book(path []Stretch) {
+func (l *waitLedger) book(path []PathStretch) {
 	for _, s := range path {
-		i := slices.IndexFunc(l.accounts, func(a account) bool { return a.cause == s.Cause && a.own == s.Own })
+		i := slices.IndexFunc(l.accounts, func(a causeAccount) bool { return a.cause == s.Cause && a.own == s.Own })
 		if i < 0 {
-			i, l.accounts = len(l.accounts), append(l.accounts, account{cause: s.Cause, own: s.Own})
+			i, l.accounts = len(l.accounts), append(l.accounts, causeAccount{cause: s.Cause, own: s.Own})
 		}
 		a := &l.accounts[i]
-		a.bookings = append(a.bookings, booking{Span{s.From, s.end()}, total(a.bookings, forever)})
+		a.bookings = append(a.bookings, bookedTime{TimeSpan{s.From, s.end()}, total(a.bookings, forever)})
 		l.To = s.end()
 	}
 }
 
-func (l *ledger) extend(t *tracer, node string, to sm.Time) {
-	reader := tracer{v: t.v.Timeline().View()}
+func (l *waitLedger) extend(t *pathTracer, node string, to sm.Time) {
+	reader := pathTracer{v: t.v.Timeline().View()}
 	book := func() {
 		l.book(reader.path)
 		reader.path = reader.path[:0]
@@ -98,11 +98,11 @@ func (l *ledger) extend(t *tracer, node string, to sm.Time) {
 	reader.mainWork(node, l.To, to, nil, func(_, _ sm.Time) { book() }) // at each gap, or stretches would merge across it
 	book()
 	l.To = to
-	slices.SortFunc(l.accounts, func(a, b account) int { return cmp.Compare(a.cause.Resource, b.cause.Resource) })
+	slices.SortFunc(l.accounts, func(a, b causeAccount) int { return cmp.Compare(a.cause.Resource, b.cause.Resource) })
 }
 
 // total returns how much of an account is before a time.
-func total(account []booking, at sm.Time) sm.Time {
+func total(account []bookedTime, at sm.Time) sm.Time {
 	i := len(account)
 	if i > 0 && account[i-1].From > at {
 		i = sort.Search(i, func(i int) bool { return account[i].From > at })
@@ -129,9 +129,9 @@ type ledgerKey struct {
 	kind waitKind
 }
 
-// shared adds a wait that is the same for all writes. A Survey explains each moment once, however many writes waited in it.
+// addSharedWait adds a wait that is the same for all writes. A Survey explains each moment once, however many writes waited in it.
 // The ledger only covers the latest time in which writes waited without a break.
-func (t *tracer) shared(key ledgerKey, from, to sm.Time, explain func(t *tracer, from, to sm.Time)) {
+func (t *pathTracer) addSharedWait(key ledgerKey, from, to sm.Time, explain func(t *pathTracer, from, to sm.Time)) {
 	if t.ledgers == nil || t.explains || from == to {
 		explain(t, from, to)
 		return
@@ -139,15 +139,15 @@ func (t *tracer) shared(key ledgerKey, from, to sm.Time, explain func(t *tracer,
 	l := t.ledgerFor(key)
 	if l.leader != t.proposer() || from < l.From || from > l.To {
 		if l.neededUntil >= t.calls {
-			l = new(ledger)
+			l = new(waitLedger)
 			t.ledgers[key] = l
 		}
-		l.leader, l.Span, l.accounts = t.proposer(), Span{from, from}, l.accounts[:0]
+		l.leader, l.TimeSpan, l.accounts = t.proposer(), TimeSpan{from, from}, l.accounts[:0]
 	}
 	if l.To < to {
 		// Without ledgers, the stretches are in the order of time.
 		if t.reader == nil {
-			t.reader = &tracer{memo: t.sharedMemo()}
+			t.reader = &pathTracer{cache: t.sharedCache()}
 		}
 		reader := t.reader
 		reader.v, reader.exec, reader.part, reader.path = t.v, t.exec, t.part, reader.path[:0]

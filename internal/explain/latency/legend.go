@@ -11,12 +11,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Legend has the numbers of the fault rules behind what a view shows, in order. The view says which commands made them, because its
+// RuleLegend has the numbers of the fault rules behind what a view shows, in order. The view says which commands made them, because its
 // sentences only say "rule 2".
-type Legend []int
+type RuleLegend []int
 
 // Add adds rules by number. It ignores 0, which stands for a fault without a rule.
-func (l *Legend) Add(rules ...int) {
+func (l *RuleLegend) Add(rules ...int) {
 	for _, n := range rules {
 		if i, has := slices.BinarySearch(*l, n); n > 0 && !has {
 			*l = slices.Insert(*l, i, n)
@@ -25,7 +25,7 @@ func (l *Legend) Add(rules ...int) {
 }
 
 // AddPath adds the rules that a write has waited for.
-func (l *Legend) AddPath(path []Stretch) {
+func (l *RuleLegend) AddPath(path []PathStretch) {
 	for _, s := range path {
 		l.Add(s.Rule())
 		l.AddPath(s.Others)
@@ -33,23 +33,23 @@ func (l *Legend) AddPath(path []Stretch) {
 }
 
 // Rule returns the number of the rule that Reason cites, or 0.
-func (s Stretch) Rule() int {
+func (s PathStretch) Rule() int {
 	root := s.Root()
-	if failure, ok := root.(Setback); ok {
+	if failure, ok := root.(RequestFailure); ok {
 		root = failure.Root
 	}
 
 	switch root := root.(type) {
-	case Fault:
+	case InjectedFault:
 		return root.By.Rule
-	case Loss:
+	case MessageLoss:
 		return root.By.Rule
 	}
 	return 0
 }
 
 // AddHits adds the rules that have hit an operation in the events of a view from a position on.
-func (l *Legend) AddHits(v replay.View, from int) {
+func (l *RuleLegend) AddHits(v replay.View, from int) {
 	for _, e := range window.LoadedFrom(v, from) {
 		if e.Type != sm.Attributed || e.Key != catalog.AttrFault {
 			continue
@@ -61,7 +61,7 @@ func (l *Legend) AddHits(v replay.View, from int) {
 }
 
 // Lines returns a line for each rule: "rule 2: delay disk n3 by=20ms".
-func (l *Legend) Lines(v replay.View) (lines []string) {
+func (l *RuleLegend) Lines(v replay.View) (lines []string) {
 	if len(*l) == 0 {
 		return nil
 	}

@@ -15,7 +15,7 @@ hold fsm n3 ; clear 1
 delay disk n2 by=90ms ; write n2 set a "rule 1" wait ; clear 2
 hold truncate n1`).View()
 
-	var path, hits latency.Legend
+	var path, hits latency.RuleLegend
 	path.AddPath(latency.Path(v, v.LastExec().Machine))
 	hits.AddHits(v, 0)
 

@@ -11,10 +11,10 @@ import (
 	"raftscope/sm"
 )
 
-// Listed is a write in words, as a list of the slowest ones needs it. It outlives its timeline.
-type Listed struct {
-	Brief
-	Rules Legend // that its sentence cites
+// ListedWrite is a write in words, as a list of the slowest ones needs it. It outlives its timeline.
+type ListedWrite struct {
+	WriteRow
+	Rules RuleLegend // that its sentence cites
 
 	json WriteJSON // without its path
 	pathWords
@@ -59,8 +59,8 @@ func (b *chainBudget) spend(c chainCost) {
 }
 
 // list words some writes, the slowest first.
-func (t *tracer) list(writes []finish) (all []Listed) {
-	explainer := tracer{v: t.v, explains: true, memo: t.sharedMemo()}
+func (t *pathTracer) list(writes []finishedWrite) (all []ListedWrite) {
+	explainer := pathTracer{v: t.v, explains: true, cache: t.sharedCache()}
 	var budget chainBudget
 	for i, w := range writes {
 		l := t.listed(w)
@@ -84,10 +84,10 @@ func (t *tracer) list(writes []finish) (all []Listed) {
 }
 
 // listed words a write without its chains.
-func (t *tracer) listed(w finish) (l Listed) {
+func (t *pathTracer) listed(w finishedWrite) (l ListedWrite) {
 	path, _ := t.call(w.exec)
 	call := facts.CallOf(t.v, w.exec)
-	l.Brief = Brief{
+	l.WriteRow = WriteRow{
 		ID: w.exec.ID(), Event: w.event, Name: w.exec.Name(), Command: strings.Clone(w.exec.Command()),
 		Label: strings.Clone(labelOf(t.v, call, w.answer)), Answer: w.answer, Took: w.took, Waits: waitsOf(w.exec, path),
 		Awaits: awaitedBy(t.v, w.exec, w.answer),
@@ -100,7 +100,7 @@ func (t *tracer) listed(w finish) (l Listed) {
 	return l
 }
 
-func (l *Listed) setPath(path []Stretch) {
+func (l *ListedWrite) setPath(path []PathStretch) {
 	l.pathWords, l.Path = wordsOf(path, l.Waits), slices.Clone(path)
 	for i := range l.Path {
 		l.Path[i].Machine, l.Path[i].Chain = nil, nil
@@ -109,10 +109,10 @@ func (l *Listed) setPath(path []Stretch) {
 	}
 }
 
-func wordsOf(path []Stretch, waits []Wait) pathWords {
+func wordsOf(path []PathStretch, waits []CauseWait) pathWords {
 	most := MainCause(path)
 	w := pathWords{stretches: pathJSON(path, waits), most: most.Name, mostTook: most.Took, mostKey: most.Cause}
-	if explained := most.Time(Stretch.HasReason); explained > most.Took/2 { // else the table has said it all
+	if explained := most.Time(PathStretch.HasReason); explained > most.Took/2 { // else the table has said it all
 		w.why = most.Sentence() + "."
 		if op := most.Detail().Operation(); op != nil {
 			w.why += " See " + op.Name() + "."
@@ -121,21 +121,21 @@ func wordsOf(path []Stretch, waits []Wait) pathWords {
 	return w
 }
 
-// Brief is a write as a row of a list. It outlives its timeline. ID is its first attempt, and the times include all retries.
-type Brief struct {
+// WriteRow is a write as a row of a list. It outlives its timeline. ID is its first attempt, and the times include all retries.
+type WriteRow struct {
 	ID            sm.ID
 	Event         int // at which it ended; 0 while it is in flight
 	Name, Command string
 	Label         string
-	Answer        Answer
+	Answer        ClientAnswer
 	Took          sm.Time
-	Waits         []Wait
-	Path          []Stretch // without machines and chains
-	Awaits        string    // the name of what it waits for now; empty unless it is in flight
+	Waits         []CauseWait
+	Path          []PathStretch // without machines and chains
+	Awaits        string        // the name of what it waits for now; empty unless it is in flight
 }
 
 // awaitedBy returns the Awaits of a write with some answer.
-func awaitedBy(v replay.View, first *replay.Machine, answer Answer) string {
+func awaitedBy(v replay.View, first *replay.Machine, answer ClientAnswer) string {
 	if answer != InFlight {
 		return ""
 	}
@@ -143,13 +143,13 @@ func awaitedBy(v replay.View, first *replay.Machine, answer Answer) string {
 }
 
 // Longest returns the name of the MainCause, and its time. short renames its nodes.
-func (w *Brief) Longest(short func(node string) string) (name string, took sm.Time) {
+func (w *WriteRow) Longest(short func(node string) string) (name string, took sm.Time) {
 	most := MainCause(Renamed(w.Path, short))
 	return most.Name, most.Took
 }
 
 // Renamed returns a copy of a path with other names for its nodes. The chains keep theirs.
-func Renamed(path []Stretch, name func(node string) string) []Stretch {
+func Renamed(path []PathStretch, name func(node string) string) []PathStretch {
 	path = slices.Clone(path)
 	for i, s := range path {
 		path[i].Node = name(s.Node)
@@ -162,7 +162,7 @@ func Renamed(path []Stretch, name func(node string) string) []Stretch {
 const labelMax = 40
 
 // labelOf returns the command of a write, and its answer if that is not ok.
-func labelOf(v replay.View, call facts.Call, answer Answer) string {
+func labelOf(v replay.View, call facts.ClientCall, answer ClientAnswer) string {
 	label := human.Clip(cmp.Or(call.Attempts[0].Command(), "write"), labelMax)
 	if n := len(call.Attempts); n > 1 {
 		label += ", " + human.Plural(n, "attempt")

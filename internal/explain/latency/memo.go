@@ -5,47 +5,48 @@ import (
 	"raftscope/sm"
 )
 
-// Memo remembers what kept the late followers during stalls. That is most of the work for a path, and all writes of a backlog ask
-// about the same times. So those who trace writes in one part of a run should share a memo. It changes no answer.
+// PathCache speeds up the tracing of many writes. While a leader lacks a majority, the path of a write says what delays each late
+// follower. That is the costliest part of a path, and all writes that wait at that time need the same result. So use one cache
+// for all writes in a part of a run. The paths are the same with and without it.
 //
-// The zero value is ready for use by one goroutine. A memo holds on to the timelines that it was used with.
-type Memo struct {
-	kept map[keptKey][]Stretch // nobody may change these paths
+// The zero value is ready for use by one goroutine. The cache keeps each timeline in memory that it was used with.
+type PathCache struct {
+	followerDelays map[followerDelaysKey][]PathStretch // nobody may change these paths
 }
 
-// keptKey has all that whatKept depends on.
-type keptKey struct {
+// followerDelaysKey has the inputs of followerDelays.
+type followerDelaysKey struct {
 	v            replay.View
 	leader, peer string
-	Span
+	TimeSpan
 }
 
 // Path is like the function Path.
-func (m *Memo) Path(v replay.View, exec *replay.Machine) []Stretch {
-	t := tracer{v: v, explains: true, memo: m}
+func (m *PathCache) Path(v replay.View, exec *replay.Machine) []PathStretch {
+	t := pathTracer{v: v, explains: true, cache: m}
 	return t.sumUp(exec)
 }
 
-// sharedMemo returns the memo of a tracer. Most tracers never meet a stall, so they begin without one.
-func (t *tracer) sharedMemo() *Memo {
-	if t.memo == nil {
-		t.memo = new(Memo)
+// sharedCache returns the tracer's cache, and creates it on first use. Most tracers never meet a stall.
+func (t *pathTracer) sharedCache() *PathCache {
+	if t.cache == nil {
+		t.cache = new(PathCache)
 	}
-	return t.memo
+	return t.cache
 }
 
-// recallKept is whatKept, but it only works out each answer once.
-func (t *tracer) recallKept(peer string, from, to sm.Time) []Stretch {
-	m := t.sharedMemo()
-	if m.kept == nil {
-		m.kept = map[keptKey][]Stretch{}
+// cachedFollowerDelays returns the result of followerDelays, and computes it only once for each follower and time.
+func (t *pathTracer) cachedFollowerDelays(peer string, from, to sm.Time) []PathStretch {
+	m := t.sharedCache()
+	if m.followerDelays == nil {
+		m.followerDelays = map[followerDelaysKey][]PathStretch{}
 	}
 
-	key := keptKey{t.v, t.proposer(), peer, Span{from, to}}
-	path, isKnown := m.kept[key]
+	key := followerDelaysKey{t.v, t.proposer(), peer, TimeSpan{from, to}}
+	path, isKnown := m.followerDelays[key]
 	if !isKnown {
-		path = t.whatKept(peer, from, to)
-		m.kept[key] = path
+		path = t.followerDelays(peer, from, to)
+		m.followerDelays[key] = path
 	}
 	return path
 }

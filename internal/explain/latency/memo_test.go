@@ -32,7 +32,7 @@ func TestMemoChangesNoPath(t *testing.T) {
 		t.Fatalf("the run has only %d installs", installs)
 	}
 
-	var memo latency.Memo
+	var memo latency.PathCache
 	for _, v := range []replay.View{run.At(run.Events() / 2), run.View()} {
 		open := v.Unfinished(catalog.Exec)
 		for i := 0; i < len(open); i += 12 {

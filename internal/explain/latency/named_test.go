@@ -41,7 +41,7 @@ client rate=20 set=1 ; add voter n4 wait ; remove n3 wait ; advance 100ms`).View
 }
 
 func TestNameSaysWaitingOnce(t *testing.T) {
-	s := latency.Stretch{Stage: latency.ToCommit, Cause: latency.Cause{Resource: latency.OnMajority}}
+	s := latency.PathStretch{Stage: latency.ToCommit, Cause: latency.Cause{Resource: latency.OnMajority}}
 	if got := s.Name(); got != "commit waits for a majority" {
 		t.Errorf("got %q", got)
 	}

@@ -8,71 +8,71 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// fsm adds a wait for a node's state machine, which has earlier work all that time.
-func (t *tracer) fsm(node string, from, to sm.Time, via ...Blocker) {
-	via = t.then(via, StateMachine{node})
+// waitForFSM adds a wait for a node's state machine, which has earlier work all that time.
+func (t *pathTracer) waitForFSM(node string, from, to sm.Time, via ...Blocker) {
+	via = t.extendChain(via, StateMachine{node})
 	if until := t.replayEnd(node, from); from < until {
-		t.applies(OnReplay.at(node), from, min(to, until), via)
+		t.waitForFSMCalls(OnReplay.at(node), from, min(to, until), via)
 		if to <= until {
 			return
 		}
 		from = until
 	}
-	t.applies(OnApplyQueue.at(node), from, to, via)
+	t.waitForFSMCalls(OnApplyQueue.at(node), from, to, via)
 }
 
-// applies adds a wait for the calls of the state machine of c's node: FSM.Restore, FSM.Snapshot and FSM.Apply.
-func (t *tracer) applies(c Cause, from, to sm.Time, via []Blocker) {
+// waitForFSMCalls adds a wait for the calls of the state machine of c's node: FSM.Restore, FSM.Snapshot and FSM.Apply.
+func (t *pathTracer) waitForFSMCalls(c Cause, from, to sm.Time, via []Blocker) {
 	if !t.explains {
 		t.wait(c, from, to)
 		return
 	}
-	facts.During(t.v, catalog.Restore, c.Node, from, to, func(restore *replay.Machine, from, to sm.Time) {
+	facts.SplitByMachine(t.v, catalog.Restore, c.Node, from, to, func(restore *replay.Machine, from, to sm.Time) {
 		if restore != nil {
-			t.behind(c, restore, from, to, via...)
+			t.waitBehind(c, restore, from, to, via...)
 			return
 		}
 		t.v.Captures(c.Node, from, to).Split(from, to, func(from, to sm.Time, captures bool) {
 			if captures {
-				t.capture(c, from, to, via)
+				t.waitForCapture(c, from, to, via)
 			} else {
-				t.entries(c, from, to, via)
+				t.waitForApplies(c, from, to, via)
 			}
 		})
 	})
 }
 
-// capture adds a wait for a call of FSM.Snapshot.
-func (t *tracer) capture(c Cause, from, to sm.Time, via []Blocker) {
+// waitForCapture adds a wait for a call of FSM.Snapshot.
+func (t *pathTracer) waitForCapture(c Cause, from, to sm.Time, via []Blocker) {
 	if t.explains {
 		then := t.at(from)
-		m := facts.Capturing(then, c.Node)
+		m := facts.SnapshotInCapture(then, c.Node)
 		if !m.Known() { // a real server
 			m = then.Newest(catalog.Snapshot, c.Node)
 		}
 		if m.Known() {
-			op := operation(m.Machine, to-from)
+			op := operationBlocker(m.Machine, to-from)
 			op.captures = true
-			via = t.then(via, op)
+			via = t.extendChain(via, op)
 		}
 	}
 	t.wait(c, from, to, via...)
 }
 
-// entries adds a wait for calls of FSM.Apply. On a real clock, the time between two calls counts for the second.
-func (t *tracer) entries(c Cause, from, to sm.Time, via []Blocker) {
+// waitForApplies adds a wait for calls of FSM.Apply. On a real clock, the time between two calls counts for the second.
+func (t *pathTracer) waitForApplies(c Cause, from, to sm.Time, via []Blocker) {
 	for empty := from == to; from < to || empty; empty = false {
 		call, ok := t.callAt(c.Node, from)
 		if !ok || call.began >= to && from < to {
-			t.wait(c, from, to, t.then(via, Unexplained{})...)
+			t.wait(c, from, to, t.extendChain(via, UnknownRoot{})...)
 			return
 		}
 		end := min(call.end, to)
-		t.faults(call.entry, from, end, func(from, to sm.Time, fault []Blocker) {
-			op := operation(call.entry, to-from)
+		t.splitByFault(call.entry, from, end, func(from, to sm.Time, fault []Blocker) {
+			op := operationBlocker(call.entry, to-from)
 			op.Entries = call.entries
 			op.replays = from < t.replayEnd(c.Node, from)
-			t.wait(c, from, to, t.then(t.then(via, op), fault...)...)
+			t.wait(c, from, to, t.extendChain(t.extendChain(via, op), fault...)...)
 		})
 		from = end
 	}
@@ -86,7 +86,7 @@ type fsmCall struct {
 }
 
 // callAt returns the call that a node's state machine is in at a time, or else its next one.
-func (t *tracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
+func (t *pathTracer) callAt(node string, at sm.Time) (call fsmCall, ok bool) {
 	then := t.at(at)
 	n := then.Node(node)
 	if facts.IsTampered(then) { // a lowered commit index takes nothing back from the FSM

@@ -11,18 +11,18 @@ import (
 // A simulated pause stops a node between two calls. A real one can begin in any call, which then looks slow: a write to the disk,
 // a request, or FSM.Apply. So a real pause takes the place of each cause that needs the paused process.
 
-// paused adds a wait for a node whose whole process is paused.
-func (t *tracer) paused(node string, from, to sm.Time, via []Blocker) {
-	halt := Halted{node, haltPaused}
+// waitForPausedNode adds a wait for a node whose whole process is paused.
+func (t *pathTracer) waitForPausedNode(node string, from, to sm.Time, via []Blocker) {
+	halt := HaltedNode{node, haltPaused}
 	if t.v.Records().ProcessPauses {
 		halt.How = haltSuspended
 		via = nil // it does not matter which of its goroutines has the write
 	}
-	t.addAsIs(halt.cause(), false, from, to, t.then(via, halt))
+	t.addAsIs(halt.cause(), false, from, to, t.extendChain(via, halt))
 }
 
 // aroundPauses adds the times in which a cause makes no progress because a real server is paused. It calls runs for the others.
-func (t *tracer) aroundPauses(c Cause, from, to sm.Time, runs func(from, to sm.Time)) {
+func (t *pathTracer) aroundPauses(c Cause, from, to sm.Time, runs func(from, to sm.Time)) {
 	if !c.Resource.needsLeader() || t.exec == nil {
 		t.whileRunning(c.Node, from, to, runs)
 		return
@@ -30,14 +30,14 @@ func (t *tracer) aroundPauses(c Cause, from, to sm.Time, runs func(from, to sm.T
 	t.whileRunning(t.proposer(), from, to, func(from, to sm.Time) { t.whileRunning(c.Node, from, to, runs) })
 }
 
-func (t *tracer) whileRunning(node string, from, to sm.Time, runs func(from, to sm.Time)) {
+func (t *pathTracer) whileRunning(node string, from, to sm.Time, runs func(from, to sm.Time)) {
 	if from == to && from == t.v.Now() && isSuspended(t.v, node) {
-		t.paused(node, from, to, nil)
+		t.waitForPausedNode(node, from, to, nil)
 		return
 	}
 	t.v.Pauses(node, from, to).Split(from, to, func(from, to sm.Time, paused bool) {
 		if paused {
-			t.paused(node, from, to, nil)
+			t.waitForPausedNode(node, from, to, nil)
 		} else {
 			runs(from, to)
 		}
@@ -60,7 +60,7 @@ func isSuspended(v replay.View, node string) bool {
 }
 
 // suspendedIn returns for how much of a span the process of a real server was paused.
-func suspendedIn(v replay.View, node string, in Span) (took sm.Time) {
+func suspendedIn(v replay.View, node string, in TimeSpan) (took sm.Time) {
 	if !v.Records().ProcessPauses {
 		return 0
 	}
@@ -77,7 +77,7 @@ func (s *Summary) pauseLimit() string {
 	switch {
 	case s.mayHavePauses():
 		return unrecordedPauses
-	case s.slowMayHidePause() && slices.ContainsFunc(s.Slow, func(x Slow) bool { return x.Resource == OnPause }):
+	case s.slowMayHidePause() && slices.ContainsFunc(s.Slow, func(x SlowGroup) bool { return x.Resource == OnPause }):
 		return "A pause below 250 ms can go unnoticed, and look like a slow disk or network."
 	}
 	return ""
@@ -86,10 +86,10 @@ func (s *Summary) pauseLimit() string {
 // mayHavePauses reports whether a pause of any length could explain the slow writes.
 func (s *Summary) mayHavePauses() bool { return s.missesPauses && s.slowMayHidePause() }
 
-func (s *Summary) slowMayHidePause() bool { return slices.ContainsFunc(s.Slow, Slow.mayHidePause) }
+func (s *Summary) slowMayHidePause() bool { return slices.ContainsFunc(s.Slow, SlowGroup.mayHidePause) }
 
 // PauseLimit says that the long wait of one write may have been a pause, if its recordings cannot show that. Otherwise it is empty.
-func PauseLimit(v replay.View, path []Stretch) string {
+func PauseLimit(v replay.View, path []PathStretch) string {
 	const long = sm.Time(100e6) // a shorter one is usual for a busy disk
 	if !missesPauses(v.Timeline()) {
 		return ""

@@ -42,11 +42,11 @@ func recordSteady(t *testing.T, clients int) steady {
 }
 
 // stallIn returns the run with a stall in the middle of a stage of one write.
-func (s steady) stallIn(t *testing.T, stage latency.Stage, stall skewtest.Stall) *replay.Timeline {
+func (s steady) stallIn(t *testing.T, stage latency.WriteStage, stall skewtest.Stall) *replay.Timeline {
 	t.Helper()
 	v := s.run.View()
 	path := latency.Path(v, v.Nth(catalog.Exec, stalledWrite).Machine)
-	i := slices.IndexFunc(path, func(x latency.Stretch) bool { return x.Stage == stage })
+	i := slices.IndexFunc(path, func(x latency.PathStretch) bool { return x.Stage == stage })
 	if i < 0 {
 		t.Fatalf("the write is never in the stage %q", stage)
 	}
@@ -58,7 +58,7 @@ func (s steady) stallIn(t *testing.T, stage latency.Stage, stall skewtest.Stall)
 func TestPauseIsACauseOfItsOwn(t *testing.T) {
 	s := recordSteady(t, 1)
 	for _, c := range []struct {
-		stage  latency.Stage
+		stage  latency.WriteStage
 		paused calls.ServerID
 		want   string
 	}{
@@ -158,9 +158,9 @@ func TestWriteInFlightWaitsForThePause(t *testing.T) {
 	if got := latency.Pending(v, v.Nth(catalog.Exec, stalledWrite).Machine).Awaited(); got != "n1's paused process" {
 		t.Errorf("it waits for %s", got)
 	}
-	from, to := narrate.Bounds(run, v.Events()-1)
+	from, to := narrate.StepBounds(run, v.Events()-1)
 	for from > 0 && run.Event(from).Node != "n1" {
-		from, to = narrate.Bounds(run, from-1)
+		from, to = narrate.StepBounds(run, from-1)
 	}
 	if got := narrate.TellInstant(run, from, to); !strings.Contains(got, "n1's process is paused") {
 		t.Errorf("n1's last step is %q", got)
@@ -170,7 +170,7 @@ func TestWriteInFlightWaitsForThePause(t *testing.T) {
 func TestRecordingsWithoutPausesSaySo(t *testing.T) {
 	tier.Slow(t)
 	s := recordSteady(t, 1)
-	for _, stage := range []latency.Stage{latency.LeaderDisk, latency.ToFollower, latency.Applying} {
+	for _, stage := range []latency.WriteStage{latency.LeaderDisk, latency.ToFollower, latency.Applying} {
 		for _, misses := range []bool{true, false} {
 			v := s.stallIn(t, stage, skewtest.Stall{MissesPauses: misses}).View()
 			run := surveyOf(v, 3)

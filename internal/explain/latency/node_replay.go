@@ -15,7 +15,7 @@ type logReplay struct {
 }
 
 // replayEnd is facts.ReplaysUntil for the life that a node has at a time. It keeps its last answer, because every write asks.
-func (t *tracer) replayEnd(node string, at sm.Time) sm.Time {
+func (t *pathTracer) replayEnd(node string, at sm.Time) sm.Time {
 	lives := t.v.ByKindOn(catalog.Node, node)
 	n := facts.BornBy(lives, at)
 	if n < 2 {

@@ -18,12 +18,12 @@ import (
 // cut anywhere. They come in no order.
 type Observer interface {
 	// Waited says that some writes waited for a cause during all of a span. A negative number corrects another call.
-	Waited(c Cause, during Span, writes int)
-	Answered(a Answered)
+	Waited(c Cause, during TimeSpan, writes int)
+	Answered(a AttemptAnswer)
 }
 
-// Answered is the answer to one attempt of a write, or the news that it will never get one.
-type Answered struct {
+// AttemptAnswer is the answer to one attempt of a write, or the news that it will never get one.
+type AttemptAnswer struct {
 	ID       sm.ID // of the attempt
 	Position int   // of the event
 	At       sm.Time
@@ -37,7 +37,7 @@ type Answered struct {
 // ObserveEnded tells an observer of the writes that have ended in a view, from a position on. A Survey does that on its way.
 func ObserveEnded(v replay.View, from int, o Observer) {
 	t := newObservedTracer(withHindsight(v), o)
-	for e := range Completions(v, from) {
+	for e := range FinishedAttempts(v, from) {
 		if e.Status != replay.CallRetried {
 			t.call(e.First)
 			t.tellWaits(forever)
@@ -55,7 +55,7 @@ func ObserveOpen(v replay.View, o Observer) []*replay.Machine {
 	return newObservedTracer(v, o).observeOpen(v)
 }
 
-func (t *tracer) observeOpen(v replay.View) []*replay.Machine {
+func (t *pathTracer) observeOpen(v replay.View) []*replay.Machine {
 	open := OpenCalls(v)
 	for _, first := range open {
 		if !facts.MayLackAnswers(v) {
@@ -76,7 +76,7 @@ func OpenCalls(v replay.View) (all []*replay.Machine) {
 	}
 
 	const backoffMax = sm.Time(2e9)
-	for _, exec := range facts.FinishedWrites(v, facts.At(v, v.Now()-backoffMax).Events()) {
+	for _, exec := range facts.FinishedWrites(v, facts.ViewAt(v, v.Now()-backoffMax).Events()) {
 		if facts.IsRetried(v.Of(exec)) && !v.RetriedAs(exec).Known() {
 			all = append(all, facts.FirstAttempt(v, exec))
 		}
@@ -94,27 +94,27 @@ func withHindsight(v replay.View) replay.View {
 }
 
 // newObservedTracer returns a tracer for many writes.
-func newObservedTracer(v replay.View, o Observer) *tracer {
-	return &tracer{v: v, ledgers: map[ledgerKey]*ledger{}, observer: o, deferred: map[source][]Span{}}
+func newObservedTracer(v replay.View, o Observer) *pathTracer {
+	return &pathTracer{v: v, ledgers: map[ledgerKey]*waitLedger{}, observer: o, deferred: map[waitSource][]TimeSpan{}}
 }
 
-// piece is a time in which a write waited.
-type piece struct {
-	Span
-	source
+// waitInterval is a time in which a write waited.
+type waitInterval struct {
+	TimeSpan
+	waitSource
 }
 
-// source says what a write waited for at each moment of a piece.
-type source struct {
-	ledger *ledger // may be nil
-	cause  Cause   // whenever the ledger has no booking
-	isGap  bool    // with a ledger: there are such times
+// waitSource says what a write waited for at each moment of a piece.
+type waitSource struct {
+	ledger *waitLedger // may be nil
+	cause  Cause       // whenever the ledger has no booking
+	isGap  bool        // with a ledger: there are such times
 }
 
 // tell tells an observer that some writes have waited during a piece.
-func (p piece) tell(o Observer, writes int) {
+func (p waitInterval) tell(o Observer, writes int) {
 	if p.ledger == nil || p.isGap {
-		o.Waited(p.cause, p.Span, writes)
+		o.Waited(p.cause, p.TimeSpan, writes)
 	}
 	if p.ledger == nil {
 		return
@@ -125,7 +125,7 @@ func (p piece) tell(o Observer, writes int) {
 			if b.From >= p.To {
 				break
 			}
-			booked := Span{max(b.From, p.From), min(b.To, p.To)}
+			booked := TimeSpan{max(b.From, p.From), min(b.To, p.To)}
 			o.Waited(a.cause, booked, writes)
 			if p.isGap {
 				o.Waited(p.cause, booked, -writes)
@@ -134,15 +134,15 @@ func (p piece) tell(o Observer, writes int) {
 	}
 }
 
-// log notes a piece of the write that is being traced.
-func (t *tracer) log(from, to sm.Time, s source) {
+// noteWaitInterval notes a piece of the write that is being traced.
+func (t *pathTracer) noteWaitInterval(from, to sm.Time, s waitSource) {
 	if t.observer != nil && from < to {
-		t.pieces = append(t.pieces, piece{Span{from, to}, s})
+		t.pieces = append(t.pieces, waitInterval{TimeSpan{from, to}, s})
 	}
 }
 
 // logGaps takes what was logged after a ledger's piece for the cause of its gaps. Only the total of that is true, not its time.
-func (t *tracer) logGaps(booked int) {
+func (t *pathTracer) logGaps(booked int) {
 	if booked+1 < len(t.pieces) {
 		t.pieces[booked].cause = t.pieces[booked+1].cause
 		t.pieces[booked].isGap = true
@@ -153,7 +153,7 @@ func (t *tracer) logGaps(booked int) {
 // tellWaits tells the observer what the last call has waited for until some time.
 //
 // A long piece of a ledger has many bookings, and many writes share it. So it waits for tellDeferred, which reads them once.
-func (t *tracer) tellWaits(until sm.Time) {
+func (t *pathTracer) tellWaits(until sm.Time) {
 	const long = sm.Time(50e6)
 	for _, p := range t.pieces {
 		p.To = min(p.To, until)
@@ -161,7 +161,7 @@ func (t *tracer) tellWaits(until sm.Time) {
 		case p.From >= p.To:
 		case p.ledger != nil && p.To-p.From > long:
 			p.ledger.neededUntil = math.MaxInt
-			t.deferred[p.source] = append(t.deferred[p.source], p.Span)
+			t.deferred[p.waitSource] = append(t.deferred[p.waitSource], p.TimeSpan)
 		default:
 			p.tell(t.observer, 1)
 		}
@@ -169,7 +169,7 @@ func (t *tracer) tellWaits(until sm.Time) {
 }
 
 // tellDeferred tells the observer of each time in which the same number of deferred pieces overlap.
-func (t *tracer) tellDeferred() {
+func (t *pathTracer) tellDeferred() {
 	type step struct {
 		at     sm.Time
 		writes int
@@ -185,7 +185,7 @@ func (t *tracer) tellDeferred() {
 		for i, s := range steps[:len(steps)-1] {
 			writes += s.writes
 			if next := steps[i+1].at; writes > 0 && s.at < next {
-				piece{Span{s.at, next}, source}.tell(t.observer, writes)
+				waitInterval{TimeSpan{s.at, next}, source}.tell(t.observer, writes)
 			}
 		}
 	}
@@ -193,12 +193,12 @@ func (t *tracer) tellDeferred() {
 }
 
 // tellAnswer tells the observer how an attempt has ended, if that is recorded.
-func (t *tracer) tellAnswer(e Completion) {
+func (t *pathTracer) tellAnswer(e FinishedAttempt) {
 	if e.Status == replay.CallUnseen {
 		return
 	}
 
-	a := Answered{ID: e.Attempt.ID(), Position: e.Event, At: e.First.Born() + e.Took, Took: e.Took, Error: e.Error, Status: e.Status}
+	a := AttemptAnswer{ID: e.Attempt.ID(), Position: e.Event, At: e.First.Born() + e.Took, Took: e.Took, Error: e.Error, Status: e.Status}
 	if e.First != e.Attempt.Machine && e.Status != replay.CallRetried {
 		a.Twice = len(facts.CallOf(facts.AtEnd(t.v, e.Attempt), e.First).Applied) > 1
 	}

@@ -11,9 +11,9 @@ import (
 	"raftscope/sm/diskwork"
 )
 
-// Operation is a Blocker that has a machine: a disk operation, an entry in FSM.Apply, a message or another call. It can stand for
+// OperationBlocker is a Blocker that has a machine: a disk operation, an entry in FSM.Apply, a message or another call. It can stand for
 // several of the same kind and node. Its words then only say what is true of each.
-type Operation struct {
+type OperationBlocker struct {
 	Machine *replay.Machine // the one that took longest
 	Count   int
 	Entries catalog.Range // that they write, remove or apply; zero if there are none, or if they vary
@@ -26,28 +26,28 @@ type Operation struct {
 	captures bool               // of a snapshot: it is in FSM.Snapshot, and not on the disk
 }
 
-// operation returns the blocker for a machine that blocked for some time.
-func operation(m *replay.Machine, took sm.Time) Operation {
-	op := Operation{Machine: m, Count: 1, took: took}
+// operationBlocker returns the blocker for a machine that blocked for some time.
+func operationBlocker(m *replay.Machine, took sm.Time) OperationBlocker {
+	op := OperationBlocker{Machine: m, Count: 1, took: took}
 	if op.kind() == catalog.Entry {
 		_, index, _ := m.Position()
 		op.Entries = catalog.Range{First: index, Last: index}
 	} else if op.kind() == catalog.AppendRPC {
-		return request{MachineView: m.Now()}.operation(took)
+		return replicationRequest{MachineView: m.Now()}.operation(took)
 	} else if first, last, ok := m.Range(); ok {
 		op.Entries = catalog.Range{First: first, Last: last}
 	}
 	return op
 }
 
-func (op Operation) kind() *sm.Kind { return op.Machine.Kind().Model() }
+func (op OperationBlocker) kind() *sm.Kind { return op.Machine.Kind().Model() }
 
-func (op Operation) earliest() *replay.Machine { return cmp.Or(op.ends[0], op.Machine) }
+func (op OperationBlocker) earliest() *replay.Machine { return cmp.Or(op.ends[0], op.Machine) }
 
-func (op Operation) latest() *replay.Machine { return cmp.Or(op.ends[1], op.Machine) }
+func (op OperationBlocker) latest() *replay.Machine { return cmp.Or(op.ends[1], op.Machine) }
 
-func (op Operation) alike(b Blocker) bool {
-	other, ok := b.(Operation)
+func (op OperationBlocker) alike(b Blocker) bool {
+	other, ok := b.(OperationBlocker)
 	if !ok || op.Machine.Kind() != other.Machine.Kind() || op.Machine.Node() != other.Machine.Node() {
 		return false
 	}
@@ -57,16 +57,16 @@ func (op Operation) alike(b Blocker) bool {
 	return op.hasEntries() == other.hasEntries() && op.replays == other.replays && op.captures == other.captures
 }
 
-func (op Operation) hasEntries() bool { return op.varies || op.Entries.Last > 0 }
+func (op OperationBlocker) hasEntries() bool { return op.varies || op.Entries.Last > 0 }
 
 // isFollowedBy reports whether two waits for an FSM cover its entries without a gap. One range then names exactly those.
-func (op Operation) isFollowedBy(next Operation) bool {
+func (op OperationBlocker) isFollowedBy(next OperationBlocker) bool {
 	isNext := op.Entries.First <= next.Entries.First && next.Entries.First <= op.Entries.Last+1
 	return op.kind() == catalog.Entry && !op.varies && !next.varies && isNext
 }
 
-func (op Operation) merge(b Blocker) Blocker {
-	other := b.(Operation)
+func (op OperationBlocker) merge(b Blocker) Blocker {
+	other := b.(OperationBlocker)
 	op.later = op.later && other.later
 	op.Count += other.Count
 	if other.Machine == op.Machine || other.earliest() == op.latest() { // one operation spans both stretches
@@ -91,23 +91,23 @@ func (op Operation) merge(b Blocker) Blocker {
 }
 
 // Noun implements Blocker.
-func (op Operation) Noun() string {
+func (op OperationBlocker) Noun() string {
 	_, noun := op.words()
 	return noun
 }
 
 // NounOf names an operation in a sentence that has named its node: "the write of entry 3".
 func NounOf(m *replay.Machine) string {
-	_, noun := operation(m, 0).wordsAfter("the ")
+	_, noun := operationBlocker(m, 0).wordsAfter("the ")
 	return noun
 }
 
-func (op Operation) after(before Blocker, is string) string {
+func (op OperationBlocker) after(before Blocker, is string) string {
 	doing, noun := op.words()
 	switch b := before.(type) {
-	case introducer:
+	case introducingBlocker:
 		return b.introduce(noun)
-	case Operation:
+	case OperationBlocker:
 		if b.kind() == catalog.Exec || b.kind() == catalog.Apply {
 			return ", which " + is + " waiting for " + noun
 		}
@@ -133,10 +133,12 @@ func (op Operation) after(before Blocker, is string) string {
 }
 
 // words returns what a goroutine does during the operation, or "", and the operation as a noun.
-func (op Operation) words() (doing, noun string) { return op.wordsAfter(op.Machine.Node() + "'s ") }
+func (op OperationBlocker) words() (doing, noun string) {
+	return op.wordsAfter(op.Machine.Node() + "'s ")
+}
 
 // workOnEntries names an operation that is about a range of entries. It returns "" for all others.
-func (op Operation) workOnEntries() string {
+func (op OperationBlocker) workOnEntries() string {
 	if op.replays {
 		return "replay"
 	}
@@ -150,7 +152,7 @@ func (op Operation) workOnEntries() string {
 }
 
 // wordsAfter is words with any text in place of "n1's ".
-func (op Operation) wordsAfter(its string) (doing, noun string) {
+func (op OperationBlocker) wordsAfter(its string) (doing, noun string) {
 	m := op.Machine
 	work := diskwork.Of(op.kind())
 	switch work.Object {
@@ -193,7 +195,7 @@ func (op Operation) wordsAfter(its string) (doing, noun string) {
 }
 
 // entries returns "entry 7", "entries 4 to 17" or "several batches".
-func (op Operation) entries() string {
+func (op OperationBlocker) entries() string {
 	if op.varies {
 		return op.severalEntries()
 	}
@@ -208,7 +210,7 @@ func (op Operation) entries() string {
 	return the + "entries " + first + " to " + strconv.FormatUint(op.Entries.Last, 10)
 }
 
-func (op Operation) severalEntries() string {
+func (op OperationBlocker) severalEntries() string {
 	what := "entries"
 	if diskwork.Of(op.kind()).Object == diskwork.NewEntries {
 		what = "batches"

@@ -9,23 +9,23 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Part is a part of a write's time.
-type Part struct {
-	Stage   Stage
+// WritePart is a part of a write's time.
+type WritePart struct {
+	Stage   WriteStage
 	Node    string  // whose disk, or the other end of the network; empty if not all writes have the same
 	From    sm.Time // 0 in averages
 	Took    sm.Time
 	Machine *replay.Machine // what to look at for details; nil in averages
-	Held    bool            // a user holds it; only a Stretch says so
+	Held    bool            // a user holds it; only a [PathStretch] says so
 }
 
-func (p Part) end() sm.Time { return p.From + p.Took }
+func (p WritePart) end() sm.Time { return p.From + p.Took }
 
 // waitingFor begins the names of the stages in which a write can wait for a disk that does something else.
-var waitingFor = map[Stage]string{Queue: "queue for ", FollowerQueue: "queue for ", ToSend: "sending waits for ", ToCommit: "commit waits for "}
+var waitingFor = map[WriteStage]string{Queue: "queue for ", FollowerQueue: "queue for ", ToSend: "sending waits for ", ToCommit: "commit waits for "}
 
 // Name returns the stage and the node: "n3's disk", "reply from n2".
-func (p Part) Name() string {
+func (p WritePart) Name() string {
 	if p.Held {
 		p.Held = false
 		return p.Name() + ", held"
@@ -55,10 +55,10 @@ func (p Part) Name() string {
 }
 
 // byStage adds up the parts of the same stage, in place.
-func byStage(all []Part) []Part {
+func byStage(all []WritePart) []WritePart {
 	parts := all[:0]
 	for _, p := range all {
-		if k := slices.IndexFunc(parts, func(q Part) bool { return q.Stage == p.Stage }); k >= 0 {
+		if k := slices.IndexFunc(parts, func(q WritePart) bool { return q.Stage == p.Stage }); k >= 0 {
 			parts[k].Took += p.Took
 		} else {
 			parts = append(parts, p)
@@ -68,10 +68,10 @@ func byStage(all []Part) []Part {
 }
 
 // inOrder returns the parts of a write, from the request to the answer or to now. Each begins where the last one ended.
-func inOrder(v replay.View, exec *replay.Machine) []Part { return appendInOrder(nil, v, exec) }
+func inOrder(v replay.View, exec *replay.Machine) []WritePart { return appendInOrder(nil, v, exec) }
 
 // appendInOrder puts the parts into an empty slice.
-func appendInOrder(parts []Part, v replay.View, exec *replay.Machine) []Part {
+func appendInOrder(parts []WritePart, v replay.View, exec *replay.Machine) []WritePart {
 	phases := v.Phases(exec)
 	parts = slices.Grow(parts, len(phases))
 	for i, phase := range phases {
@@ -86,7 +86,7 @@ func appendInOrder(parts []Part, v replay.View, exec *replay.Machine) []Part {
 		case p.Stage == Applying:
 			parts = appendFSM(parts, v, p)
 			continue
-		case p.Stage == Queue && p.Machine == exec && p.From < facts.Entered(v, exec, catalog.Executed):
+		case p.Stage == Queue && p.Machine == exec && p.From < facts.FirstEntered(v, exec, catalog.Executed):
 			p.Stage = KeyQueue
 		}
 		parts = append(parts, p)
@@ -95,7 +95,7 @@ func appendInOrder(parts []Part, v replay.View, exec *replay.Machine) []Part {
 }
 
 // decidesAlone reports whether the leader is the only voter during a part.
-func decidesAlone(v replay.View, p Part) bool {
+func decidesAlone(v replay.View, p WritePart) bool {
 	then := v.Timeline().AtTime(min(p.From, v.Now()))
 	if members, _ := then.Members(p.Node); members == nil && v.Records().InferredState {
 		return false
@@ -105,14 +105,14 @@ func decidesAlone(v replay.View, p Part) bool {
 }
 
 // appendFSM appends the time from the commit until the leader has applied an entry. Only its own call counts as Applying.
-func appendFSM(parts []Part, v replay.View, p Part) []Part {
+func appendFSM(parts []WritePart, v replay.View, p WritePart) []WritePart {
 	end := p.end()
 	called := end
 	call, _ := applyCall(v.Of(p.Machine))
 	if call.From > 0 {
 		called = max(p.From, min(call.From, end))
 	}
-	add := func(stage Stage, from, to sm.Time) {
+	add := func(stage WriteStage, from, to sm.Time) {
 		p.Stage, p.From, p.Took = stage, from, to-from
 		parts = append(parts, p)
 	}
@@ -132,7 +132,7 @@ func appendFSM(parts []Part, v replay.View, p Part) []Part {
 }
 
 // waitsFor returns what the write waits for in phase i, which is replay.PhaseQuorum.
-func waitsFor(phases []replay.Phase, i int) Stage {
+func waitsFor(phases []replay.Phase, i int) WriteStage {
 	isMessage := func(p replay.Phase) bool { return p.Name == replay.PhaseNetwork }
 	switch {
 	case phases[i].Machine.Kind().Model() == catalog.AppendRPC: // it has failed
@@ -145,8 +145,8 @@ func waitsFor(phases []replay.Phase, i int) Stage {
 	return Majority
 }
 
-func partOf(v replay.View, phase replay.Phase) Part {
-	p := Part{From: phase.From, Took: phase.To - phase.From, Node: phase.Machine.Node(), Machine: phase.Machine}
+func partOf(v replay.View, phase replay.Phase) WritePart {
+	p := WritePart{From: phase.From, Took: phase.To - phase.From, Node: phase.Machine.Node(), Machine: phase.Machine}
 	switch phase.Name {
 	case replay.PhaseExecute:
 		p.Stage = Executing
@@ -179,11 +179,11 @@ func partOf(v replay.View, phase replay.Phase) Part {
 
 // direction returns on which way a message is. Recordings of real networks do not say when it
 // arrived.
-func direction(v replay.View, phase replay.Phase) Stage {
-	switch delivered := facts.Entered(v, phase.Machine, catalog.Delivered); {
+func direction(v replay.View, phase replay.Phase) WriteStage {
+	switch delivered := facts.FirstEntered(v, phase.Machine, catalog.Delivered); {
 	case delivered <= phase.From:
 		return Reply
-	case delivered == forever && facts.Entered(v, phase.Machine, catalog.Done) < forever:
+	case delivered == forever && facts.FirstEntered(v, phase.Machine, catalog.Done) < forever:
 		return RoundTrip
 	}
 	return ToFollower

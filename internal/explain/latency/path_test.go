@@ -17,7 +17,7 @@ import (
 )
 
 // addsUp checks that the path of each write has no gaps or overlaps, and returns the paths.
-func addsUp(t *testing.T, v replay.View) (paths [][]latency.Stretch) {
+func addsUp(t *testing.T, v replay.View) (paths [][]latency.PathStretch) {
 	t.Helper()
 	for _, exec := range v.ByKind(catalog.Exec) {
 		path, at := latency.Path(v, exec), exec.Born()
@@ -128,7 +128,7 @@ func TestLeaderWaits(t *testing.T) {
 }
 
 // sameAsSurvey checks that a Survey, which takes shortcuts, has the same time for each cause as the paths of finished writes.
-func sameAsSurvey(t *testing.T, v replay.View, paths [][]latency.Stretch) {
+func sameAsSurvey(t *testing.T, v replay.View, paths [][]latency.PathStretch) {
 	t.Helper()
 	for _, w := range surveyOf(v, len(paths)).Slowest {
 		left := map[latency.Cause]sm.Time{}
@@ -168,7 +168,7 @@ func TestSlowNamesCauses(t *testing.T) {
 			paths := addsUp(t, v)
 			sameAsSurvey(t, v, paths)
 			slowSays(t, v, lines...)
-			if longest := slices.MaxFunc(paths, func(a, b []latency.Stretch) int { return len(a) - len(b) }); len(longest) > 18 {
+			if longest := slices.MaxFunc(paths, func(a, b []latency.PathStretch) int { return len(a) - len(b) }); len(longest) > 18 {
 				t.Errorf("a path has %d stretches", len(longest))
 			}
 		})
@@ -184,7 +184,7 @@ func TestSlowExplainsTheWorstPeriod(t *testing.T) {
 		"delay append n2 by=30ms; ": "each disk",
 		"delay fsm n2 by=30ms; ":    "each FSM",
 	} {
-		text := surveyOf(scenariotest.Lines(t, start+fault+load).View(), 3).Text(health.Screen{Width: 80})
+		text := surveyOf(scenariotest.Lines(t, start+fault+load).View(), 3).Text(health.ScreenOptions{Width: 80})
 		for _, title := range []string{"an average write", "each disk", "each FSM"} {
 			if strings.Contains(text, "\n"+title) != (title == want) {
 				t.Errorf("%sexpected only %q:\n%s", fault, want, text)
@@ -199,7 +199,7 @@ func TestNeverAnswered(t *testing.T) {
 		"stop n1; advance 1s; clear 1; advance 5s").View()
 	slowSays(t, v, `\A\d\d writes will never get a response: raft shut down with them in its queues at \d\.\d+ s\.`,
 		`^51 writes: \d+ ok, \d\d never answered\.$`, `!unknown`)
-	if !slices.ContainsFunc(surveyOf(v, 51).Slowest, func(w latency.Listed) bool { return strings.HasSuffix(w.Label, " (never answered)") }) {
+	if !slices.ContainsFunc(surveyOf(v, 51).Slowest, func(w latency.ListedWrite) bool { return strings.HasSuffix(w.Label, " (never answered)") }) {
 		t.Error("no label says that a write is never answered")
 	}
 }

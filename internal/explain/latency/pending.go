@@ -15,10 +15,10 @@ const lately = sm.Time(20e6)
 
 // Pending returns what an open write is waiting for now. Unlike Path, it takes no longer for a write that has waited behind
 // thousands of operations. The times of the stretch mean nothing.
-func Pending(v replay.View, exec *replay.Machine) Stretch {
+func Pending(v replay.View, exec *replay.Machine) PathStretch {
 	parts := inOrder(v, exec)
 	if len(parts) == 0 {
-		return Stretch{}
+		return PathStretch{}
 	}
 	last := &parts[len(parts)-1]
 	for i := range parts[:len(parts)-1] {
@@ -27,7 +27,7 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 	if last.Took > lately {
 		last.From, last.Took = last.end()-lately, lately
 	}
-	t := tracer{v: v, explains: true}
+	t := pathTracer{v: v, explains: true}
 	path := t.trace(exec, parts)
 	s := Last(path)
 	if most := Longest(path); most.Took > s.Took && (s.Unnamed() || s.isTailOf(most)) {
@@ -41,7 +41,7 @@ func Pending(v replay.View, exec *replay.Machine) Stretch {
 }
 
 // PendingCall is Pending for the newest attempt of a write in flight. That may have failed, with its retry still to come.
-func PendingCall(v replay.View, last replay.MachineView) Stretch {
+func PendingCall(v replay.View, last replay.MachineView) PathStretch {
 	if last.Open() {
 		return Pending(v, last.Machine)
 	}
@@ -50,42 +50,42 @@ func PendingCall(v replay.View, last replay.MachineView) Stretch {
 	if v.NewestLeader() == "" {
 		resource = OnElection
 	}
-	s := pauseFor(resource, Part{Stage: Retrying, Machine: last.Machine})
+	s := pauseFor(resource, WritePart{Stage: Retrying, Machine: last.Machine})
 	s.Open = true
 	return s
 }
 
 // isTailOf reports whether a stretch is only the usual delay that ends an operation, after its bytes have taken their time.
-func (s Stretch) isTailOf(bytes Stretch) bool {
+func (s PathStretch) isTailOf(bytes PathStretch) bool {
 	return bytes.Cause.Resource.isRate() && s.Operation() == bytes.Operation() && !s.Faulted()
 }
 
 // MainCauseBesides returns what has cost a write most time, other than its present cause. It is the zero Cause if no other one
 // matters. What a write waits for now need not be what has made it old.
 func MainCauseBesides(v replay.View, exec *replay.Machine, present Cause) Cause {
-	var all waits
+	var all causeWaits
 	for _, s := range Path(v, exec) {
 		all.add(s.RootCause(), s.Took)
 	}
-	return slices.DeleteFunc(all.most(), func(w Wait) bool { return w.IsSame(present) }).longest().Cause
+	return slices.DeleteFunc(all.mainWaits(), func(w CauseWait) bool { return w.IsSame(present) }).longest().Cause
 }
 
 // PendingRequest is Pending for an open read, change of the members or restore of a backup. Only the chain of the stretch counts.
-func PendingRequest(v replay.View, request replay.MachineView) Stretch {
+func PendingRequest(v replay.View, request replay.MachineView) PathStretch {
 	node, to := request.Node(), v.Now()
 	from := max(request.Born(), to-lately)
-	t := tracer{v: v, explains: true, exec: request.Machine, part: Part{From: from, Took: to - from}}
+	t := pathTracer{v: v, explains: true, exec: request.Machine, part: WritePart{From: from, Took: to - from}}
 	// Without an entry, it waits for the main goroutine. If that is idle, it waits for earlier entries.
-	t.main(node, from, to, OnRaft)
+	t.waitForMain(node, from, to, OnRaft)
 	if Longest(t.path).Unnamed() {
 		t.path = t.path[:0]
 		if entry := awaitedEntry(v, request); entry != nil {
 			t.majorityFor(entry, "", from, to)
 		} else if n := v.Node(node); n.Applied < n.Commit {
-			t.fsm(node, from, to)
+			t.waitForFSM(node, from, to)
 		}
 	}
-	return t.opened(Longest(t.path))
+	return t.asOpenStretch(Longest(t.path))
 }
 
 // awaitedEntry returns the first entry that a request's leader has not committed, or nil if there is none or the request does not need it.
@@ -102,46 +102,46 @@ func awaitedEntry(v replay.View, request replay.MachineView) *replay.Machine {
 }
 
 // PendingEntry is Pending for an entry in a leader's log whose request has no Path, such as a barrier or a configuration change.
-// It returns the zero Stretch unless the entry waits for a majority or for the state machine. Its own request counts as a blocker.
-func PendingEntry(v replay.View, entry replay.MachineView) Stretch {
+// It returns the zero [PathStretch] unless the entry waits for a majority or for the state machine. Its own request counts as a blocker.
+func PendingEntry(v replay.View, entry replay.MachineView) PathStretch {
 	from, now := max(entry.Since(), v.Now()-lately), v.Now()
-	t := tracer{v: v, explains: true, exec: entry.Machine, part: Part{Node: entry.Node(), From: from, Took: now - from}}
+	t := pathTracer{v: v, explains: true, exec: entry.Machine, part: WritePart{Node: entry.Node(), From: from, Took: now - from}}
 	switch _, isClaimed := facts.ClaimOf(v, entry); {
 	case facts.IsIn(entry, catalog.Stored), isClaimed:
 		t.part.Stage = Majority
 		t.majorityFor(entry.Machine, "", from, now)
 	case facts.IsIn(entry, catalog.Committed):
 		t.part.Stage = FSMQueue
-		t.fsm(entry.Node(), from, now)
+		t.waitForFSM(entry.Node(), from, now)
 	}
 	return t.current()
 }
 
-// current returns the last stretch as an open one, or the zero Stretch.
-func (t *tracer) current() Stretch {
+// current returns the last stretch as an open one, or the zero [PathStretch].
+func (t *pathTracer) current() PathStretch {
 	if len(t.path) == 0 {
-		return Stretch{}
+		return PathStretch{}
 	}
-	return t.opened(Last(t.path))
+	return t.asOpenStretch(Last(t.path))
 }
 
-// opened returns a stretch as the one that lasts. A path only covers time that has passed, so right after a release, a thaw or a
+// asOpenStretch returns a stretch as the one that lasts. A path only covers time that has passed, so right after a release, a thaw or a
 // heal, it still ends at that fault.
-func (t *tracer) opened(s Stretch) Stretch {
+func (t *pathTracer) asOpenStretch(s PathStretch) PathStretch {
 	s.Open = true
 	switch root := s.Root().(type) {
-	case Fault:
+	case InjectedFault:
 		s.lifted = root.Held && !t.isStillHeld(s)
-	case Halted:
+	case HaltedNode:
 		s.lifted = root.How == haltPaused && !t.v.Node(root.Node).Frozen || root.How == haltSuspended && !isSuspended(t.v, root.Node)
-	case Absent:
-		s.lifted = t.exec != nil && t.absent(link{leader: t.proposer(), peer: root.Node}, t.v.Now()) == Absent{}
+	case AbsentNode:
+		s.lifted = t.exec != nil && t.absent(peerLink{leader: t.proposer(), peer: root.Node}, t.v.Now()) == AbsentNode{}
 	}
 	return s
 }
 
 // isStillHeld reports whether the hold at the root of a stretch may last. Its operation can stand for others on its node.
-func (t *tracer) isStillHeld(s Stretch) bool {
+func (t *pathTracer) isStillHeld(s PathStretch) bool {
 	if node, frozen := frozenIn(s.Chain); frozen {
 		return t.v.Node(node).Frozen
 	}
@@ -153,20 +153,20 @@ func (t *tracer) isStillHeld(s Stretch) bool {
 
 // RootReason is the end of Reason, which all writes behind the same operation share: "n2's FSM.Apply of entry 4, held by rule 1".
 // It also names the other followers that would do as well.
-func (s Stretch) RootReason() string { return s.rootReason() + s.orOthers() }
+func (s PathStretch) RootReason() string { return s.rootReason() + s.orOthers() }
 
-func (s Stretch) rootReason() string {
+func (s PathStretch) rootReason() string {
 	if s.Own && s.Machine != nil {
-		s.Chain = slices.Insert(slices.Clone(s.Chain), 0, Blocker(operation(s.Machine, s.Took)))
+		s.Chain = slices.Insert(slices.Clone(s.Chain), 0, Blocker(operationBlocker(s.Machine, s.Took)))
 	} else if s.Own {
 		return s.Cause.alone().Name() + inParentheses(s.Payload) + s.clauses(nil, s.Chain)
 	}
 	s.Own = false
-	if _, over := s.Root().(Setback); over { // that request has ended, and the timer before it is what blocks now
+	if _, over := s.Root().(RequestFailure); over { // that request has ended, and the timer before it is what blocks now
 		return s.Reason()
 	}
 	for i, b := range slices.Backward(s.Chain) {
-		if op, ok := b.(Operation); ok {
+		if op, ok := b.(OperationBlocker); ok {
 			op.later = false // that differs between the writes
 			s.Chain = slices.Concat([]Blocker{op}, s.wayOf(op), s.Chain[i+1:])
 			break
@@ -176,38 +176,38 @@ func (s Stretch) rootReason() string {
 }
 
 // wayOf says which of several followers a request is for, unless the chain does. The noun of a request names none.
-func (s Stretch) wayOf(op Operation) []Blocker {
+func (s PathStretch) wayOf(op OperationBlocker) []Blocker {
 	isWire := func(b Blocker) bool {
-		_, ok := b.(Wire)
+		_, ok := b.(NetworkTransit)
 		return ok
 	}
 	if s.Cause.among == "" || !catalog.IsMessage(op.kind()) || slices.ContainsFunc(s.Chain, isWire) {
 		return nil
 	}
 
-	loss, _ := s.Root().(Loss)
-	return []Blocker{Wire{s.Cause.Node, s.Stage == Reply || loss.Answer}}
+	loss, _ := s.Root().(MessageLoss)
+	return []Blocker{NetworkTransit{s.Cause.Node, s.Stage == Reply || loss.Answer}}
 }
 
 // PendingPeer returns what a leader's replication to a peer has just waited for. Only the chain of the stretch counts.
-func PendingPeer(v replay.View, leader, peer string) Stretch {
+func PendingPeer(v replay.View, leader, peer string) PathStretch {
 	life, now := v.Newest(catalog.Node, leader), v.Now()
 	if !life.Known() { // a damaged recording can lack its start
-		return Stretch{}
+		return PathStretch{}
 	}
 
 	from := max(life.Since(), now-lately)
-	t := tracer{v: v, explains: true, exec: life.Machine, part: Part{Stage: Majority, From: from, Took: now - from}}
-	t.sender(t.link(peer), false, from, now)
+	t := pathTracer{v: v, explains: true, exec: life.Machine, part: WritePart{Stage: Majority, From: from, Took: now - from}}
+	t.waitForSender(t.link(peer), false, from, now)
 	return Last(t.path)
 }
 
 // BehindMain returns what a request waits for now, if it has been in the queue of a node's main goroutine since some time. It is
 // for requests that have no Path. ok is false if the events show nothing that blocks the goroutine.
-func BehindMain(v replay.View, node string, since sm.Time) (s Stretch, ok bool) {
+func BehindMain(v replay.View, node string, since sm.Time) (s PathStretch, ok bool) {
 	now := v.Now()
-	t := tracer{v: v, explains: true, part: Part{Stage: Queue, Node: node, From: since, Took: now - since}}
-	t.main(node, since, now, OnRaft)
+	t := pathTracer{v: v, explains: true, part: WritePart{Stage: Queue, Node: node, From: since, Took: now - since}}
+	t.waitForMain(node, since, now, OnRaft)
 	s = t.current()
 	return s, !s.Unnamed()
 }

@@ -64,10 +64,10 @@ type tally struct {
 }
 
 // named reports whether a wait ends at a cause. A goroutine, a queue or a majority only says where the write waits.
-func named(s latency.Stretch) bool {
+func named(s latency.PathStretch) bool {
 	switch s.Root().(type) {
-	case latency.MainGoroutine, latency.StateMachine, latency.FullQueue, latency.Quorum, latency.Commit,
-		latency.Connection, latency.Replication, latency.EmptyRequest:
+	case latency.MainGoroutine, latency.StateMachine, latency.FullQueue, latency.MissingQuorum, latency.BarrierCommit,
+		latency.PipelineConnection, latency.PeerReplication, latency.EmptyRequest:
 		return false
 	}
 	return !s.Unnamed()
@@ -80,7 +80,7 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 	if v.Timeline().Joined() { // the length of a wait decides whether it is only the time that code takes
 		tolerance = 5 * time.Millisecond
 	}
-	summed := map[*replay.Machine][]latency.Wait{}
+	summed := map[*replay.Machine][]latency.CauseWait{}
 	for _, w := range surveyOf(v, v.Events()).Slowest {
 		if exec := v.Machine(w.ID).Machine; !v.RetriedAs(exec).Known() {
 			summed[exec] = w.Waits
@@ -126,27 +126,27 @@ func checkPaths(t *testing.T, v replay.View, all *tally) {
 }
 
 // spanOf returns the time of the part that a stretch belongs to. Stretches with the same reason become one, so only that is exact.
-func spanOf(path []latency.Stretch, s latency.Stretch) latency.Span {
-	span := latency.Span{From: s.From, To: s.From + s.Took}
+func spanOf(path []latency.PathStretch, s latency.PathStretch) latency.TimeSpan {
+	span := latency.TimeSpan{From: s.From, To: s.From + s.Took}
 	for _, other := range path {
 		if other.Stage == s.Stage && other.Machine == s.Machine {
-			span = latency.Span{From: min(span.From, other.From), To: max(span.To, other.From+other.Took)}
+			span = latency.TimeSpan{From: min(span.From, other.From), To: max(span.To, other.From+other.Took)}
 		}
 	}
 	return span
 }
 
 // absentBlocker returns a blocker of a stretch that the events do not show in that time, or nil.
-func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.Blocker {
-	_, past := s.Root().(latency.Setback)
+func absentBlocker(v replay.View, s latency.PathStretch, span latency.TimeSpan) latency.Blocker {
+	_, past := s.Root().(latency.RequestFailure)
 	for _, b := range s.Chain {
 		switch b := b.(type) {
-		case latency.Operation:
+		case latency.OperationBlocker:
 			motion, took := v.Motion(v.Of(b.Machine))
 			if b.Machine.Born() > span.To || !past && motion != replay.Running && b.Machine.Born()+took < span.From {
 				return b
 			}
-		case latency.Absent:
+		case latency.AbsentNode:
 			if !sometime(v, span, func(then replay.View) bool { return isAbsent(then, b) }) {
 				return b
 			}
@@ -159,7 +159,7 @@ func absentBlocker(v replay.View, s latency.Stretch, span latency.Span) latency.
 	return nil
 }
 
-func isAbsent(v replay.View, a latency.Absent) bool {
+func isAbsent(v replay.View, a latency.AbsentNode) bool {
 	switch a.Why {
 	case facts.Down:
 		return !v.Node(a.Node).Up
@@ -175,7 +175,7 @@ func isAbsent(v replay.View, a latency.Absent) bool {
 }
 
 // sometime reports whether something is true after some event of a time, or at its start.
-func sometime(v replay.View, span latency.Span, is func(replay.View) bool) bool {
+func sometime(v replay.View, span latency.TimeSpan, is func(replay.View) bool) bool {
 	tl := v.Timeline()
 	for n, last := tl.AtTime(span.From).Events(), tl.AtTime(span.To).Events(); n <= last; n++ {
 		if is(tl.At(n)) {

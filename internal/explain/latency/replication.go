@@ -11,8 +11,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// replication explains part i of a write, which is between the leader's disk and the majority: ToSend to Majority.
-func (t *tracer) replication(parts []Part, i int) {
+// traceReplication explains part i of a write, which is between the leader's disk and the majority: ToSend to Majority.
+func (t *pathTracer) traceReplication(parts []WritePart, i int) {
 	p := parts[i]
 	from, to := p.From, p.end()
 	if last := parts[len(parts)-1]; last.Stage == ToFollower && t.absent(t.link(last.Node), last.From).Node != "" {
@@ -24,12 +24,12 @@ func (t *tracer) replication(parts []Part, i int) {
 		if peer := nextPeer(parts[i:]); to-from <= t.sendTime() {
 			t.add(OnReplication.at(peer), true, from, to, nil)
 		} else {
-			t.sender(t.link(peer), true, from, to)
+			t.waitForSender(t.link(peer), true, from, to)
 		}
 	case Majority:
 		t.majority(nextPeer(parts[i:]), from, to)
 	case RoundTrip:
-		t.own(OnPeer.at(p.Node), p.Machine, from, to)
+		t.addOwnWork(OnPeer.at(p.Node), p.Machine, from, to)
 	case FollowerDisk, FollowerRaft:
 		t.ownHandling(p, from, to)
 	default:
@@ -38,7 +38,7 @@ func (t *tracer) replication(parts []Part, i int) {
 }
 
 // nextPeer returns the follower of the first message in some parts, or "".
-func nextPeer(parts []Part) string {
+func nextPeer(parts []WritePart) string {
 	for _, p := range parts {
 		if _, peer, ok := p.Machine.Ends(); ok {
 			return peer
@@ -48,17 +48,17 @@ func nextPeer(parts []Part) string {
 }
 
 // ownRequest explains a part in which the deciding request, or its answer, is between the two nodes' rafts.
-func (t *tracer) ownRequest(p Part, from, to sm.Time) {
+func (t *pathTracer) ownRequest(p WritePart, from, to sm.Time) {
 	rpc := p.Machine
 	switch {
 	case p.Stage == FollowerQueue && !t.v.Records().Arrivals:
 		// The transport reads a request after it has answered the one before, so both queues wait for the same goroutine.
-		t.main(p.Node, from, to, OnRaft)
+		t.waitForMain(p.Node, from, to, OnRaft)
 		return
 	case rpc.Kind().Model() == catalog.AppendFollower:
 		causes := t.v.Of(rpc).Causes()
 		if len(causes) == 0 {
-			t.main(p.Node, from, to, OnRaft)
+			t.waitForMain(p.Node, from, to, OnRaft)
 			return
 		}
 		rpc = causes[0].Machine
@@ -70,48 +70,48 @@ func (t *tracer) ownRequest(p Part, from, to sm.Time) {
 		t.onNetwork(r, p.Stage == Reply, true, from, to, nil)
 		return
 	}
-	t.absences(t.link(p.Node), from, to, func(gone Absent, from, to sm.Time) {
+	t.splitByAbsence(t.link(p.Node), from, to, func(gone AbsentNode, from, to sm.Time) {
 		if gone.Node != "" {
 			t.noMajority(p.Node, gone, from, to)
 		} else {
-			t.trip(r, true, from, to, nil)
+			t.waitForAnswer(r, true, from, to, nil)
 		}
 	})
 }
 
 // ownHandling explains a part in which the follower's main goroutine has the deciding request.
-func (t *tracer) ownHandling(p Part, from, to sm.Time) {
+func (t *pathTracer) ownHandling(p WritePart, from, to sm.Time) {
 	switch {
 	case p.Stage == FollowerDisk:
 		t.diskSteps(p.Machine, from, to, func(op *replay.Machine, from, to sm.Time) {
 			switch {
 			case op == nil:
-				t.own(OnDisk.at(p.Node), nil, from, to)
+				t.addOwnWork(OnDisk.at(p.Node), nil, from, to)
 			case op.Kind().Model() == catalog.Append:
 				t.ownDisk(op, from, to)
 			default:
-				t.disk(op, from, to)
+				t.waitForDiskOperation(op, from, to)
 			}
 		})
-	case t.virtual() && from < to || facts.FSMQueueFull(t.v, p.Node, from, to):
-		t.main(p.Node, from, to, OnHandling)
+	case t.isVirtualTime() && from < to || facts.FSMQueueFull(t.v, p.Node, from, to):
+		t.waitForMain(p.Node, from, to, OnHandling)
 	default:
-		t.own(OnHandling.at(p.Node), nil, from, to)
+		t.addOwnWork(OnHandling.at(p.Node), nil, from, to)
 	}
 }
 
 // majority explains a time in which no request that will complete the majority is on its way. peer is the follower that
 // gets one later, or "".
-func (t *tracer) majority(peer string, from, to sm.Time) {
+func (t *pathTracer) majority(peer string, from, to sm.Time) {
 	if entry := t.entry(); entry != nil {
 		t.majorityFor(entry, peer, from, to)
 	} else {
-		t.wait(Cause{Resource: OnMajority}, from, to, Unexplained{})
+		t.wait(Cause{Resource: OnMajority}, from, to, UnknownRoot{})
 	}
 }
 
-// commit explains the time after the answer that should complete the majority. On a deadlocked pipeline, raft never reads it.
-func (t *tracer) commit(from, to sm.Time) {
+// traceCommit explains the time after the answer that should complete the majority. On a deadlocked pipeline, raft never reads it.
+func (t *pathTracer) traceCommit(from, to sm.Time) {
 	isStuck := func(m replay.MachineView) bool { return m.Node() == t.proposer() && m.StateName() == catalog.Stuck }
 	if to-from > promptly && slices.ContainsFunc(t.at(to-1).Unfinished(catalog.Replication), isStuck) {
 		t.majority("", from, to)
@@ -123,7 +123,7 @@ func (t *tracer) commit(from, to sm.Time) {
 		node := t.proposer()
 		voters := t.at(to).Voters(node)
 		if before := t.at(from); !slices.Equal(before.Voters(node), voters) {
-			changed := facts.First(t.at(to), before.Events(), func(v replay.View) bool { return slices.Equal(v.Voters(node), voters) }).Now()
+			changed := facts.FirstView(t.at(to), before.Events(), func(v replay.View) bool { return slices.Equal(v.Voters(node), voters) }).Now()
 			t.earlierMajority(from, changed)
 			from = changed
 		}
@@ -133,12 +133,12 @@ func (t *tracer) commit(from, to sm.Time) {
 		t.uncommitted(t.entry(), from, to)
 		return
 	}
-	t.main(t.proposer(), from, to, OnRaft)
+	t.waitForMain(t.proposer(), from, to, OnRaft)
 }
 
 // earlierMajority explains a time in which the voters before a change of members had no majority. The answer that completes the
 // majority of the later voters has arrived already, but the write is still waiting for its followers.
-func (t *tracer) earlierMajority(from, to sm.Time) {
+func (t *pathTracer) earlierMajority(from, to sm.Time) {
 	stage := t.part.Stage
 	t.part.Stage = Majority
 	t.stalls = t.stallsDuring(from, to)
@@ -148,7 +148,7 @@ func (t *tracer) earlierMajority(from, to sm.Time) {
 }
 
 // entry returns the write's entry on its leader, or nil. Outcome has it too, but works out its fate first.
-func (t *tracer) entry() *replay.Machine {
+func (t *pathTracer) entry() *replay.Machine {
 	for apply := range t.v.Of(t.exec).EffectsBack {
 		if apply.Machine.Kind().Model() != catalog.Apply || apply.Role == catalog.WaitsFor {
 			continue
@@ -163,24 +163,24 @@ func (t *tracer) entry() *replay.Machine {
 }
 
 // barrierMajority adds a wait for the commit of a barrier, with the chains of that barrier's own entry.
-func (t *tracer) barrierMajority(apply *replay.Machine, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) barrierMajority(apply *replay.Machine, from, to sm.Time, via []Blocker) {
 	c := Cause{Resource: OnMajority}
 	effects := t.v.Of(apply).Effects()
 	if !t.explains || len(effects) == 0 {
-		t.wait(c, from, to, t.then(via, Commit{})...)
+		t.wait(c, from, to, t.extendChain(via, BarrierCommit{})...)
 		return
 	}
-	barrier := tracer{v: t.v, explains: true, exec: t.exec, part: Part{From: from, Took: to - from}}
+	barrier := pathTracer{v: t.v, explains: true, exec: t.exec, part: WritePart{From: from, Took: to - from}}
 	barrier.majorityFor(effects[0].Machine, "", from, to)
 	for _, s := range barrier.path {
 		if s.Own {
-			s.Chain = []Blocker{Commit{}}
+			s.Chain = []Blocker{BarrierCommit{}}
 		}
-		t.wait(c, s.From, s.end(), t.then(via, s.Chain...)...)
+		t.wait(c, s.From, s.end(), t.extendChain(via, s.Chain...)...)
 	}
 }
 
-func (t *tracer) majorityFor(entry *replay.Machine, peer string, from, to sm.Time) {
+func (t *pathTracer) majorityFor(entry *replay.Machine, peer string, from, to sm.Time) {
 	end := to
 	if peer == "" {
 		peer, end = t.awaited(entry, from, to)
@@ -188,10 +188,10 @@ func (t *tracer) majorityFor(entry *replay.Machine, peer string, from, to sm.Tim
 	if peer != "" {
 		sent := min(max(from, t.firstSent(entry, peer)), end)
 		if from < sent || from == to {
-			t.sender(t.link(peer), true, from, sent)
+			t.waitForSender(t.link(peer), true, from, sent)
 		}
 		if sent < end {
-			t.sender(t.link(peer), false, sent, end)
+			t.waitForSender(t.link(peer), false, sent, end)
 		}
 	}
 	if end < to || peer == "" { // only the main goroutine commits the entry, or tells the client that it cannot
@@ -201,7 +201,7 @@ func (t *tracer) majorityFor(entry *replay.Machine, peer string, from, to sm.Tim
 
 // awaited returns the follower that a majority for an entry lacked, if the others answer first. That lasted until end: then the
 // leader had its majority, or no longer led.
-func (t *tracer) awaited(entry *replay.Machine, from, to sm.Time) (peer string, end sm.Time) {
+func (t *pathTracer) awaited(entry *replay.Machine, from, to sm.Time) (peer string, end sm.Time) {
 	_, index, _ := entry.Position()
 	end = to
 	if peer = t.standingAt(max(from, to-1)).lacks(index); peer == "" {
@@ -214,39 +214,39 @@ func (t *tracer) awaited(entry *replay.Machine, from, to sm.Time) (peer string, 
 	return peer, end
 }
 
-// standing is how far the followers of a leader are at a time.
-type standing struct {
+// followerProgress is how far the followers of a leader are at a time.
+type followerProgress struct {
 	leader string
 	at     sm.Time
-	events int           // of the tracer's view
-	needs  int           // how many followers make a majority with the leader; 0 if it does not lead
-	voters []facts.Voter // those that are likely to answer come first
+	events int               // of the tracer's view
+	needs  int               // how many followers make a majority with the leader; 0 if it does not lead
+	voters []facts.PeerVoter // those that are likely to answer come first
 }
 
 // standingAt keeps its last answer, because a leader that steps down fails all its writes at once.
-func (t *tracer) standingAt(at sm.Time) *standing {
+func (t *pathTracer) standingAt(at sm.Time) *followerProgress {
 	s, leader := &t.standing, t.proposer()
 	if s.leader == leader && s.at == at && s.events == t.v.Events() {
 		return s
 	}
-	*s = standing{leader: leader, at: at, events: t.v.Events()}
+	*s = followerProgress{leader: leader, at: at, events: t.v.Events()}
 	then := t.at(at)
 	if then.Node(leader).Role != catalog.Leader {
 		return s
 	}
 	s.voters, s.needs = facts.VotersOf(then, leader)
 	next := t.at(at + 1)
-	answers := func(x facts.Voter) uint64 { // 1 if it confirms more in the next instant, however unlikely that looks
+	answers := func(x facts.PeerVoter) uint64 { // 1 if it confirms more in the next instant, however unlikely that looks
 		return min(1, max(x.Match, next.Progress(leader, x.Node).Match)-x.Match)
 	}
-	slices.SortStableFunc(s.voters, func(a, b facts.Voter) int {
+	slices.SortStableFunc(s.voters, func(a, b facts.PeerVoter) int {
 		return cmp.Or(cmp.Compare(answers(b), answers(a)), a.Compare(b), cmp.Compare(b.Match, a.Match))
 	})
 	return s
 }
 
 // lacks returns the follower that would complete the majority for an index, or "" if there is nothing to complete.
-func (s *standing) lacks(index uint64) string {
+func (s *followerProgress) lacks(index uint64) string {
 	needs := s.needs
 	for _, f := range s.voters {
 		if f.Match >= index {
@@ -264,7 +264,7 @@ func (s *standing) lacks(index uint64) string {
 }
 
 // firstSent returns when the first request with an entry left for a peer, or forever.
-func (t *tracer) firstSent(entry *replay.Machine, peer string) sm.Time {
+func (t *pathTracer) firstSent(entry *replay.Machine, peer string) sm.Time {
 	first := forever
 	for effect := range t.v.Of(entry).EffectsBack {
 		if _, to, _ := effect.Machine.Ends(); to == peer {

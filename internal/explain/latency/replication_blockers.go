@@ -12,19 +12,19 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// introducer is a Blocker that has its own words before the request that follows it in a chain.
-type introducer interface{ introduce(request string) string }
+// introducingBlocker is a Blocker that has its own words before the request that follows it in a chain.
+type introducingBlocker interface{ introduce(request string) string }
 
 func (g MainGoroutine) after(before Blocker, is string) string {
 	switch before.(type) {
-	case introducer, FullQueue, EmptyRequest:
+	case introducingBlocker, FullQueue, EmptyRequest:
 		return ", behind " + g.Noun()
 	}
 	return ", which " + is + " waiting for " + g.Noun()
 }
 
-// requestNoun returns the noun of an Operation that stands for requests.
-func requestNoun(op Operation) string {
+// requestNoun returns the noun of an [OperationBlocker] that stands for requests.
+func requestNoun(op OperationBlocker) string {
 	switch {
 	case op.kind() == catalog.InstallRPC:
 		return human.Pick(op.Count, "the snapshot", strconv.Itoa(op.Count)+" snapshots")
@@ -36,31 +36,31 @@ func requestNoun(op Operation) string {
 	return "the request with " + op.entries()
 }
 
-// Replication is the leader's goroutine for one peer, while it waits for the answer to a request.
-type Replication struct {
+// PeerReplication is the leader's goroutine for one peer, while it waits for the answer to a request.
+type PeerReplication struct {
 	Peer  string
-	Does  Work
+	Does  SendPurpose
 	IsNew bool // the peer is just becoming a voter, and has to catch up
 }
 
-// Work is why a Replication sends a request.
-type Work uint8
+// SendPurpose is why a [PeerReplication] sends a request.
+type SendPurpose uint8
 
 // The kinds of work.
 const (
-	Unpipelined   Work = iota // it only has earlier entries
-	Delivers                  // it has the write's entry
-	CatchesUp                 // the peer lacks more entries than fit into a request
-	StepsBack                 // the peer rejects it, and the next one begins at an earlier entry
-	SendsSnapshot             // the peer needs entries that the leader has compacted
+	Unpipelined   SendPurpose = iota // it only has earlier entries
+	Delivers                         // it has the write's entry
+	CatchesUp                        // the peer lacks more entries than fit into a request
+	StepsBack                        // the peer rejects it, and the next one begins at an earlier entry
+	SendsSnapshot                    // the peer needs entries that the leader has compacted
 )
 
-func (w Work) catchesUp() bool { return w == CatchesUp || w == SendsSnapshot }
+func (w SendPurpose) catchesUp() bool { return w == CatchesUp || w == SendsSnapshot }
 
 // Noun implements Blocker.
-func (r Replication) Noun() string {
+func (r PeerReplication) Noun() string {
 	if r.IsNew {
-		return "the new voter " + Replication{Peer: r.Peer, Does: r.Does}.Noun()
+		return "the new voter " + PeerReplication{Peer: r.Peer, Does: r.Does}.Noun()
 	}
 
 	switch r.Does {
@@ -76,27 +76,27 @@ func (r Replication) Noun() string {
 	return r.Peer + "'s response to an earlier request"
 }
 
-func (r Replication) introduce(request string) string { return ": " + request }
+func (r PeerReplication) introduce(request string) string { return ": " + request }
 
-// Connection is the pipeline to a peer, which keeps the order of its requests and answers.
-type Connection struct{ Peer string }
+// PipelineConnection is the pipeline to a peer, which keeps the order of its requests and answers.
+type PipelineConnection struct{ Peer string }
 
 // Noun implements Blocker.
-func (c Connection) Noun() string { return "earlier requests on the connection to " + c.Peer }
+func (c PipelineConnection) Noun() string { return "earlier requests on the connection to " + c.Peer }
 
-func (c Connection) introduce(request string) string { return ": " + request }
+func (c PipelineConnection) introduce(request string) string { return ": " + request }
 
-// Wire is the network, while the request before it in the chain is on its way.
-type Wire struct {
+// NetworkTransit is the network, while the request before it in the chain is on its way.
+type NetworkTransit struct {
 	Peer string
 	Back bool // its answer is
 }
 
 // Noun implements Blocker.
-func (w Wire) Noun() string { return "the network to " + w.Peer }
+func (w NetworkTransit) Noun() string { return "the network to " + w.Peer }
 
-func (w Wire) after(before Blocker, is string) string {
-	if op, ok := before.(Operation); ok && op.kind() == catalog.Install {
+func (w NetworkTransit) after(before Blocker, is string) string {
+	if op, ok := before.(OperationBlocker); ok && op.kind() == catalog.Install {
 		return " that " + is + " still on the way"
 	}
 	if w.Back {
@@ -113,7 +113,7 @@ func (EmptyRequest) Noun() string { return "an empty request" }
 
 func (e EmptyRequest) after(before Blocker, _ string) string {
 	text := ", behind " + e.Noun()
-	if i, ok := before.(introducer); ok {
+	if i, ok := before.(introducingBlocker); ok {
 		text = i.introduce(e.Noun())
 	}
 	if e.Failed {
@@ -122,8 +122,8 @@ func (e EmptyRequest) after(before Blocker, _ string) string {
 	return text
 }
 
-// Timer is a timer of the replication to a peer.
-type Timer struct {
+// ReplicationTimer is a timer of the replication to a peer.
+type ReplicationTimer struct {
 	Kind timerKind
 	Peer string
 	Set  time.Duration // the value of its option; 0 if that is not recorded
@@ -142,7 +142,7 @@ const (
 var timerOptions = [...]string{commitTimer: "CommitTimeout", rpcTimer: "rpc-timeout"}
 
 // Noun implements Blocker.
-func (t Timer) Noun() string {
+func (t ReplicationTimer) Noun() string {
 	if t.Kind == retransmitTimer {
 		return "TCP's retransmission"
 	}
@@ -156,7 +156,7 @@ func (t Timer) Noun() string {
 	return "the timer that wakes the replication to " + t.Peer + " (" + option + ")"
 }
 
-func (t Timer) introduce(request string) string {
+func (t ReplicationTimer) introduce(request string) string {
 	switch t.Kind {
 	case rpcTimer:
 		return " of " + request
@@ -166,13 +166,15 @@ func (t Timer) introduce(request string) string {
 	return ", after " + request
 }
 
-// Batches is the limit of MaxAppendEntries: a pipeline sends one request each time that it is woken (pipelineReplicate).
-type Batches struct{ Size int }
+// BatchLimit is the limit of MaxAppendEntries: a pipeline sends one request each time that it is woken (pipelineReplicate).
+type BatchLimit struct{ Size int }
 
 // Noun implements Blocker.
-func (b Batches) Noun() string { return "one batch of MaxAppendEntries (" + strconv.Itoa(b.Size) + ")" }
+func (b BatchLimit) Noun() string {
+	return "one batch of MaxAppendEntries (" + strconv.Itoa(b.Size) + ")"
+}
 
-func (b Batches) after(Blocker, string) string {
+func (b BatchLimit) after(Blocker, string) string {
 	return ", because a pipeline sends only " + b.Noun() + " per wake-up"
 }
 
@@ -218,32 +220,32 @@ func (b Backoff) merge(other Blocker) Blocker {
 	return b
 }
 
-// Setback is why the request before it in the chain failed. That was before the stretch.
-type Setback struct {
-	Cause  SetbackCause
-	Text   string    // the error, or the peer's reason
-	Behind Operation // that it was waiting for when it timed out, or that failed; zero if there is none
-	Root   Blocker   // a Fault, Loss, Absent or Halted; may be nil
+// RequestFailure is why the request before it in the chain failed. That was before the stretch.
+type RequestFailure struct {
+	Cause  RequestFailureCause
+	Text   string           // the error, or the peer's reason
+	Behind OperationBlocker // that it was waiting for when it timed out, or that failed; zero if there is none
+	Root   Blocker          // a [InjectedFault], [MessageLoss], [AbsentNode] or [HaltedNode]; may be nil
 }
 
-// SetbackCause says how a request failed.
-type SetbackCause uint8
+// RequestFailureCause says how a request failed.
+type RequestFailureCause uint8
 
-// The causes of a Setback.
+// The causes of a [RequestFailure].
 const (
-	TimedOut   SetbackCause = iota
-	CallFailed              // the connection broke, or the peer answered with an error
-	DiskFailed              // on the peer
-	LogDiffers              // the peer lacks the previous entry
-	Refused                 // for another reason
+	TimedOut   RequestFailureCause = iota
+	CallFailed                     // the connection broke, or the peer answered with an error
+	DiskFailed                     // on the peer
+	LogDiffers                     // the peer lacks the previous entry
+	Refused                        // for another reason
 )
 
 // Noun implements Blocker.
-func (f Setback) Noun() string { return "a request that" + f.after(nil, "was") }
+func (f RequestFailure) Noun() string { return "a request that" + f.after(nil, "was") }
 
-func (f Setback) after(Blocker, string) string {
+func (f RequestFailure) after(Blocker, string) string {
 	detail := human.Clip(f.Text, 2*labelMax)
-	if fault, ok := f.Root.(Fault); ok {
+	if fault, ok := f.Root.(InjectedFault); ok {
 		detail += ", by " + fault.Noun()
 	}
 	switch f.Cause {
@@ -260,14 +262,14 @@ func (f Setback) after(Blocker, string) string {
 	if f.Behind.Machine != nil {
 		text, before = text+" behind "+f.Behind.Noun(), f.Behind
 	}
-	if root, ok := f.Root.(continuer); ok {
+	if root, ok := f.Root.(continuingBlocker); ok {
 		text += root.after(before, "was")
 	}
 	return text
 }
 
-func (f Setback) alike(other Blocker) bool {
-	o, ok := other.(Setback)
+func (f RequestFailure) alike(other Blocker) bool {
+	o, ok := other.(RequestFailure)
 	if !ok || o.Cause != f.Cause || o.Text != f.Text || o.Root != f.Root {
 		return false
 	}
@@ -277,28 +279,28 @@ func (f Setback) alike(other Blocker) bool {
 	return f.Behind.alike(o.Behind)
 }
 
-func (f Setback) merge(other Blocker) Blocker {
+func (f RequestFailure) merge(other Blocker) Blocker {
 	if f.Behind.Machine != nil {
-		f.Behind = f.Behind.merge(other.(Setback).Behind).(Operation)
+		f.Behind = f.Behind.merge(other.(RequestFailure).Behind).(OperationBlocker)
 	}
 	return f
 }
 
-// Loss is why a request, or its answer, did not arrive.
-type Loss struct {
+// MessageLoss is why a request, or its answer, did not arrive.
+type MessageLoss struct {
 	Answer bool
 	By     catalog.Hold // who dropped it; zero if the link was cut
 }
 
 // Noun implements Blocker.
-func (l Loss) Noun() string {
+func (l MessageLoss) Noun() string {
 	if l.By.Cause == 0 {
 		return "a cut link"
 	}
 	return facts.CauseWords(l.By)
 }
 
-func (l Loss) after(before Blocker, _ string) string {
+func (l MessageLoss) after(before Blocker, _ string) string {
 	how := "dropped by "
 	if l.By.Cause == 0 {
 		how = "dropped on "
@@ -309,23 +311,23 @@ func (l Loss) after(before Blocker, _ string) string {
 	return ", " + how + l.Noun()
 }
 
-// Deadlock is a pipeline that waits for room forever: the known bug of catalog.ReplicationStuck.
-type Deadlock struct{ Replication *replay.Machine }
+// PipelineDeadlock is a pipeline that waits for room forever: the known bug of catalog.ReplicationStuck.
+type PipelineDeadlock struct{ Replication *replay.Machine }
 
 // Noun implements Blocker.
-func (d Deadlock) Noun() string {
+func (d PipelineDeadlock) Noun() string {
 	_, peer, _ := d.Replication.Ends()
 	return "the pipeline to " + peer + ", deadlocked after a rejection (a bug of raft)"
 }
 
-// Unreadable is a leader's log with an entry that GetLog fails to read, so that it cannot build the next request.
-type Unreadable struct {
+// UnreadableLog is a leader's log with an entry that GetLog fails to read, so that it cannot build the next request.
+type UnreadableLog struct {
 	Node  string
 	Index uint64
 }
 
 // Noun implements Blocker.
-func (u Unreadable) Noun() string {
+func (u UnreadableLog) Noun() string {
 	return u.Node + "'s disk, which cannot read entry " + strconv.FormatUint(u.Index, 10) + " (GetLog)"
 }
 
@@ -343,26 +345,26 @@ func (r SnapshotRead) Noun() string { return r.Node + "'s read of that snapshot"
 
 func (r SnapshotRead) after(Blocker, string) string { return ", behind " + r.Noun() }
 
-// Quorum is a majority of the voters. The blockers after it are the voters that are Absent.
-type Quorum struct{ Needs, Voters int }
+// MissingQuorum is a majority of the voters. The blockers after it are the voters that are Absent.
+type MissingQuorum struct{ Needs, Voters int }
 
 // Noun implements Blocker.
-func (q Quorum) Noun() string {
+func (q MissingQuorum) Noun() string {
 	return "a majority (" + strconv.Itoa(q.Needs) + " of " + strconv.Itoa(q.Voters) + " voters)"
 }
 
-// Absent is a node that cannot talk to the leader, or a leader that is frozen.
-type Absent struct {
+// AbsentNode is a node that cannot talk to the leader, or a leader that is frozen.
+type AbsentNode struct {
 	Node string
-	Why  facts.Absence
+	Why  facts.PeerAbsence
 	Also string // the other voters that are absent for this reason, separated by spaces
 }
 
 // Noun implements Blocker.
-func (a Absent) Noun() string { return a.Node }
+func (a AbsentNode) Noun() string { return a.Node }
 
 // Clause returns "n2 was cut off". is is "is" or "was".
-func (a Absent) Clause(is string) string {
+func (a AbsentNode) Clause(is string) string {
 	if a.Also != "" {
 		is = map[string]string{"is": "are", "was": "were"}[is]
 	}
@@ -370,14 +372,14 @@ func (a Absent) Clause(is string) string {
 		[...]string{facts.Down: " down", " frozen", " cut off from the leader", " unreachable", " unable to answer", " at another address", " behind a deadlocked pipeline"}[a.Why]
 }
 
-func (a Absent) after(before Blocker, is string) string {
-	if _, ok := before.(Absent); ok {
+func (a AbsentNode) after(before Blocker, is string) string {
+	if _, ok := before.(AbsentNode); ok {
 		return " and " + a.Clause(is)
 	}
 	return " while " + a.Clause(is)
 }
 
-func (a Absent) cause() Cause {
+func (a AbsentNode) cause() Cause {
 	//raftscope:covers absence
 	//raftscope:except CutOff Unreachable Unheard: they are the default
 	//raftscope:except Present Deadlocked: no wait is blamed on them

@@ -9,8 +9,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// request is an AppendEntries or InstallSnapshot, with the times at which it got on. They are forever if it did not.
-type request struct {
+// replicationRequest is an AppendEntries or InstallSnapshot, with the times at which it got on. They are forever if it did not.
+type replicationRequest struct {
 	replay.MachineView
 	peer                       string
 	state                      string
@@ -18,8 +18,8 @@ type request struct {
 	due, dueBack               sm.Time // when the network alone would deliver it, and its answer; 0 if unknown
 }
 
-func (t *tracer) request(m *replay.Machine) request {
-	r := request{MachineView: t.v.Of(m), delivered: forever, answered: forever, ended: forever}
+func (t *pathTracer) request(m *replay.Machine) replicationRequest {
+	r := replicationRequest{MachineView: t.v.Of(m), delivered: forever, answered: forever, ended: forever}
 	_, r.peer, _ = m.Ends()
 	for mv := range r.EachMove {
 		switch r.state = m.Kind().StateName(mv.State); r.state {
@@ -37,14 +37,16 @@ func (t *tracer) request(m *replay.Machine) request {
 }
 
 // arrived reports whether nothing but the network kept the request until a time, and it was not lost.
-func (r request) arrived(at sm.Time) bool { return r.delivered < forever && at <= r.due }
+func (r replicationRequest) arrived(at sm.Time) bool { return r.delivered < forever && at <= r.due }
 
 // returned is arrived for the answer.
-func (r request) returned(at sm.Time) bool { return r.state == catalog.Done && at <= r.dueBack }
+func (r replicationRequest) returned(at sm.Time) bool {
+	return r.state == catalog.Done && at <= r.dueBack
+}
 
 // operation returns the request as a blocker.
-func (r request) operation(took sm.Time) Operation {
-	op := Operation{Machine: r.Machine, Count: 1, took: took}
+func (r replicationRequest) operation(took sm.Time) OperationBlocker {
+	op := OperationBlocker{Machine: r.Machine, Count: 1, took: took}
 	if prev, n := r.Number(catalog.AttrPrevIndex), r.Number(catalog.AttrEntries); n > 0 {
 		op.Entries = catalog.Range{First: prev + 1, Last: prev + n}
 	}
@@ -52,7 +54,7 @@ func (r request) operation(took sm.Time) Operation {
 }
 
 // handler returns the machine of the request on its receiver, or nil.
-func (r request) handler() (there *replay.Machine) {
+func (r replicationRequest) handler() (there *replay.Machine) {
 	for link := range r.EffectsBack {
 		if link.Role == catalog.ArrivesAs && link.Machine.Now().Number(catalog.AttrCopy) == 0 {
 			return link.Machine
@@ -61,8 +63,8 @@ func (r request) handler() (there *replay.Machine) {
 	return nil
 }
 
-// trip adds a wait for the answer to a request. own says that it is the deciding one, so its time on the network is no wait.
-func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
+// waitForAnswer adds a wait for the answer to a request. own says that it is the deciding one, so its time on the network is no wait.
+func (t *pathTracer) waitForAnswer(r replicationRequest, own bool, from, to sm.Time, via []Blocker) {
 	delivered, handled := min(r.delivered, r.answered), r.answered
 	there := r.handler()
 	if there != nil && handled == forever {
@@ -71,28 +73,28 @@ func (t *tracer) trip(r request, own bool, from, to sm.Time, via []Blocker) {
 		}
 		handled = max(delivered, t.endOf(there))
 	}
-	facts.Overlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
-	facts.Overlap(from, to, delivered, handled, func(from, to sm.Time) {
+	facts.DuringOverlap(from, to, -forever, delivered, func(from, to sm.Time) { t.leg(r, false, own, from, to, via) })
+	facts.DuringOverlap(from, to, delivered, handled, func(from, to sm.Time) {
 		t.diskSteps(there, from, to, func(op *replay.Machine, from, to sm.Time) {
 			switch {
 			case op != nil:
-				t.disk(op, from, to, t.then(via, MainGoroutine{op.Node()})...)
+				t.waitForDiskOperation(op, from, to, t.extendChain(via, MainGoroutine{op.Node()})...)
 			case there != nil:
-				t.main(there.Node(), from, to, OnHandling, via...)
+				t.waitForMain(there.Node(), from, to, OnHandling, via...)
 			case !t.blamesBatches(r.Machine, from, to): // a long run can have forgotten the handler, and with it the disk write
-				t.main(r.peer, from, to, OnHandling, via...)
+				t.waitForMain(r.peer, from, to, OnHandling, via...)
 			}
 		})
 	})
-	facts.Overlap(from, to, handled, forever, func(from, to sm.Time) { t.leg(r, true, own, from, to, via) })
+	facts.DuringOverlap(from, to, handled, forever, func(from, to sm.Time) { t.leg(r, true, own, from, to, via) })
 }
 
 // diskSteps divides a time by the disk operation that the handling of an AppendEntries waits for. do gets nil between them.
-func (t *tracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *replay.Machine, from, to sm.Time)) {
+func (t *pathTracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *replay.Machine, from, to sm.Time)) {
 	h := t.handlingOf(there)
 	for _, op := range slices.Backward(h.steps[:h.count]) {
 		done := false
-		facts.Overlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
+		facts.DuringOverlap(from, to, op.Born(), t.endOf(op), func(born, end sm.Time) {
 			if from < born {
 				do(nil, from, born)
 			}
@@ -106,8 +108,8 @@ func (t *tracer) diskSteps(there *replay.Machine, from, to sm.Time, do func(op *
 	do(nil, from, to)
 }
 
-// handling has the disk operations of an AppendEntries on its receiver, the newest first.
-type handling struct {
+// receiverWork has the disk operations of an AppendEntries on its receiver, the newest first.
+type receiverWork struct {
 	there  *replay.Machine
 	events int                // of the tracer's view
 	steps  [4]*replay.Machine // raft has at most three, but a recording can claim any number
@@ -115,15 +117,15 @@ type handling struct {
 }
 
 // handlingOf keeps its last answer, because all writes in a batch ask for the same request.
-func (t *tracer) handlingOf(there *replay.Machine) handling {
+func (t *pathTracer) handlingOf(there *replay.Machine) receiverWork {
 	h := &t.handling
 	if there == nil || there.Kind().Model() != catalog.AppendFollower {
-		return handling{}
+		return receiverWork{}
 	}
 	if h.there == there && h.events == t.v.Events() {
 		return *h
 	}
-	*h = handling{there: there, events: t.v.Events()}
+	*h = receiverWork{there: there, events: t.v.Events()}
 	for link := range t.v.Of(there).EffectsBack {
 		kind := link.Machine.Kind().Model()
 		if kind != catalog.Entry && catalog.IsDisk(kind) && h.count < len(h.steps) && !facts.InBackground(t.v, link.Machine) {
@@ -135,7 +137,7 @@ func (t *tracer) handlingOf(there *replay.Machine) handling {
 }
 
 // leg adds a time in which a request is between the two nodes, or its answer if back is set.
-func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) leg(r replicationRequest, back, own bool, from, to sm.Time, via []Blocker) {
 	if !t.v.Records().Arrivals {
 		t.realLeg(r, back, own, from, to, via)
 		return
@@ -147,10 +149,10 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 		}
 		due := t.arrival(r, back, from)
 		if loss, lost := t.loss(r, back, from, due); lost {
-			t.wait(OnRPCTimeout.at(r.peer), from, to, t.then(nil, t.timer(rpcTimer, r.peer), r.operation(to-from), loss)...)
+			t.wait(OnRPCTimeout.at(r.peer), from, to, t.extendChain(nil, t.timer(rpcTimer, r.peer), r.operation(to-from), loss)...)
 			return
 		}
-		t.retransmissions(r, from, to, func(from, to sm.Time, waits bool) {
+		t.splitByRetransmission(r, from, to, func(from, to sm.Time, waits bool) {
 			if waits {
 				t.awaitsRetransmission(r, back, from, to)
 			} else {
@@ -161,7 +163,7 @@ func (t *tracer) leg(r request, back, own bool, from, to sm.Time, via []Blocker)
 }
 
 // travels is leg while a request or its answer is neither held nor lost.
-func (t *tracer) travels(r request, back, own bool, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) travels(r replicationRequest, back, own bool, from, to sm.Time, via []Blocker) {
 	due := forever
 	if r.Number(catalog.AttrPipelined) != 0 {
 		due = t.arrival(r, back, from)
@@ -170,12 +172,12 @@ func (t *tracer) travels(r request, back, own bool, from, to sm.Time, via []Bloc
 		}
 	}
 
-	facts.Overlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
-	facts.Overlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
+	facts.DuringOverlap(from, to, -forever, due, func(from, to sm.Time) { t.onNetwork(r, back, own, from, to, via) })
+	facts.DuringOverlap(from, to, due, forever, func(from, to sm.Time) { t.connection(r, back, own, from, to, via) })
 }
 
 // realLeg is leg between real servers. They only record when the receiver reads a request, if they record at all.
-func (t *tracer) realLeg(r request, back, own bool, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) realLeg(r replicationRequest, back, own bool, from, to sm.Time, via []Blocker) {
 	switch {
 	case r.delivered < forever || r.state != catalog.Failed && !t.at(from).Unseen(r.peer):
 		t.onNetwork(r, back, own, from, to, via)
@@ -183,14 +185,14 @@ func (t *tracer) realLeg(r request, back, own bool, from, to sm.Time, via []Bloc
 		t.add(OnPeer.at(r.peer), true, from, to, nil)
 	default:
 		if len(via) == 0 {
-			via = t.then(nil, Replication{Peer: r.peer, Does: Delivers})
+			via = t.extendChain(nil, PeerReplication{Peer: r.peer, Does: Delivers})
 		}
-		t.wait(OnPeer.at(r.peer), from, to, t.then(via, r.operation(to-from), Unexplained{})...)
+		t.wait(OnPeer.at(r.peer), from, to, t.extendChain(via, r.operation(to-from), UnknownRoot{})...)
 	}
 }
 
 // arrival returns when the network delivers a request or its answer, as far as that is known at a time.
-func (t *tracer) arrival(r request, back bool, at sm.Time) sm.Time {
+func (t *pathTracer) arrival(r replicationRequest, back bool, at sm.Time) sm.Time {
 	due, left := r.due, r.Born()
 	if back {
 		due, left = r.dueBack, r.answered
@@ -202,7 +204,7 @@ func (t *tracer) arrival(r request, back bool, at sm.Time) sm.Time {
 }
 
 // attrSince returns an attribute of a request at a time, unless it got that value before since.
-func (t *tracer) attrSince(r request, key string, since, at sm.Time) (a replay.Attr, ok bool) {
+func (t *pathTracer) attrSince(r replicationRequest, key string, since, at sm.Time) (a replay.Attr, ok bool) {
 	if _, ok := r.Attr(key); !ok {
 		return a, false
 	}
@@ -217,7 +219,7 @@ func (t *tracer) attrSince(r request, key string, since, at sm.Time) (a replay.A
 }
 
 // faultOn returns the fault of a request, or that of its answer.
-func (t *tracer) faultOn(r request, back bool) catalog.Fault {
+func (t *pathTracer) faultOn(r replicationRequest, back bool) catalog.Fault {
 	since, until := r.Born(), r.answered-1
 	if back {
 		since, until = r.answered, forever
@@ -230,8 +232,8 @@ func (t *tracer) faultOn(r request, back bool) catalog.Fault {
 	return f
 }
 
-// delayOn returns the Fault that has delayed a request or its answer, if there is one.
-func (t *tracer) delayOn(r request, back bool) []Blocker {
+// delayOn returns the [InjectedFault] that has delayed a request or its answer, if there is one.
+func (t *pathTracer) delayOn(r replicationRequest, back bool) []Blocker {
 	if t.faultOn(r, back).Verb == "" {
 		return nil
 	}
@@ -241,13 +243,13 @@ func (t *tracer) delayOn(r request, back bool) []Blocker {
 		m = t.at(r.answered - 1).Of(r.Machine)
 	}
 	if f, _ := facts.DelayOn(m); f.Slows() {
-		return []Blocker{Fault{By: facts.Cited(t.v, f.By)}}
+		return []Blocker{InjectedFault{By: facts.CitableCause(t.v, f.By)}}
 	}
 	return nil
 }
 
 // loss returns why a request or its answer never arrives.
-func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool) {
+func (t *pathTracer) loss(r replicationRequest, back bool, at, due sm.Time) (l MessageLoss, lost bool) {
 	sender, receiver, left := r.Node(), r.peer, r.Born()
 	if back {
 		sender, receiver, left = receiver, sender, r.answered
@@ -271,10 +273,10 @@ func (t *tracer) loss(r request, back bool, at, due sm.Time) (l Loss, lost bool)
 }
 
 // onNetwork adds a time in which a request or its answer is on its way, with the fault that delays or holds it.
-func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) onNetwork(r replicationRequest, back, own bool, from, to sm.Time, via []Blocker) {
 	if !back {
 		if t.receiverStaysBusy(r) {
-			t.main(r.peer, from, to, OnHandling, via...)
+			t.waitForMain(r.peer, from, to, OnHandling, via...)
 			return
 		}
 		var all bool
@@ -291,10 +293,10 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 		return
 	}
 	if !own {
-		via = t.then(via, r.operation(to-from), Wire{r.peer, back})
+		via = t.extendChain(via, r.operation(to-from), NetworkTransit{r.peer, back})
 	}
-	t.faults(r.Machine, from, to, func(from, to sm.Time, fault []Blocker) {
-		if len(fault) == 0 || !fault[0].(Fault).Held { // each direction has its own delay
+	t.splitByFault(r.Machine, from, to, func(from, to sm.Time, fault []Blocker) {
+		if len(fault) == 0 || !fault[0].(InjectedFault).Held { // each direction has its own delay
 			fault = t.delayOn(r, back)
 		}
 		t.add(c, own, from, to, slices.Concat(via, fault))
@@ -303,69 +305,69 @@ func (t *tracer) onNetwork(r request, back, own bool, from, to sm.Time, via []Bl
 
 // receiverStaysBusy reports whether the peer's main goroutine is blocked for as long as a request is on its way. Then a faster
 // network would not help, even if retries fill it. A pipeline has no retries, and overlaps the peer's work by design.
-func (t *tracer) receiverStaysBusy(r request) bool {
-	if !t.virtual() || r.Number(catalog.AttrPipelined) != 0 {
+func (t *pathTracer) receiverStaysBusy(r replicationRequest) bool {
+	if !t.isVirtualTime() || r.Number(catalog.AttrPipelined) != 0 {
 		return false
 	}
-	probe, busy := tracer{v: t.v}, true
+	probe, busy := pathTracer{v: t.v}, true
 	probe.mainWork(r.peer, r.Born(), min(r.delivered, r.ended, t.v.Now()), nil, func(_, _ sm.Time) { busy = false })
 	return busy
 }
 
 // connection adds a time in which a pipelined request or its answer has arrived, but is not read. A connection is ordered, and
 // the peer reads a request after it has answered the one before (net_transport.go, handleConn).
-func (t *tracer) connection(r request, back, own bool, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) connection(r replicationRequest, back, own bool, from, to sm.Time, via []Blocker) {
 	l := t.link(r.peer)
 	earlier := l.requests[:facts.BornBy(l.requests, r.Born()-1)]
-	via = t.then(via, Connection{r.peer})
-	explain := func(t *tracer, from, to sm.Time) {
+	via = t.extendChain(via, PipelineConnection{r.peer})
+	explain := func(t *pathTracer, from, to sm.Time) {
 		for empty := from == to; from < to || empty; empty = false {
 			leaves := func(m *replay.Machine) sm.Time {
 				if back {
 					return t.endOf(m)
 				}
-				return min(t.endOf(m), facts.Entered(t.v, m, catalog.Answered))
+				return min(t.endOf(m), facts.FirstEntered(t.v, m, catalog.Answered))
 			}
-			n := newest(earlier, func(m *replay.Machine) bool { return leaves(m) > from })
+			n := countNewest(earlier, func(m *replay.Machine) bool { return leaves(m) > from })
 			if n == 0 {
 				t.unread(r, back, own, from, to, via)
 				return
 			}
 			head := earlier[len(earlier)-n]
 			end := min(to, leaves(head))
-			t.trip(t.request(head), false, from, end, via)
+			t.waitForAnswer(t.request(head), false, from, end, via)
 			from = end
 		}
 	}
 	if own && !back {
-		t.shared(ledgerKey{r.peer, forConnection}, from, to, explain)
+		t.addSharedWait(ledgerKey{r.peer, forConnection}, from, to, explain)
 	} else {
 		explain(t, from, to)
 	}
 }
 
 // unread is connection while no earlier request with a machine is in the way.
-func (t *tracer) unread(r request, back, own bool, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) unread(r replicationRequest, back, own bool, from, to sm.Time, via []Blocker) {
 	reason, _, _ := r.Failure()
 	refused := !back && r.state == catalog.Failed && catalog.ParseDisconnect(reason).Cause != 0
 	l := t.link(r.peer)
-	switch u := t.roundAt(l, to); {
+	switch u := t.senderStateAt(l, to); {
 	case back && u.state == catalog.Stuck:
-		t.wait(OnDeadlock.at(r.peer), from, to, Deadlock{u.machine.Machine})
-	case refused || !t.virtual() || from == to: // the reset is on its way, or a real timer is late
+		t.wait(OnDeadlock.at(r.peer), from, to, PipelineDeadlock{u.machine.Machine})
+	case refused || !t.isVirtualTime() || from == to: // the reset is on its way, or a real timer is late
 		t.onNetwork(r, back, own, from, to, via[:max(0, len(via)-1)])
 	default:
-		t.unrecorded(l, from, to, via)
+		t.waitForUnrecorded(l, from, to, via)
 	}
 }
 
 // failure returns why a request failed or was rejected.
-func (t *tracer) failure(r request) (f Setback) {
+func (t *pathTracer) failure(r replicationRequest) (f RequestFailure) {
 	there := r.handler()
 	if op := facts.FailedDisk(t.v, t.v.Of(there)); op.Known() {
-		f = Setback{Cause: DiskFailed, Behind: operation(op.Machine, 0), Text: op.Reason()}
+		f = RequestFailure{Cause: DiskFailed, Behind: operationBlocker(op.Machine, 0), Text: op.Reason()}
 		if by := facts.FaultOn(op).By; by.Cause == catalog.HoldByRule {
-			f.Root = Fault{By: facts.Cited(t.v, by)}
+			f.Root = InjectedFault{By: facts.CitableCause(t.v, by)}
 		}
 		return f
 	}
@@ -374,25 +376,25 @@ func (t *tracer) failure(r request) (f Setback) {
 	case r.state == catalog.Rejected:
 		return t.rejection(r, there)
 	case fault.Verb == catalog.FaultFails || fault.Verb == catalog.FaultFailed:
-		return Setback{Cause: CallFailed, Text: reason, Root: Fault{By: t.causeOf(fault)}}
+		return RequestFailure{Cause: CallFailed, Text: reason, Root: InjectedFault{By: t.causeOf(fault)}}
 	case !catalog.IsTimeout(reason):
-		return Setback{Cause: CallFailed, Text: reason}
+		return RequestFailure{Cause: CallFailed, Text: reason}
 	}
 	f.Cause = TimedOut
 	if gone := t.absent(t.link(r.peer), r.Born()); gone.Node != "" {
 		f.Root = gone
 		return f
 	}
-	past := tracer{v: t.v, explains: true, exec: t.exec, part: Part{From: r.Born(), Took: 1}}
-	past.trip(r, false, r.ended-1, r.ended, nil)
+	past := pathTracer{v: t.v, explains: true, exec: t.exec, part: WritePart{From: r.Born(), Took: 1}}
+	past.waitForAnswer(r, false, r.ended-1, r.ended, nil)
 	for _, s := range past.path {
 		for _, b := range s.Chain {
 			switch b := b.(type) {
-			case Operation:
+			case OperationBlocker:
 				if b.Machine != r.Machine {
 					f.Behind = b
 				}
-			case Fault, Loss, Halted:
+			case InjectedFault, MessageLoss, HaltedNode:
 				f.Root = b
 			}
 		}
@@ -401,17 +403,19 @@ func (t *tracer) failure(r request) (f Setback) {
 }
 
 // rejection returns why a peer refused a request. Only the peer's own machine knows more than where its log ends.
-func (t *tracer) rejection(r request, there *replay.Machine) Setback {
+func (t *pathTracer) rejection(r replicationRequest, there *replay.Machine) RequestFailure {
 	if told := r.Text(catalog.AttrReason); there == nil || catalog.ParseRefusal(told).Cause == catalog.RefuseNewerTerm {
-		return Setback{Cause: Refused, Text: told}
+		return RequestFailure{Cause: Refused, Text: told}
 	}
 	switch reason := t.v.Of(there).Text(catalog.AttrReason); catalog.ParseRejection(reason).Cause {
 	case catalog.RejectLogEnds, catalog.RejectPrevDiffers:
-		return Setback{Cause: LogDiffers}
+		return RequestFailure{Cause: LogDiffers}
 	default:
-		return Setback{Cause: Refused, Text: reason}
+		return RequestFailure{Cause: Refused, Text: reason}
 	}
 }
 
 // causeOf returns what a chain cites for a fault.
-func (t *tracer) causeOf(f catalog.Fault) catalog.Hold { return facts.Cited(t.v, facts.FaultOf(f).By) }
+func (t *pathTracer) causeOf(f catalog.Fault) catalog.Hold {
+	return facts.CitableCause(t.v, facts.FaultOf(f).By)
+}

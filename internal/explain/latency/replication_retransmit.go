@@ -6,8 +6,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// retransmissions divides a time of a request's leg by whether it waits for TCP to send it again, after a cut has lost it.
-func (t *tracer) retransmissions(r request, from, to sm.Time, do func(from, to sm.Time, waits bool)) {
+// splitByRetransmission divides a time of a request's leg by whether it waits for TCP to send it again, after a cut has lost it.
+func (t *pathTracer) splitByRetransmission(r replicationRequest, from, to sm.Time, do func(from, to sm.Time, waits bool)) {
 	waits := false
 	if _, ok := r.Attr(catalog.AttrRetransmit); ok {
 		for _, event := range r.Events() {
@@ -27,13 +27,13 @@ func (t *tracer) retransmissions(r request, from, to sm.Time, do func(from, to s
 }
 
 // awaitsRetransmission adds a time in which a request, or its answer if back is set, waits for TCP's timer.
-func (t *tracer) awaitsRetransmission(r request, back bool, from, to sm.Time) {
-	chain := t.then(nil, Timer{Kind: retransmitTimer, Peer: r.peer}, r.operation(to-from), Loss{Answer: back})
+func (t *pathTracer) awaitsRetransmission(r replicationRequest, back bool, from, to sm.Time) {
+	chain := t.extendChain(nil, ReplicationTimer{Kind: retransmitTimer, Peer: r.peer}, r.operation(to-from), MessageLoss{Answer: back})
 	t.wait(OnRetransmission.at(r.peer), from, to, chain...)
 }
 
 // cutLoses reports whether a cut in a time has lost the messages from one node to another without an event. If TCP retransmits,
 // each loss has one.
-func (t *tracer) cutLoses(sender, receiver string, from, to sm.Time) bool {
+func (t *pathTracer) cutLoses(sender, receiver string, from, to sm.Time) bool {
 	return !facts.OptionsOf(t.v).Retransmits() && t.wasCut(sender, receiver, from, to)
 }

@@ -9,17 +9,17 @@ import (
 
 // beforeRetry adds a wait for the timer after which a replication tries again. The timer is only the cause while an earlier
 // try could have succeeded: the peer's disk takes writes, and its main goroutine is free.
-func (t *tracer) beforeRetry(u round, c Cause, timer Blocker, from, to sm.Time) {
+func (t *pathTracer) beforeRetry(u senderState, c Cause, timer Blocker, from, to sm.Time) {
 	chain := t.afterFailure(u, timer)
 	if u.doomed {
 		t.wait(OnDisk.at(u.peer), from, to, chain...)
 		return
 	}
-	t.mainWork(u.peer, from, to, t.then(nil, timer, MainGoroutine{u.peer}), func(from, to sm.Time) { t.wait(c, from, to, chain...) })
+	t.mainWork(u.peer, from, to, t.extendChain(nil, timer, MainGoroutine{u.peer}), func(from, to sm.Time) { t.wait(c, from, to, chain...) })
 }
 
 // diskFails reports whether there is evidence that a peer's disk takes no entries or snapshots at a time, and until when that answer holds.
-func (t *tracer) diskFails(l link, at sm.Time) (fails bool, until sm.Time) {
+func (t *pathTracer) diskFails(l peerLink, at sm.Time) (fails bool, until sm.Time) {
 	if full, _ := t.at(at).BadDisk(l.peer); full {
 		return true, t.nextChange(l, at)
 	}
@@ -29,7 +29,7 @@ func (t *tracer) diskFails(l link, at sm.Time) (fails bool, until sm.Time) {
 }
 
 // keepFailing is diskFails for the operations of one kind. Its answer holds until some time at most.
-func (t *tracer) keepFailing(ops []*replay.Machine, at, until sm.Time) (bool, sm.Time) {
+func (t *pathTracer) keepFailing(ops []*replay.Machine, at, until sm.Time) (bool, sm.Time) {
 	n := facts.BornBy(ops, at)
 	failsNext := n < len(ops) && t.v.Of(ops[n]).StateName() == catalog.Failed
 	if n < len(ops) {
@@ -45,7 +45,7 @@ func (t *tracer) keepFailing(ops []*replay.Machine, at, until sm.Time) (bool, sm
 }
 
 // afterFailure returns the chain of a timer, with the failed request that made the replication wait for it.
-func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
+func (t *pathTracer) afterFailure(u senderState, timer Blocker) []Blocker {
 	if !t.explains {
 		return nil
 	}
@@ -58,14 +58,14 @@ func (t *tracer) afterFailure(u round, timer Blocker) []Blocker {
 	}
 	// The first failure ends a pipeline, and the requests behind it fail with it.
 	sent := u.requests[:facts.BornBy(u.requests, u.last.Born())]
-	n := newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > u.last.Born() && t.v.Of(m).Failed() })
+	n := countNewest(sent, func(m *replay.Machine) bool { return t.endOf(m) > u.last.Born() && t.v.Of(m).Failed() })
 	r := t.request(sent[len(sent)-max(n, 1)])
 	return []Blocker{timer, r.operation(0), t.failure(r)}
 }
 
 // followsSnapshot reports whether a replication has just tried to send a snapshot. That can fail without any request, when the
 // leader cannot read it.
-func (t *tracer) followsSnapshot(u round) bool {
+func (t *pathTracer) followsSnapshot(u senderState) bool {
 	before := t.v.Timeline().At(facts.LastMove(u.machine))
 	return facts.IsIn(before.Of(u.machine.Machine), catalog.SendingSnapshot)
 }

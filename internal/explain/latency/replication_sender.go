@@ -13,24 +13,24 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// link is the way from a write's leader to one peer.
-type link struct {
+// peerLink is the way from a write's leader to one peer.
+type peerLink struct {
 	leader, peer string
 	requests     []*replay.Machine // all that were sent on it in this life of the leader
 }
 
-func (t *tracer) link(peer string) link {
+func (t *pathTracer) link(peer string) peerLink {
 	v, leader := t.v, t.proposer()
 	lives := v.ByKindOn(catalog.Node, leader)
 	if n := facts.BornBy(lives, t.part.From); n > 0 && !v.Of(lives[n-1]).Open() {
 		v = v.Timeline().At(facts.LastEvent(v.Of(lives[n-1])) + 1)
 	}
-	return link{leader, peer, v.Requests(leader, peer)}
+	return peerLink{leader, peer, v.Requests(leader, peer)}
 }
 
 // sendTime is how long a replication that is free needs to send an entry. Shorter waits are not worth a search.
-func (t *tracer) sendTime() sm.Time {
-	if t.virtual() {
+func (t *pathTracer) sendTime() sm.Time {
+	if t.isVirtualTime() {
 		return sm.Time(bounds.SendTimeMax)
 	}
 	return sm.Time(100 * time.Microsecond)
@@ -39,29 +39,29 @@ func (t *tracer) sendTime() sm.Time {
 // promptly is how soon a goroutine that is woken acts on a real clock, including its reads from the log.
 const promptly = sm.Time(2 * time.Millisecond)
 
-// sender adds a wait for the goroutine that replicates to a peer (replication.go, replicate). unsent says that the write's entry
+// waitForSender adds a wait for the goroutine that replicates to a peer (replication.go, replicate). unsent says that the write's entry
 // has not left yet. Otherwise it is in flight, or has to be sent again.
-func (t *tracer) sender(l link, unsent bool, from, to sm.Time) {
+func (t *pathTracer) waitForSender(l peerLink, unsent bool, from, to sm.Time) {
 	key := ledgerKey{l.peer, forRetry}
 	if unsent {
 		key.kind = forSending
 	}
-	t.shared(key, from, to, func(t *tracer, from, to sm.Time) {
-		t.absences(l, from, to, func(gone Absent, from, to sm.Time) {
+	t.addSharedWait(key, from, to, func(t *pathTracer, from, to sm.Time) {
+		t.splitByAbsence(l, from, to, func(gone AbsentNode, from, to sm.Time) {
 			if gone.Node != "" {
 				t.noMajority(l.peer, gone, from, to)
 				return
 			}
 			for empty := from == to; from < to || empty; empty = false {
-				from = t.round(t.roundAt(l, from), unsent, from, to)
+				from = t.waitInSenderState(t.senderStateAt(l, from), unsent, from, to)
 			}
 		})
 	})
 }
 
-// round is the state of a replication between two of its requests.
-type round struct {
-	link
+// senderState is the state of a replication between two of its requests.
+type senderState struct {
+	peerLink
 	at      sm.Time
 	machine replay.MachineView // the replication at that time; the zero view if it is not recorded
 	state   string
@@ -73,8 +73,8 @@ type round struct {
 	until   sm.Time         // when any of this changes
 }
 
-func (t *tracer) roundAt(l link, at sm.Time) round {
-	u := round{link: l, at: at, next: forever}
+func (t *pathTracer) senderStateAt(l peerLink, at sm.Time) senderState {
+	u := senderState{peerLink: l, at: at, next: forever}
 	n := facts.BornBy(l.requests, at)
 	if n < len(l.requests) {
 		u.next = l.requests[n].Born()
@@ -95,7 +95,7 @@ func (t *tracer) roundAt(l link, at sm.Time) round {
 	if len(sent) > 0 {
 		u.last = sent[len(sent)-1]
 	}
-	if u.open = newest(sent, func(m *replay.Machine) bool { return t.endOf(m) > at }); u.open > 0 {
+	if u.open = countNewest(sent, func(m *replay.Machine) bool { return t.endOf(m) > at }); u.open > 0 {
 		u.oldest = sent[len(sent)-u.open]
 		u.until = min(u.until, t.endOf(u.oldest))
 	}
@@ -107,8 +107,8 @@ func (t *tracer) roundAt(l link, at sm.Time) round {
 	return u
 }
 
-// newest returns of how many of the newest requests something is true. It must be true of all after the first.
-func newest(requests []*replay.Machine, is func(*replay.Machine) bool) int {
+// countNewest returns of how many of the newest requests something is true. It must be true of all after the first.
+func countNewest(requests []*replay.Machine, is func(*replay.Machine) bool) int {
 	back := 1
 	for back <= min(len(requests), bounds.InFlightMax) && is(requests[len(requests)-back]) {
 		back *= 2
@@ -117,20 +117,20 @@ func newest(requests []*replay.Machine, is func(*replay.Machine) bool) int {
 	return back/2 + len(tail) - sort.Search(len(tail), func(i int) bool { return is(tail[i]) })
 }
 
-// round adds the beginning of a wait for a replication, and returns where that ends.
-func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
+// waitInSenderState adds the beginning of a wait for a replication, and returns where that ends.
+func (t *pathTracer) waitInSenderState(u senderState, unsent bool, from, to sm.Time) sm.Time {
 	to = min(to, u.until)
-	if leaves := u.next - t.sendTime(); t.virtual() && from >= leaves {
+	if leaves := u.next - t.sendTime(); t.isVirtualTime() && from >= leaves {
 		t.add(OnReplication.at(u.peer), true, from, to, nil)
 		return to
-	} else if t.virtual() {
+	} else if t.isVirtualTime() {
 		to = min(to, leaves)
 	}
 	switch {
 	case u.state == catalog.Stuck:
-		t.wait(OnDeadlock.at(u.peer), from, to, Deadlock{u.machine.Machine})
+		t.wait(OnDeadlock.at(u.peer), from, to, PipelineDeadlock{u.machine.Machine})
 	case u.oldest == nil:
-		t.idle(u, from, to)
+		t.waitForIdleSender(u, from, to)
 	case u.doomed:
 		t.wait(OnDisk.at(u.peer), from, to, FailingDisk{u.peer})
 	case t.v.Of(u.oldest).Number(catalog.AttrPipelined) != 0:
@@ -138,14 +138,14 @@ func (t *tracer) round(u round, unsent bool, from, to sm.Time) sm.Time {
 	case unsent && t.inFlight() == 1 && !t.v.Of(u.last).Failed() && facts.LeftEntries(t.v, u.last):
 		t.behindFull(u, 1, from, to, t.oneAtATime(u, unsent))
 	default:
-		t.trip(t.request(u.oldest), false, from, to, t.oneAtATime(u, unsent))
+		t.waitForAnswer(t.request(u.oldest), false, from, to, t.oneAtATime(u, unsent))
 	}
 	return to
 }
 
 // replicating returns the blocker for the work of a round.
-func (t *tracer) replicating(u round, does Work) Replication {
-	r := Replication{Peer: u.peer, Does: does}
+func (t *pathTracer) replicating(u senderState, does SendPurpose) PeerReplication {
+	r := PeerReplication{Peer: u.peer, Does: does}
 	if t.explains && does.catchesUp() {
 		r.IsNew = facts.IsNewVoter(t.at(u.at), u.leader, u.peer)
 	}
@@ -153,7 +153,7 @@ func (t *tracer) replicating(u round, does Work) Replication {
 }
 
 // oneAtATime returns why a replication without a pipeline sends the request that it waits for (replicateTo).
-func (t *tracer) oneAtATime(u round, unsent bool) []Blocker {
+func (t *pathTracer) oneAtATime(u senderState, unsent bool) []Blocker {
 	if !t.explains {
 		return nil
 	}
@@ -172,23 +172,23 @@ func (t *tracer) oneAtATime(u round, unsent bool) []Blocker {
 
 // behindFull is trip for a write that did not fit into the requests so far. It waits for many ordinary round trips, so the size
 // of a request is the cause, and not the network.
-func (t *tracer) behindFull(u round, depth int, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) behindFull(u senderState, depth int, from, to sm.Time, via []Blocker) {
 	t.full = FullBatches{u.peer, int(t.v.Of(u.last).Number(catalog.AttrEntries)), depth}
-	t.trip(t.request(u.oldest), false, from, to, via)
+	t.waitForAnswer(t.request(u.oldest), false, from, to, via)
 	t.full = FullBatches{}
 }
 
 // blamesBatches adds a wait for an operation within behindFull. It reports false elsewhere, and if a fault slows the operation down.
-func (t *tracer) blamesBatches(op *replay.Machine, from, to sm.Time) bool {
+func (t *pathTracer) blamesBatches(op *replay.Machine, from, to sm.Time) bool {
 	if t.full.Size == 0 || t.v.Of(op).Text(catalog.AttrFault) != "" || len(t.v.Of(op).Holds()) > 0 {
 		return false
 	}
-	t.wait(OnBatches.at(t.full.Peer), from, to, t.then(nil, t.full)...)
+	t.wait(OnBatches.at(t.full.Peer), from, to, t.extendChain(nil, t.full)...)
 	return true
 }
 
 // pipeline adds a wait for a pipeline that has requests in flight (pipelineReplicate).
-func (t *tracer) pipeline(u round, unsent bool, from, to sm.Time) {
+func (t *pathTracer) pipeline(u senderState, unsent bool, from, to sm.Time) {
 	r, paced := t.request(u.oldest), facts.LeftEntries(t.v, u.last)
 	limit, full := t.inFlight(), false
 	switch {
@@ -209,21 +209,21 @@ func (t *tracer) pipeline(u round, unsent bool, from, to sm.Time) {
 	case full && unsent:
 		queue := FullQueue{"pipeline to " + u.peer, "MaxRPCsInFlight", cmp.Or(limit, max(2, u.open)), "requests"}
 		if paced {
-			t.behindFull(u, queue.Size, from, to, t.then(nil, queue))
+			t.behindFull(u, queue.Size, from, to, t.extendChain(nil, queue))
 		} else {
-			t.trip(r, false, from, to, t.then(nil, queue))
+			t.waitForAnswer(r, false, from, to, t.extendChain(nil, queue))
 		}
 	case paced && (unsent || !full && r.state == catalog.Done):
-		t.paced(u, from, to)
+		t.waitForWakeUp(u, from, to)
 	case unsent:
 		t.preparing(u, from, to)
 	default:
-		t.trip(r, false, from, to, nil)
+		t.waitForAnswer(r, false, from, to, nil)
 	}
 }
 
 // inFlight returns MaxRPCsInFlight. It is 0 for real servers, which do not record it.
-func (t *tracer) inFlight() int {
+func (t *pathTracer) inFlight() int {
 	if t.v.Timeline().Joined() {
 		return 0
 	}
@@ -231,8 +231,8 @@ func (t *tracer) inFlight() int {
 }
 
 // timer returns a timer with the value of its option. Real servers do not record that.
-func (t *tracer) timer(kind timerKind, peer string) Timer {
-	timer := Timer{Kind: kind, Peer: peer}
+func (t *pathTracer) timer(kind timerKind, peer string) ReplicationTimer {
+	timer := ReplicationTimer{Kind: kind, Peer: peer}
 	if !t.v.Timeline().Joined() {
 		options := facts.OptionsOf(t.v)
 		timer.Set = [...]time.Duration{commitTimer: options.CommitTimeout, rpcTimer: options.RPCTimeout}[kind]
@@ -240,36 +240,36 @@ func (t *tracer) timer(kind timerKind, peer string) Timer {
 	return timer
 }
 
-// paced adds a wait for the next wake-up of a pipeline, which sends one batch each time.
-func (t *tracer) paced(u round, from, to sm.Time) {
-	chain := t.then(nil, t.timer(commitTimer, u.peer), Batches{int(t.v.Of(u.last).Number(catalog.AttrEntries))})
+// waitForWakeUp adds a wait for the next wake-up of a pipeline, which sends one batch each time.
+func (t *pathTracer) waitForWakeUp(u senderState, from, to sm.Time) {
+	chain := t.extendChain(nil, t.timer(commitTimer, u.peer), BatchLimit{int(t.v.Of(u.last).Number(catalog.AttrEntries))})
 	t.wait(OnCommitTimeout.at(u.leader), from, to, chain...)
 }
 
 // preparing adds a time in which a replication has been woken, and nothing that is recorded keeps it from sending.
-func (t *tracer) preparing(u round, from, to sm.Time) {
-	if !t.virtual() && u.until-from <= promptly || from == to {
+func (t *pathTracer) preparing(u senderState, from, to sm.Time) {
+	if !t.isVirtualTime() && u.until-from <= promptly || from == to {
 		t.add(OnReplication.at(u.peer), true, from, to, nil)
 	} else {
-		t.unrecorded(u.link, from, to, t.then(nil, t.replicating(u, Unpipelined)))
+		t.waitForUnrecorded(u.peerLink, from, to, t.extendChain(nil, t.replicating(u, Unpipelined)))
 	}
 }
 
-// idle adds a wait for a replication that has no request in flight.
-func (t *tracer) idle(u round, from, to sm.Time) {
+// waitForIdleSender adds a wait for a replication that has no request in flight.
+func (t *pathTracer) waitForIdleSender(u senderState, from, to sm.Time) {
 	lack := facts.SendLack(t.at(from), u.leader, u.peer)
 	switch {
 	case facts.IsReading(u.machine):
 		t.reading(u, from, to)
 	case lack.Cause == facts.LackUnreadableEntry: // no timer matters while the next try is bound to fail
-		t.wait(OnDisk.at(u.leader), from, to, Unreadable{u.leader, lack.Index})
+		t.wait(OnDisk.at(u.leader), from, to, UnreadableLog{u.leader, lack.Index})
 	case lack.Cause == facts.LackVariable:
-		t.wait(OnVariable.at(u.leader), from, to, Variable(lack.Blockage))
+		t.wait(OnVariable.at(u.leader), from, to, ChangedVariable(lack.Blockage))
 	case u.state == catalog.Backoff:
 		t.beforeRetry(u, OnBackoff.at(u.peer), Backoff{Peer: u.peer, Failures: int(u.machine.Number(catalog.AttrFailures))}, from, to)
 	case u.state == catalog.Pipelining && u.last != nil && facts.LeftEntries(t.v, u.last):
-		t.paced(u, from, to)
-	case u.state == catalog.Sequential && !t.woken(u, from) && (t.virtual() || u.until-from > promptly):
+		t.waitForWakeUp(u, from, to)
+	case u.state == catalog.Sequential && !t.woken(u, from) && (t.isVirtualTime() || u.until-from > promptly):
 		t.beforeRetry(u, OnCommitTimeout.at(u.leader), t.timer(commitTimer, u.peer), from, to)
 	default:
 		t.preparing(u, from, to)
@@ -277,23 +277,23 @@ func (t *tracer) idle(u round, from, to sm.Time) {
 }
 
 // reading adds a wait for a leader that reads a snapshot before it sends it.
-func (t *tracer) reading(u round, from, to sm.Time) {
-	via := t.then(nil, t.replicating(u, SendsSnapshot), SnapshotRead{u.leader, u.peer})
+func (t *pathTracer) reading(u senderState, from, to sm.Time) {
+	via := t.extendChain(nil, t.replicating(u, SendsSnapshot), SnapshotRead{u.leader, u.peer})
 	p, read := u.machine.Payload(), from
 	if !u.machine.IsHeld() {
 		read = u.machine.Since() + sm.Time(p.Time())
 	}
-	facts.Overlap(from, to, -forever, read, func(from, to sm.Time) {
+	facts.DuringOverlap(from, to, -forever, read, func(from, to sm.Time) {
 		t.withPayload(u.machine.Machine, p, func() { t.wait(OnDiskRate.at(u.leader), from, to, via...) })
 	})
-	if f := facts.Slowing(u.machine); f.Slows() {
-		via = t.then(via, Fault{f.Held(), facts.Cited(t.v, f.By)})
+	if f := facts.SlowingFault(u.machine); f.Slows() {
+		via = t.extendChain(via, InjectedFault{f.Held(), facts.CitableCause(t.v, f.By)})
 	}
-	facts.Overlap(from, to, read, forever, func(from, to sm.Time) { t.wait(OnDisk.at(u.leader), from, to, via...) })
+	facts.DuringOverlap(from, to, read, forever, func(from, to sm.Time) { t.wait(OnDisk.at(u.leader), from, to, via...) })
 }
 
 // woken reports whether the leader has stored entries since a replication last had a result. That wakes it (triggerCh).
-func (t *tracer) woken(u round, at sm.Time) bool {
+func (t *pathTracer) woken(u senderState, at sm.Time) bool {
 	since := u.machine.Since()
 	if u.last != nil {
 		since = max(since, t.endOf(u.last))
@@ -306,32 +306,32 @@ func (t *tracer) woken(u round, at sm.Time) bool {
 	})
 }
 
-// unrecorded adds a wait behind something that has no machine. In virtual time, that is a request without news if the events
+// waitForUnrecorded adds a wait behind something that has no machine. In virtual time, that is a request without news if the events
 // show what keeps one: a cut link, the peer's work, or the time of a round trip.
-func (t *tracer) unrecorded(l link, from, to sm.Time, via []Blocker) {
+func (t *pathTracer) waitForUnrecorded(l peerLink, from, to sm.Time, via []Blocker) {
 	timeout := t.timer(rpcTimer, l.peer)
 	sent := from - sm.Time(timeout.Set)
 	if n := facts.BornBy(l.requests, from); n > 0 && t.v.Of(l.requests[n-1]).StateName() == catalog.Done {
 		sent = max(sent, l.requests[n-1].Born()) // so no earlier one is lost
 	}
 	switch {
-	case !t.virtual():
-		t.wait(OnReplication.at(l.peer), from, to, Unexplained{})
+	case !t.isVirtualTime():
+		t.wait(OnReplication.at(l.peer), from, to, UnknownRoot{})
 	case t.cutLoses(l.leader, l.peer, sent, from) || t.cutLoses(l.peer, l.leader, sent, from):
-		t.wait(OnRPCTimeout.at(l.peer), from, to, timeout, EmptyRequest{}, Loss{})
+		t.wait(OnRPCTimeout.at(l.peer), from, to, timeout, EmptyRequest{}, MessageLoss{})
 	default:
-		via = t.then(via, EmptyRequest{})
-		t.mainWork(l.peer, from, to, t.then(via, MainGoroutine{l.peer}), func(from, to sm.Time) {
+		via = t.extendChain(via, EmptyRequest{})
+		t.mainWork(l.peer, from, to, t.extendChain(via, MainGoroutine{l.peer}), func(from, to sm.Time) {
 			if to-from > t.roundTrip() {
-				t.wait(OnReplication.at(l.peer), from, to, Unexplained{})
+				t.wait(OnReplication.at(l.peer), from, to, UnknownRoot{})
 			} else {
-				t.wait(OnNetwork.at(l.peer), from, to, t.then(via, Wire{Peer: l.peer})...)
+				t.wait(OnNetwork.at(l.peer), from, to, t.extendChain(via, NetworkTransit{Peer: l.peer})...)
 			}
 		})
 	}
 }
 
 // roundTrip returns the longest time that the simulated network needs for a request and its answer.
-func (t *tracer) roundTrip() sm.Time {
+func (t *pathTracer) roundTrip() sm.Time {
 	return sm.Time(2 * facts.OptionsOf(t.v).Net.Hi)
 }

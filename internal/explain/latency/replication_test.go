@@ -172,7 +172,7 @@ func TestReplicationWaitsOfServers(t *testing.T) {
 				v := servertest.Join(t, paths[:files]...).View()
 				checkPaths(t, v, new(tally))
 				if !slices.ContainsFunc(v.ByKind(catalog.Exec), func(exec *replay.Machine) bool {
-					return slices.ContainsFunc(latency.Path(v, exec), func(s latency.Stretch) bool {
+					return slices.ContainsFunc(latency.Path(v, exec), func(s latency.PathStretch) bool {
 						return (s.Stage == latency.ToSend || s.Stage == latency.Majority) && strings.Contains(s.Reason(), want)
 					})
 				}) {

@@ -32,7 +32,7 @@ func flapping(seed int) string {
 }
 
 // withoutLeader looks at every event of a time.
-func withoutLeader(v replay.View, span latency.Span) (sum sm.Time) {
+func withoutLeader(v replay.View, span latency.TimeSpan) (sum sm.Time) {
 	run := v.Timeline()
 	for n := run.AtTime(span.From).Events(); n <= v.Events() && run.At(n).Now() < span.To; n++ {
 		until := span.To
@@ -52,15 +52,15 @@ func TestNobodyWaitsForALeaderWhileOneLeads(t *testing.T) {
 			tier.SlowIf(t, seed > 0)
 			v := scenariotest.Lines(t, flapping(seed)).View()
 
-			var calls []latency.Span
+			var calls []latency.TimeSpan
 			var waited sm.Time
 			for _, first := range v.ByKind(catalog.Exec) {
 				if v.RetryOf(first).Known() {
 					continue
 				}
-				call := latency.Span{From: first.Born(), To: first.Born()}
+				call := latency.TimeSpan{From: first.Born(), To: first.Born()}
 				for _, s := range latency.CallPath(v, first) {
-					without := withoutLeader(v, latency.Span{From: call.To, To: call.To + s.Took})
+					without := withoutLeader(v, latency.TimeSpan{From: call.To, To: call.To + s.Took})
 					isElection := s.Cause.Resource == latency.OnElection
 					if isElection && without < s.Took || s.Cause.Resource == latency.OnRetry && without > 0 {
 						t.Errorf("%s %s, and no node led for %d ns of that", first.Name(), s.Sentence(), without)
@@ -79,13 +79,13 @@ func TestNobodyWaitsForALeaderWhileOneLeads(t *testing.T) {
 			for _, row := range surveyOf(v, 0).Table(40).Periods {
 				var most sm.Time
 				for _, call := range calls {
-					if both := (latency.Span{From: max(call.From, row.From), To: min(call.To, row.To)}); both.From < both.To {
+					if both := (latency.TimeSpan{From: max(call.From, row.From), To: min(call.To, row.To)}); both.From < both.To {
 						most += withoutLeader(v, both)
 					}
 				}
 				for _, w := range row.Waits {
 					if w.Resource == latency.OnElection && w.Took > most {
-						t.Errorf("row %v: writes waited %d ns for a leader, but met only %d ns without one", row.Span, w.Took, most)
+						t.Errorf("row %v: writes waited %d ns for a leader, but met only %d ns without one", row.TimeSpan, w.Took, most)
 					}
 				}
 			}

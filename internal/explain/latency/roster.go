@@ -13,15 +13,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Roster has the writes that were answered or waited in some time. It outlives its timelines.
-type Roster struct {
-	Writes  int      // how many there are
-	Slowest []Member // all of them or only some, the slowest first
+// WriteList has the writes that were answered or waited in some time. It outlives its timelines.
+type WriteList struct {
+	Writes  int             // how many there are
+	Slowest []WriteListItem // all of them or only some, the slowest first
 }
 
-// Member is a write of a Roster. Its times are those of its whole call, also outside of the roster's time.
-type Member struct {
-	Brief
+// WriteListItem is a write of a [WriteList]. Its times are those of its whole call, also outside of the roster's time.
+type WriteListItem struct {
+	WriteRow
 	Began sm.Time
 	Error string // its final answer, unless that is ok
 }
@@ -29,18 +29,18 @@ type Member struct {
 // errComplete ends the scan for a roster.
 var errComplete = errors.New("the roster is complete")
 
-// RosterOf returns the writes up to a view that began before the end of a span, and did not end before its start. It lists at most
+// WriteListOf returns the writes up to a view that began before the end of a span, and did not end before its start. It lists at most
 // top that failed, and as many others. It loads what the view lacks, and fails like window.Scan.
-func RosterOf(ctx context.Context, v replay.View, span Span, top int) (r Roster, err error) {
+func WriteListOf(ctx context.Context, v replay.View, span TimeSpan, top int) (r WriteList, err error) {
 	before := v.Timeline().AtTime(span.From - 1)
-	if !window.Has(v, before.Events()-1) {
+	if !window.IsExactFrom(v, before.Events()-1) {
 		if before, err = window.RunOf(v.Timeline()).AtTime(ctx, span.From-1); err != nil {
 			return r, err
 		}
 	}
 
 	from := min(before.Events(), v.Events())
-	if window.Has(v, from) {
+	if window.IsExactFrom(v, from) {
 		r.add(window.Part{View: v, From: from, Last: true}, span, top)
 		return r, nil
 	}
@@ -63,14 +63,14 @@ func openBefore(v replay.View, end sm.Time) []*replay.Machine {
 }
 
 // add adds the writes that end in a part, and those that are open after the last one.
-func (r *Roster) add(p window.Part, span Span, top int) {
+func (r *WriteList) add(p window.Part, span TimeSpan, top int) {
 	all := r.Slowest
-	for e := range Completions(p.View, p.From) {
+	for e := range FinishedAttempts(p.View, p.From) {
 		began := e.First.Born()
 		if e.Status == replay.CallRetried || began >= span.To || began+e.Took < span.From {
 			continue
 		}
-		m := Member{ID: e.First.ID(), Event: e.Event, Answer: answer(p.View, e.Attempt.Machine), Took: e.Took, Began: began}
+		m := WriteListItem{ID: e.First.ID(), Event: e.Event, Answer: answer(p.View, e.Attempt.Machine), Took: e.Took, Began: began}
 		if m.Answer == Failed || m.Answer == Unknown {
 			m.Error = cmp.Or(e.Error, ErrorOf(e.Attempt))
 		}
@@ -78,13 +78,13 @@ func (r *Roster) add(p window.Part, span Span, top int) {
 	}
 	if p.Last {
 		for _, first := range openBefore(p.View, span.To) {
-			all = append(all, Member{ID: first.ID(), Answer: InFlight, Took: p.Now() - first.Born(), Began: first.Born()})
+			all = append(all, WriteListItem{ID: first.ID(), Answer: InFlight, Took: p.Now() - first.Born(), Began: first.Born()})
 		}
 	}
 	r.Writes += len(all) - len(r.Slowest)
 	r.Slowest = slowestOf(all, top)
 
-	paths := &tracer{v: p.View, ledgers: map[ledgerKey]*ledger{}}
+	paths := &pathTracer{v: p.View, ledgers: map[ledgerKey]*waitLedger{}}
 	for i := range r.Slowest {
 		if m := &r.Slowest[i]; m.Name == "" {
 			m.complete(paths)
@@ -93,8 +93,8 @@ func (r *Roster) add(p window.Part, span Span, top int) {
 }
 
 // slowestOf sorts writes, and keeps some that failed and as many others. Refused writes are quick, so one limit would drop them all.
-func slowestOf(all []Member, top int) (kept []Member) {
-	slices.SortFunc(all, func(a, b Member) int { return cmp.Or(cmp.Compare(b.Took, a.Took), cmp.Compare(a.ID, b.ID)) })
+func slowestOf(all []WriteListItem, top int) (kept []WriteListItem) {
+	slices.SortFunc(all, func(a, b WriteListItem) int { return cmp.Or(cmp.Compare(b.Took, a.Took), cmp.Compare(a.ID, b.ID)) })
 	counts := map[bool]int{}
 	for _, m := range all {
 		failed := m.Error != ""
@@ -107,7 +107,7 @@ func slowestOf(all []Member, top int) (kept []Member) {
 }
 
 // complete adds the words and the path, which only the listed writes need.
-func (m *Member) complete(paths *tracer) {
+func (m *WriteListItem) complete(paths *pathTracer) {
 	first := paths.v.Timeline().Machine(m.ID)
 	path, _ := paths.call(first)
 	m.Name = first.Name()

@@ -48,7 +48,7 @@ func TestScenarios(t *testing.T) {
 func sameFigures(t *testing.T, v replay.View) {
 	t.Helper()
 	var ok, all []sm.Time
-	stages := map[latency.Stage]sm.Time{}
+	stages := map[latency.WriteStage]sm.Time{}
 	total := sm.Time(0)
 	for _, exec := range v.ByKind(catalog.Exec) {
 		m := v.Of(exec)
@@ -161,8 +161,8 @@ func TestHeld(t *testing.T) {
 	for _, v := range []replay.View{tl.AtTime(1.4e9), tl.View()} {
 		var parts []string
 		for _, s := range latency.Path(v, v.Exec(2).Machine) {
-			if p := s.Part; strings.HasPrefix(p.Name(), "n2's disk") {
-				parts = append(parts, p.Name()+" "+human.Duration(p.Took)+" "+latency.Stretch{Part: p, Own: true}.Class().Bar(1))
+			if p := s.WritePart; strings.HasPrefix(p.Name(), "n2's disk") {
+				parts = append(parts, p.Name()+" "+human.Duration(p.Took)+" "+latency.PathStretch{WritePart: p, Own: true}.Class().Bar(1))
 			}
 		}
 		want := []string{"n2's disk, held 303 ms ·", "n2's disk 2.78 ms ▆"}
@@ -193,7 +193,7 @@ write leader set x 1 wait`).View()
 // TestSpent: the condition "spent" says the same as the screen, at any moment of a run.
 func TestSpent(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
-	parts := map[latency.Stage]string{
+	parts := map[latency.WriteStage]string{
 		latency.Executing: cond.Execute, latency.KeyQueue: cond.Queue, latency.FSMQueue: cond.FSM, latency.Queue: cond.Queue, latency.FollowerQueue: cond.Queue, latency.LeaderDisk: cond.LeaderDisk,
 		latency.FollowerDisk: cond.FollowerDisk, latency.Applying: cond.FSM, latency.Answering: cond.FSM,
 	}
@@ -213,7 +213,7 @@ func TestSpent(t *testing.T) {
 				for _, part := range cond.SpentParts() {
 					is := cond.Spent{Machine: exec.Ref(), Part: part.Text, Op: cond.Equal, Time: time.Duration(took[part.Text])}
 					if !v.Holds(is) {
-						t.Errorf("%s after %d events: %s does not hold: %s", name, v.Events(), is, v.Saw(is))
+						t.Errorf("%s after %d events: %s does not hold: %s", name, v.Events(), is, v.DescribeActual(is))
 					}
 				}
 			}
@@ -243,7 +243,7 @@ expect not spent read@last queue >= 0s
 		if err != nil {
 			t.Fatal(err)
 		}
-		if saw := v.Saw(c); saw != test[1] {
+		if saw := v.DescribeActual(c); saw != test[1] {
 			t.Errorf("%s: saw %q, expected %q", test[0], saw, test[1])
 		}
 	}

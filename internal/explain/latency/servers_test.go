@@ -62,7 +62,7 @@ func TestNamesTheCause(t *testing.T) {
 				return
 			}
 			// The first write of a queue only waits for its own call.
-			s.Slow = slices.DeleteFunc(s.Slow, func(x latency.Slow) bool { return x.Resource == latency.OnApply && x.Writes < 4 })
+			s.Slow = slices.DeleteFunc(s.Slow, func(x latency.SlowGroup) bool { return x.Resource == latency.OnApply && x.Writes < 4 })
 			if len(s.Slow) != 1 || s.Slow[0].Name() != test.want || s.Slow[0].Writes < 40 || s.Slow[0].From < 1e9 {
 				t.Fatalf("got %+v, expected about 48 writes because of %s", s.Slow, test.want)
 			}
@@ -88,7 +88,7 @@ func TestNamesTheCause(t *testing.T) {
 
 func waitsAddUp(t *testing.T, v replay.View, s latency.Summary) {
 	t.Helper()
-	total := func(waits []latency.Wait) (sum sm.Time) {
+	total := func(waits []latency.CauseWait) (sum sm.Time) {
 		for _, w := range waits {
 			sum += w.Took
 		}

@@ -22,11 +22,11 @@ func Share(spent, took sm.Time) string {
 
 // Most is MainCause for a write that nothing blocked for long. The disks count as one, and so does the network.
 // It returns "" if the write took no time.
-func Most(path []Stretch) (what string, took sm.Time) {
-	disks := Total{Name: "disk writes"}
-	network := Total{Name: "the network"}
-	var slowestDisk Total
-	all := []Total{{}}
+func Most(path []PathStretch) (what string, took sm.Time) {
+	disks := CauseTotal{Name: "disk writes"}
+	network := CauseTotal{Name: "the network"}
+	var slowestDisk CauseTotal
+	all := []CauseTotal{{}}
 	for _, t := range Totals(path) {
 		switch t.Class {
 		case Disk:
@@ -44,10 +44,10 @@ func Most(path []Stretch) (what string, took sm.Time) {
 		}
 	}
 
-	byTime := func(a, b Total) int { return cmp.Compare(a.Took, b.Took) }
+	byTime := func(a, b CauseTotal) int { return cmp.Compare(a.Took, b.Took) }
 	rival := slices.MaxFunc(append(all, network), byTime)
 	if 4*slowestDisk.Took > 3*disks.Took && slowestDisk.Took >= rival.Took { // the other disks do not matter
-		disks = Total{Name: slowestDisk.Cause.Name(), Took: slowestDisk.Took}
+		disks = CauseTotal{Name: slowestDisk.Cause.Name(), Took: slowestDisk.Took}
 	}
 	most := slices.MaxFunc(append(all, disks, network), byTime)
 	return most.Name, most.Took

@@ -14,10 +14,10 @@ import (
 // stallMin tells a majority that is blocked from one that is only slow. It is shorter than raft's default lease.
 const stallMin = sm.Time(200e6)
 
-// stall is a time of at least stallMin in which a leader lacks the majority for the same entry. All later entries wait behind
+// commitStall is a time of at least stallMin in which a leader lacks the majority for the same entry. All later entries wait behind
 // that one, so the same followers keep all writes waiting. It ends at forever if it still lasts. Only a youngStall is shorter.
-type stall struct {
-	Span
+type commitStall struct {
+	TimeSpan
 	late []lateVoter
 }
 
@@ -27,20 +27,20 @@ type lateVoter struct {
 	until sm.Time // when it did, or the end of the stall
 }
 
-// demand is the first entry on a leader's disk that no majority has confirmed. It is zero if there is none.
-type demand struct {
+// unconfirmedEntry is the first entry on a leader's disk that no majority has confirmed. It is zero if there is none.
+type unconfirmedEntry struct {
 	term, index uint64
 	voters      string // joined, so that demands are comparable
 }
 
-func demandOf(v replay.View, leader string) demand {
+func unconfirmedEntryOf(v replay.View, leader string) unconfirmedEntry {
 	n := v.Node(leader)
 	if !n.Up || n.Role != catalog.Leader || n.Commit >= n.Last {
-		return demand{}
+		return unconfirmedEntry{}
 	}
 	voters, needs := facts.VotersOf(v, leader)
 	if needs < 1 || needs >= len(voters) { // the leader has no choice of followers
-		return demand{}
+		return unconfirmedEntry{}
 	}
 
 	matches := make([]uint64, len(voters))
@@ -50,27 +50,27 @@ func demandOf(v replay.View, leader string) demand {
 	slices.Sort(matches)
 	confirmed := max(n.Commit, matches[len(matches)-needs])
 	if confirmed >= v.LogSpan(leader).Stored {
-		return demand{}
+		return unconfirmedEntry{}
 	}
-	return demand{n.Term, confirmed + 1, strings.Join(v.Voters(leader), "\x00")}
+	return unconfirmedEntry{n.Term, confirmed + 1, strings.Join(v.Voters(leader), "\x00")}
 }
 
 // stallFinder finds the stalls of a leader in one view. Stalls are rare and every write asks, so it only samples the demand at
 // each multiple of stallStep, and keeps what it has found.
 type stallFinder struct {
 	leader  string
-	sampled Span
-	found   []stall
+	sampled TimeSpan
+	found   []commitStall
 }
 
 // stallStep is short enough for each stall to have two samples.
 const stallStep = stallMin / 2
 
 // during returns the stalls that overlap a time.
-func (f *stallFinder) during(v replay.View, leader string, from, to sm.Time) []stall {
+func (f *stallFinder) during(v replay.View, leader string, from, to sm.Time) []commitStall {
 	first := (from/stallStep - 1) * stallStep
 	if f.leader != leader || first < f.sampled.From || first > f.sampled.To {
-		*f = stallFinder{leader: leader, sampled: Span{first, first}}
+		*f = stallFinder{leader: leader, sampled: TimeSpan{first, first}}
 	}
 	for f.sampled.To-stallStep <= to && f.sampled.To <= v.Now()-stallStep {
 		f.sampled.To = f.sample(v, f.sampled.To)
@@ -80,15 +80,15 @@ func (f *stallFinder) during(v replay.View, leader string, from, to sm.Time) []s
 
 // sample looks for a stall that includes the step after a time. It returns the time of the next sample.
 func (f *stallFinder) sample(v replay.View, at sm.Time) sm.Time {
-	then := facts.At(v, at)
-	d := demandOf(then, f.leader)
+	then := facts.ViewAt(v, at)
+	d := unconfirmedEntryOf(then, f.leader)
 
 	unchangedUntil := forever
 	switch {
-	case d != demand{} && d == demandOf(facts.At(v, at+stallStep), f.leader):
+	case d != unconfirmedEntry{} && d == unconfirmedEntryOf(facts.ViewAt(v, at+stallStep), f.leader):
 		span := f.spanOf(d, then, v)
 		if min(span.To, v.Now())-span.From >= stallMin {
-			f.found = append(f.found, stall{span, f.lateVoters(d, span, v)})
+			f.found = append(f.found, commitStall{span, f.lateVoters(d, span, v)})
 		}
 		unchangedUntil = span.To
 	case then.Events() < v.Events():
@@ -98,26 +98,26 @@ func (f *stallFinder) sample(v replay.View, at sm.Time) sm.Time {
 }
 
 // spanOf returns for how long the leader has the demand of an earlier view.
-func (f *stallFinder) spanOf(d demand, then, v replay.View) Span {
-	lasts := func(v replay.View) bool { return demandOf(v, f.leader) == d }
+func (f *stallFinder) spanOf(d unconfirmedEntry, then, v replay.View) TimeSpan {
+	lasts := func(v replay.View) bool { return unconfirmedEntryOf(v, f.leader) == d }
 
 	// It can begin before the timeline of a long run does. That carries the entry, since it is not committed.
-	span := Span{facts.First(then, 0, lasts).Now(), forever}
+	span := TimeSpan{facts.FirstView(then, 0, lasts).Now(), forever}
 	if !lasts(v) {
-		span.To = facts.First(v, then.Events(), func(v replay.View) bool { return !lasts(v) }).Now()
+		span.To = facts.FirstView(v, then.Events(), func(v replay.View) bool { return !lasts(v) }).Now()
 	}
 	return span
 }
 
-func (f *stallFinder) lateVoters(d demand, span Span, v replay.View) (all []lateVoter) {
-	due := facts.At(v, span.From+stallMin-1)
-	last := facts.At(v, span.To-1)
+func (f *stallFinder) lateVoters(d unconfirmedEntry, span TimeSpan, v replay.View) (all []lateVoter) {
+	due := facts.ViewAt(v, span.From+stallMin-1)
+	last := facts.ViewAt(v, span.To-1)
 	for _, node := range due.Voters(f.leader) {
 		confirmed := func(v replay.View) bool { return v.Progress(f.leader, node).Match >= d.index }
 		switch {
 		case node == f.leader, confirmed(due):
 		case confirmed(last):
-			all = append(all, lateVoter{node, facts.First(last, due.Events(), confirmed).Now()})
+			all = append(all, lateVoter{node, facts.FirstView(last, due.Events(), confirmed).Now()})
 		default:
 			all = append(all, lateVoter{node, span.To})
 		}
@@ -126,7 +126,7 @@ func (f *stallFinder) lateVoters(d demand, span Span, v replay.View) (all []late
 }
 
 // stallsIn returns those of some stalls that overlap a time. An empty time counts where it is.
-func stallsIn(all []stall, from, to sm.Time) []stall {
+func stallsIn(all []commitStall, from, to sm.Time) []commitStall {
 	all = all[sort.Search(len(all), func(i int) bool { return all[i].To > from }):]
 	return all[:sort.Search(len(all), func(i int) bool { return all[i].From > max(from, to-1) })]
 }

@@ -13,12 +13,12 @@ import (
 // wrong, so during a stall the cause names all late followers. Then it is the same whichever of them a path follows.
 
 // addStalled adds a stretch that may overlap stalls. It divides it wherever the cause of a late follower changes.
-func (t *tracer) addStalled(s Stretch) {
+func (t *pathTracer) addStalled(s PathStretch) {
 	late := t.lateDuring(s.From, s.end())
 	for end := s.end(); ; {
 		kept, until := late.advance(s.From)
 		s.Took = min(until, end) - s.From
-		named := s.among(kept)
+		named := s.withLateFollowers(kept)
 		t.record(&named)
 		if until >= end {
 			return
@@ -27,30 +27,30 @@ func (t *tracer) addStalled(s Stretch) {
 	}
 }
 
-// latePaths has what kept each late follower, in the order of time.
-type latePaths [][]Stretch
+// latePaths has the delays of each late follower, in the order of time.
+type latePaths [][]PathStretch
 
-func (t *tracer) lateDuring(from, to sm.Time) (all latePaths) {
+func (t *pathTracer) lateDuring(from, to sm.Time) (all latePaths) {
 	for _, s := range stallsIn(t.stalls, from, to) {
 		all = slices.Grow(all, len(s.late))
 		for _, voter := range s.late {
-			facts.Overlap(from, to, s.From, voter.until, func(from, to sm.Time) {
-				all = append(all, t.recallKept(voter.node, from, to))
+			facts.DuringOverlap(from, to, s.From, voter.until, func(from, to sm.Time) {
+				all = append(all, t.cachedFollowerDelays(voter.node, from, to))
 			})
 		}
 	}
 	return all
 }
 
-// whatKept returns the waits for a follower in some time, without those that have their root elsewhere or have no known root.
-func (t *tracer) whatKept(peer string, from, to sm.Time) (path []Stretch) {
+// followerDelays returns what delays a follower between two times. It leaves out waits whose root is unknown or on another node.
+func (t *pathTracer) followerDelays(peer string, from, to sm.Time) (path []PathStretch) {
 	// The instant in which the leader builds a retry belongs to the wait before it, so that one must be known.
 	start := from
 	if from < to {
 		start -= 2 * t.sendTime()
 	}
-	other := t.freshFollower(Part{Stage: Majority, From: from, Took: to - from})
-	other.sender(other.link(peer), false, start, to)
+	other := t.freshFollower(WritePart{Stage: Majority, From: from, Took: to - from})
+	other.waitForSender(other.link(peer), false, start, to)
 	lineUp(other.path, start)
 
 	path = other.path[:0]
@@ -66,24 +66,24 @@ func (t *tracer) whatKept(peer string, from, to sm.Time) (path []Stretch) {
 	} else {
 		path = slices.Clone(path) // the next call overwrites the other tracer's path
 	}
-	return slices.DeleteFunc(path, func(s Stretch) bool { return s.Cause.Node != peer || s.Unnamed() })
+	return slices.DeleteFunc(path, func(s PathStretch) bool { return s.Cause.Node != peer || s.Unnamed() })
 }
 
-// freshFollower returns a tracer for whatKept. It keeps nothing from the last call but its memory, because a stall has many calls.
-func (t *tracer) freshFollower(p Part) *tracer {
+// freshFollower returns a tracer for followerDelays. It keeps nothing from the last call but its memory, because a stall has many calls.
+func (t *pathTracer) freshFollower(p WritePart) *pathTracer {
 	if t.follower == nil {
-		t.follower = new(tracer)
+		t.follower = new(pathTracer)
 	}
 
 	f := t.follower
-	*f = tracer{v: t.v, explains: true, exec: t.exec, part: p, path: f.path[:0], presence: f.presence[:0]}
+	*f = pathTracer{v: t.v, explains: true, exec: t.exec, part: p, path: f.path[:0], presence: f.presence[:0]}
 	return f
 }
 
 // advance drops what is over at a time. It returns what keeps the followers then, and when any of that changes.
-func (all latePaths) advance(at sm.Time) (kept []Stretch, until sm.Time) {
+func (all latePaths) advance(at sm.Time) (kept []PathStretch, until sm.Time) {
 	until = forever
-	kept = make([]Stretch, 0, len(all))
+	kept = make([]PathStretch, 0, len(all))
 	for i, path := range all {
 		for len(path) > 0 && path[0].From < at && path[0].end() <= at {
 			path = path[1:]
@@ -102,10 +102,10 @@ func (all latePaths) advance(at sm.Time) (kept []Stretch, until sm.Time) {
 	return kept, until
 }
 
-// among adds the other late followers to a stretch about one of them. kept has a stretch for each.
-func (s Stretch) among(kept []Stretch) Stretch {
-	i := slices.IndexFunc(kept, func(x Stretch) bool { return x.Cause.Node == s.Cause.Node })
-	if i < 0 || !slices.ContainsFunc(kept, Stretch.isObstacle) { // followers that are all busy only take turns
+// withLateFollowers adds the other late followers to a stretch about one of them. kept has a stretch for each.
+func (s PathStretch) withLateFollowers(kept []PathStretch) PathStretch {
+	i := slices.IndexFunc(kept, func(x PathStretch) bool { return x.Cause.Node == s.Cause.Node })
+	if i < 0 || !slices.ContainsFunc(kept, PathStretch.isObstacle) { // followers that are all busy only take turns
 		return s
 	}
 	if isUsualTrip := s.Own && s.Stage != FollowerDisk && !kept[i].isObstacle(); isUsualTrip {
@@ -123,10 +123,10 @@ func (s Stretch) among(kept []Stretch) Stretch {
 
 // isObstacle reports whether a wait for a follower goes back to a fault, a failure or a full link, and not to work that takes
 // its time.
-func (s Stretch) isObstacle() bool {
+func (s PathStretch) isObstacle() bool {
 	return s.Cause.Resource == OnBandwidth || slices.ContainsFunc(s.Chain, func(b Blocker) bool {
 		switch b.(type) {
-		case Absent, Halted, Fault, Loss, FailingDisk, Setback, Backoff, Deadlock:
+		case AbsentNode, HaltedNode, InjectedFault, MessageLoss, FailingDisk, RequestFailure, Backoff, PipelineDeadlock:
 			return true
 		}
 		return false
@@ -134,7 +134,7 @@ func (s Stretch) isObstacle() bool {
 }
 
 // orOthers ends a sentence with the followers that its chain does not name: ", or for the offline node n2".
-func (s Stretch) orOthers() string {
+func (s PathStretch) orOthers() string {
 	isOnlyCause := len(s.Chain) == 0 && !s.Own // its name has all of them
 	if s.Cause.among == "" || isOnlyCause {
 		return ""
@@ -142,7 +142,7 @@ func (s Stretch) orOthers() string {
 
 	namesAbsent := false
 	if len(s.Chain) > 0 {
-		_, namesAbsent = s.Chain[0].(Quorum)
+		_, namesAbsent = s.Chain[0].(MissingQuorum)
 	}
 	others := slices.DeleteFunc(s.Cause.Alternatives(), func(c Cause) bool {
 		return c.Node == s.Cause.Node || namesAbsent && c.Resource.isAbsence()
@@ -174,16 +174,16 @@ func problemOf(root Blocker) Blocker {
 	switch root := root.(type) {
 	case FailingDisk:
 		return FailingDisk{}
-	case Loss:
-		return Loss{Answer: root.Answer, By: catalog.Hold{Cause: root.By.Cause}}
-	case Setback:
+	case MessageLoss:
+		return MessageLoss{Answer: root.Answer, By: catalog.Hold{Cause: root.By.Cause}}
+	case RequestFailure:
 		switch root.Cause {
 		case DiskFailed:
 			return FailingDisk{}
 		case TimedOut:
 			return problemOf(root.Root)
 		}
-		return Setback{Cause: root.Cause, Text: root.Text}
+		return RequestFailure{Cause: root.Cause, Text: root.Text}
 	}
 	return nil
 }

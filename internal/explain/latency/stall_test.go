@@ -81,7 +81,7 @@ func afterFirstWrite(end replay.View, waited sm.Time) replay.View {
 // checkTableIsPath compares the table of a view with the waits of its only write.
 func checkTableIsPath(t *testing.T, v replay.View) {
 	t.Helper()
-	byCause := func(waits []latency.Wait) map[latency.Cause]sm.Time {
+	byCause := func(waits []latency.CauseWait) map[latency.Cause]sm.Time {
 		all := map[latency.Cause]sm.Time{}
 		for _, w := range waits {
 			all[w.Cause] += w.Took

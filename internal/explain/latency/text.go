@@ -27,7 +27,7 @@ func (s *Summary) BarsText() string {
 }
 
 // SlowestText returns a table of some writes after an empty line, and the reasons for up to some of them. It cuts their labels to fit a width.
-func (s *Summary) SlowestText(slowest []Listed, reasons, width int) string {
+func (s *Summary) SlowestText(slowest []ListedWrite, reasons, width int) string {
 	var b strings.Builder
 	if len(slowest) > 0 {
 		slowestText(&b, slowest, "the slowest", human.UnitOf(cmp.Or(s.Took, slowest[0].Took)), width)
@@ -39,7 +39,7 @@ func (s *Summary) SlowestText(slowest []Listed, reasons, width int) string {
 // Period says which time the figures cover: "1.0–25.0 s".
 func (s *Summary) Period() string { return periodText(s.Covers) }
 
-func periodText(span Span) string {
+func periodText(span TimeSpan) string {
 	if span.To-span.From < 500e6 {
 		return span.text()
 	}
@@ -71,8 +71,8 @@ func (s *Summary) pathText(b *strings.Builder) {
 }
 
 // major adds up the bars that are less than 1% of a total, if there are several.
-func major(bars []Total, total sm.Time) (kept []Total) {
-	rest := Total{Name: "all others"}
+func major(bars []CauseTotal, total sm.Time) (kept []CauseTotal) {
+	rest := CauseTotal{Name: "all others"}
 	for _, x := range bars {
 		if x.Took >= total/100 {
 			kept = append(kept, x)
@@ -86,7 +86,7 @@ func major(bars []Total, total sm.Time) (kept []Total) {
 	return append(kept, rest)
 }
 
-func barsText(b *strings.Builder, title string, bars []Total, whole sm.Time) {
+func barsText(b *strings.Builder, title string, bars []CauseTotal, whole sm.Time) {
 	bars, unit := major(bars, whole), human.UnitOf(whole)
 	var took []sm.Time
 	for _, x := range bars {
@@ -121,7 +121,7 @@ func (s *Summary) HistogramText() string {
 	return t.String() + fmt.Sprintf("median %s, p99 %s (%s)\n", human.Duration(s.Median), human.Duration(s.P99), s.Period())
 }
 
-func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.Unit, width int) {
+func slowestText(b *strings.Builder, slowest []ListedWrite, title string, unit human.Unit, width int) {
 	table := func(labelMax, partMax int) string {
 		t := newTable("lrlr", title, unit.Name, "longest part", unit.Name)
 		for _, x := range slowest {
@@ -154,7 +154,7 @@ func slowestText(b *strings.Builder, slowest []Listed, title string, unit human.
 }
 
 // reasonsText says why the slowest writes were slow. Of those with the same main cause, it only has the first.
-func reasonsText(b *strings.Builder, slowest []Listed, most int) {
+func reasonsText(b *strings.Builder, slowest []ListedWrite, most int) {
 	var told []Cause
 	for _, w := range slowest {
 		if w.why == "" || len(told) == most || slices.Contains(told, w.mostKey) {
@@ -184,7 +184,7 @@ func (s *Summary) Limits() (all []string) {
 	if s.guessesFollower {
 		all = append(all, "For the writes in flight, it is not decided which follower completes the majority.")
 	}
-	if s.traced && slices.ContainsFunc(s.Parts, func(p Part) bool { return p.Stage.Class() == Network }) {
+	if s.traced && slices.ContainsFunc(s.Parts, func(p WritePart) bool { return p.Stage.Class() == Network }) {
 		all = append(all, "The links between nodes are inferred. The way to a node includes the wait until it reads the message.")
 	}
 	if s.Inferred > 0 {
@@ -201,11 +201,11 @@ func (s *Summary) Limits() (all []string) {
 	return all
 }
 
-// DisksText returns a table of each node's writes of entries after an empty line, or "". See Wants.Calls.
+// DisksText returns a table of each node's writes of entries after an empty line, or "". See SurveyOptions.Calls.
 func (s *Summary) DisksText() string {
-	var disks []Calls
+	var disks []FSMCalls
 	for _, d := range s.Disks {
-		disks = append(disks, Calls{d.Node, "disk", d.Writes, d.Spread})
+		disks = append(disks, FSMCalls{d.Node, "disk", d.Writes, d.Spread})
 	}
 	return callsTable("each disk", "batches", disks)
 }
@@ -215,7 +215,7 @@ func (s *Summary) StateMachinesText() string {
 	return callsTable("each FSM", "calls", s.StateMachines)
 }
 
-func callsTable(title, counted string, rows []Calls) string {
+func callsTable(title, counted string, rows []FSMCalls) string {
 	if len(rows) == 0 {
 		return ""
 	}

@@ -8,32 +8,32 @@ import (
 	"raftscope/sm"
 )
 
-// Total is all the time that one write spent on one cause, in whichever stages and attempts.
-type Total struct {
+// CauseTotal is all the time that one write spent on one cause, in whichever stages and attempts.
+type CauseTotal struct {
 	Cause Cause
 	Name  string // that of its stretches if they agree, or else that of the cause
-	Class Class
+	Class ResourceClass
 	Took  sm.Time
 
-	stretches []Stretch
+	stretches []PathStretch
 }
 
 // Totals adds up the path of one write by cause, in the order in which the causes first occur.
-func Totals(path []Stretch) []Total {
-	all := totalsBy(path, func(a, b Stretch) bool { return a.Cause.IsSame(b.Cause) && (!a.onlyStage || a.Stage == b.Stage) })
+func Totals(path []PathStretch) []CauseTotal {
+	all := totalsBy(path, func(a, b PathStretch) bool { return a.Cause.IsSame(b.Cause) && (!a.onlyStage || a.Stage == b.Stage) })
 	return withAlternativesWhole(all)
 }
 
 // withAlternativesWhole adds the time on "n3's disk" to that on "the offline node n2 or n3's disk". Else the larger one would
 // seem to be all the time on that disk. The sum has the cause of the larger one, which is true of both.
-func withAlternativesWhole(all []Total) []Total {
+func withAlternativesWhole(all []CauseTotal) []CauseTotal {
 	for i := 0; i < len(all); i++ {
 		if all[i].Cause.among == "" {
 			continue
 		}
 
 		choices := all[i].Cause.Alternatives()
-		k := slices.IndexFunc(all, func(t Total) bool { return slices.Contains(choices, t.Cause) })
+		k := slices.IndexFunc(all, func(t CauseTotal) bool { return slices.Contains(choices, t.Cause) })
 		if k < 0 {
 			continue
 		}
@@ -47,25 +47,25 @@ func withAlternativesWhole(all []Total) []Total {
 }
 
 // plus returns the sum of two totals, with the cause of the larger one.
-func (t Total) plus(other Total) Total {
+func (t CauseTotal) plus(other CauseTotal) CauseTotal {
 	if other.Took > t.Took {
 		t, other = other, t
 	}
 
 	t.Took += other.Took
 	t.stretches = slices.Concat(t.stretches, other.stretches)
-	slices.SortStableFunc(t.stretches, func(a, b Stretch) int { return cmp.Compare(a.From, b.From) })
+	slices.SortStableFunc(t.stretches, func(a, b PathStretch) int { return cmp.Compare(a.From, b.From) })
 	t.label()
 	return t
 }
 
 // Steps is Totals for the path of an average write. It keeps the stages apart, because the nodes of its causes can vary.
-func Steps(path []Stretch) []Total {
-	return totalsBy(path, func(a, b Stretch) bool { return a.Name() == b.Name() })
+func Steps(path []PathStretch) []CauseTotal {
+	return totalsBy(path, func(a, b PathStretch) bool { return a.Name() == b.Name() })
 }
 
-// MainCause returns the longest of the Totals, or the zero Total if the write took no time.
-func MainCause(path []Stretch) (most Total) {
+// MainCause returns the longest of the Totals, or the zero [CauseTotal] if the write took no time.
+func MainCause(path []PathStretch) (most CauseTotal) {
 	for _, t := range Totals(path) {
 		if t.Took > most.Took {
 			most = t
@@ -74,12 +74,12 @@ func MainCause(path []Stretch) (most Total) {
 	return most
 }
 
-func totalsBy(path []Stretch, same func(a, b Stretch) bool) []Total {
-	all := make([]Total, 0, len(path))
+func totalsBy(path []PathStretch, same func(a, b PathStretch) bool) []CauseTotal {
+	all := make([]CauseTotal, 0, len(path))
 	for k, s := range path {
-		i := slices.IndexFunc(all, func(t Total) bool { return same(t.stretches[0], s) })
+		i := slices.IndexFunc(all, func(t CauseTotal) bool { return same(t.stretches[0], s) })
 		if i < 0 {
-			all = append(all, Total{Cause: s.Cause, Took: s.Took, stretches: slices.Clip(path[k : k+1])})
+			all = append(all, CauseTotal{Cause: s.Cause, Took: s.Took, stretches: slices.Clip(path[k : k+1])})
 			continue
 		}
 		all[i].Took += s.Took
@@ -93,19 +93,19 @@ func totalsBy(path []Stretch, same func(a, b Stretch) bool) []Total {
 }
 
 // label sets the Name and the Class.
-func (t *Total) label() {
+func (t *CauseTotal) label() {
 	first := t.stretches[0]
 	first.Held = false
 	t.Name = first.Name()
 	t.Class = first.Class()
 
-	isMixed := slices.ContainsFunc(t.stretches[1:], func(s Stretch) bool { return s.Took > 0 && s.plainName() != t.Name })
+	isMixed := slices.ContainsFunc(t.stretches[1:], func(s PathStretch) bool { return s.Took > 0 && s.plainName() != t.Name })
 	if isMixed {
 		t.Name = t.Cause.Name()
 		t.Class = t.Cause.Class()
 	}
 
-	isHeld := func(s Stretch) bool { return s.Held }
+	isHeld := func(s PathStretch) bool { return s.Held }
 	switch held := t.Time(isHeld); {
 	case t.Cause.among != "": // a hold may only be true of one follower
 	case slices.ContainsFunc(t.stretches, isHeld) && t.isNearlyWhole(held):
@@ -113,18 +113,18 @@ func (t *Total) label() {
 		t.Class = Waiting
 	case held > 0:
 		t.Name += ", partly held"
-	case isMixed && t.Time(func(s Stretch) bool { return s.Name() == t.Name }) > 0:
+	case isMixed && t.Time(func(s PathStretch) bool { return s.Name() == t.Name }) > 0:
 		t.Name += " (total)" // a picture or a table of stages shows one part under that name, with less time
 	}
 }
 
-func (s Stretch) plainName() string {
+func (s PathStretch) plainName() string {
 	s.Held = false
 	return s.Name()
 }
 
 // Time adds up the stretches that keep accepts.
-func (t Total) Time(keep func(Stretch) bool) (sum sm.Time) {
+func (t CauseTotal) Time(keep func(PathStretch) bool) (sum sm.Time) {
 	for _, s := range t.stretches {
 		if keep(s) {
 			sum += s.Took
@@ -134,28 +134,28 @@ func (t Total) Time(keep func(Stretch) bool) (sum sm.Time) {
 }
 
 // isWhole reports whether a sentence may give a part as the total. The rest only shows in the last of three digits.
-func (t Total) isWhole(part sm.Time) bool { return part >= t.Took-t.Took/100 }
+func (t CauseTotal) isWhole(part sm.Time) bool { return part >= t.Took-t.Took/100 }
 
 // isNearlyWhole is isWhole for a label, which has no room for a share.
-func (t Total) isNearlyWhole(part sm.Time) bool { return part >= t.Took-t.Took/20 }
+func (t CauseTotal) isNearlyWhole(part sm.Time) bool { return part >= t.Took-t.Took/20 }
 
-// Detail returns the reason that explains most of the total, with its own time. It is the zero Stretch if none has a reason.
-func (t Total) Detail() Stretch {
-	exact := longestReason(t.stretches, func(s Stretch) Stretch { return s })
+// Detail returns the reason that explains most of the total, with its own time. It is the zero [PathStretch] if none has a reason.
+func (t CauseTotal) Detail() PathStretch {
+	exact := longestReason(t.stretches, func(s PathStretch) PathStretch { return s })
 	if exact.Took >= t.Took/4*3 {
 		return exact
 	}
 
 	// A write can wait for one operation in several queues, one after the other.
-	if shared := longestReason(t.stretches, Stretch.withoutQueues); shared.Took > exact.Took+exact.Took/10 {
+	if shared := longestReason(t.stretches, PathStretch.withoutQueues); shared.Took > exact.Took+exact.Took/10 {
 		return shared
 	}
 	return exact
 }
 
 // longestReason joins the stretches that have the same chain after simplify, and returns the longest.
-func longestReason(all []Stretch, simplify func(Stretch) Stretch) Stretch {
-	var reasons []Stretch
+func longestReason(all []PathStretch, simplify func(PathStretch) PathStretch) PathStretch {
+	var reasons []PathStretch
 	var longest []sm.Time // of each reason's stretches
 next:
 	for _, s := range all {
@@ -182,19 +182,19 @@ next:
 	}
 
 	if len(reasons) == 0 {
-		return Stretch{}
+		return PathStretch{}
 	}
-	return slices.MaxFunc(reasons, func(a, b Stretch) int { return cmp.Compare(a.Took, b.Took) })
+	return slices.MaxFunc(reasons, func(a, b PathStretch) int { return cmp.Compare(a.Took, b.Took) })
 }
 
 // withoutQueues begins the chain of a stretch at the goroutine or the request that is busy.
-func (s Stretch) withoutQueues() Stretch {
-	if _, isOver := s.Root().(Setback); isOver { // the write waits for the timer, not for that request
+func (s PathStretch) withoutQueues() PathStretch {
+	if _, isOver := s.Root().(RequestFailure); isOver { // the write waits for the timer, not for that request
 		return s
 	}
 	start := slices.IndexFunc(s.Chain, func(b Blocker) bool {
 		switch b.(type) {
-		case MainGoroutine, StateMachine, SharedDisk, Operation:
+		case MainGoroutine, StateMachine, SharedDisk, OperationBlocker:
 			return true
 		}
 		return false
@@ -203,9 +203,9 @@ func (s Stretch) withoutQueues() Stretch {
 	return s
 }
 
-// Sentence is like that of a Stretch, and always has the whole time. It says so if its Detail only explains a part: "spent 65 ms
+// Sentence is like that of a [PathStretch], and always has the whole time. It says so if its Detail only explains a part: "spent 65 ms
 // on n2's disk, most of it waiting for n2's main goroutine, which was writing entry 7".
-func (t Total) Sentence() string {
+func (t CauseTotal) Sentence() string {
 	detail := t.Detail()
 	if len(t.stretches) == 1 {
 		detail = t.stretches[0]
@@ -215,9 +215,9 @@ func (t Total) Sentence() string {
 		return detail.Sentence()
 	}
 
-	switch fault, isFault := detail.Root().(Fault); {
+	switch fault, isFault := detail.Root().(InjectedFault); {
 	case detail.Own && isFault: // it may have hit the operations ahead of the write too
-		faulted := t.Time(func(s Stretch) bool { return s.Root() == fault })
+		faulted := t.Time(func(s PathStretch) bool { return s.Root() == fault })
 		return t.sum() + t.share(faulted) + fault.effect("was")
 	case detail.Own, len(detail.Chain) == 0:
 		return t.sum()
@@ -229,17 +229,17 @@ func (t Total) Sentence() string {
 	return t.sum() + t.share(detail.Took) + "for " + detail.Reason()
 }
 
-func (t Total) hasOwnWork() bool {
-	return slices.ContainsFunc(t.stretches, func(s Stretch) bool { return s.Own })
+func (t CauseTotal) hasOwnWork() bool {
+	return slices.ContainsFunc(t.stretches, func(s PathStretch) bool { return s.Own })
 }
 
 // sum returns the start of a Sentence with several reasons.
-func (t Total) sum() string {
+func (t CauseTotal) sum() string {
 	text := "waited " + human.Duration(t.Took) + " for " + t.Cause.Awaited()
 	if t.hasOwnWork() {
 		text = "spent " + human.Duration(t.Took) + " on " + t.Cause.Awaited()
 	}
-	text += inParentheses(bytesOf(t.stretches, Stretch.HasReason))
+	text += inParentheses(bytesOf(t.stretches, PathStretch.HasReason))
 
 	if Last(t.stretches).Open {
 		return "has " + text
@@ -248,7 +248,7 @@ func (t Total) sum() string {
 }
 
 // share returns the words between the sum and a clause about a part of it.
-func (t Total) share(part sm.Time) string {
+func (t CauseTotal) share(part sm.Time) string {
 	if t.isWhole(part) {
 		return ", "
 	}

@@ -47,7 +47,7 @@ func TestViewsReadOneSum(t *testing.T) {
 			survey := surveyOf(v, 20)
 			for _, w := range survey.Slowest {
 				if w.ID == exec.ID() {
-					views["slow"] = survey.Writes.SlowestText([]latency.Listed{w}, 1, 80)
+					views["slow"] = survey.Writes.SlowestText([]latency.ListedWrite{w}, 1, 80)
 				}
 			}
 			for view, text := range views {
@@ -93,12 +93,12 @@ func TestDiskKeepsItsTimeBesideAlternatives(t *testing.T) {
 }
 
 func TestDisksCountAsOne(t *testing.T) {
-	disk := func(stage latency.Stage, node string, took sm.Time) latency.Stretch {
-		return latency.Stretch{Stage: stage, Node: node, Took: took, Cause: latency.Cause{Resource: latency.OnDisk, Node: node}, Own: true}
+	disk := func(stage latency.WriteStage, node string, took sm.Time) latency.PathStretch {
+		return latency.PathStretch{Stage: stage, Node: node, Took: took, Cause: latency.Cause{Resource: latency.OnDisk, Node: node}, Own: true}
 	}
-	network := latency.Stretch{Stage: latency.ToFollower, Took: 42, Cause: latency.Cause{Resource: latency.OnNetwork, Node: "n2"}, Own: true}
+	network := latency.PathStretch{Stage: latency.ToFollower, Took: 42, Cause: latency.Cause{Resource: latency.OnNetwork, Node: "n2"}, Own: true}
 
-	what, took := latency.Most([]latency.Stretch{disk(latency.LeaderDisk, "n1", 10), network, disk(latency.FollowerDisk, "n2", 37)})
+	what, took := latency.Most([]latency.PathStretch{disk(latency.LeaderDisk, "n1", 10), network, disk(latency.FollowerDisk, "n2", 37)})
 	if what != "disk writes" || took != 47 {
 		t.Errorf("got %s with %d, want disk writes with 47", what, took)
 	}

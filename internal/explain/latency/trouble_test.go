@@ -21,10 +21,10 @@ func record(t *testing.T, script func(*servertest.Cluster)) *replay.Timeline {
 }
 
 func changesOf(v replay.View) []health.LeaderChange {
-	return new(health.Tracker).LeaderChanges(v)
+	return new(health.IncidentTracker).LeaderChanges(v)
 }
 
-func downtimesOf(v replay.View) []health.Downtime { return new(health.Tracker).Downtimes(v) }
+func downtimesOf(v replay.View) []health.Downtime { return new(health.IncidentTracker).Downtimes(v) }
 
 // slowSays checks that the text of `slow --all` matches each pattern, or does not match it if it begins with "!".
 func slowSays(t *testing.T, v replay.View, patterns ...string) {

@@ -9,16 +9,16 @@ import (
 	"raftscope/sm"
 )
 
-// Variable is a node that a changed variable keeps from its next step.
-type Variable facts.Blockage
+// ChangedVariable is a node that a changed variable keeps from its next step.
+type ChangedVariable facts.VariableBlockage
 
 // Noun implements Blocker.
-func (b Variable) Noun() string { return b.Change.Node + ", which " + b.predicate() }
+func (b ChangedVariable) Noun() string { return b.Change.Node + ", which " + b.predicate() }
 
 // Clause returns a sentence without its period.
-func (b Variable) Clause() string { return b.Change.Node + " " + b.predicate() }
+func (b ChangedVariable) Clause() string { return b.Change.Node + " " + b.predicate() }
 
-func (b Variable) predicate() string {
+func (b ChangedVariable) predicate() string {
 	var does string
 	switch b.Effect {
 	case facts.BelowStart:
@@ -42,15 +42,15 @@ func (b Variable) predicate() string {
 }
 
 // uncommitted adds a time in which a leader needs no more answers for an entry, and has not committed it.
-func (t *tracer) uncommitted(entry *replay.Machine, from, to sm.Time) {
+func (t *pathTracer) uncommitted(entry *replay.Machine, from, to sm.Time) {
 	node := entry.Node()
 	if !facts.IsTampered(t.v) {
-		t.main(node, from, to, OnRaft)
+		t.waitForMain(node, from, to, OnRaft)
 		return
 	}
 
 	type state struct {
-		blockage  facts.Blockage
+		blockage  facts.VariableBlockage
 		behindFSM bool // after a claim, the wait for earlier applies is part of this time
 	}
 	stateIn := func(v replay.View) state {
@@ -65,16 +65,16 @@ func (t *tracer) uncommitted(entry *replay.Machine, from, to sm.Time) {
 
 		end := min(to, t.nextEvent(t.v.Commands(), from))
 		if last := t.at(max(from, end-1)); differs(last) {
-			end = max(from+1, facts.First(last, then.Events(), differs).Now())
+			end = max(from+1, facts.FirstView(last, then.Events(), differs).Now())
 		}
 
 		switch {
 		case now.blockage.Exists():
-			t.wait(OnVariable.at(node), from, end, Variable(now.blockage))
+			t.wait(OnVariable.at(node), from, end, ChangedVariable(now.blockage))
 		case now.behindFSM:
-			t.fsm(node, from, end)
+			t.waitForFSM(node, from, end)
 		default:
-			t.main(node, from, end, OnRaft)
+			t.waitForMain(node, from, end, OnRaft)
 		}
 		from = end
 	}

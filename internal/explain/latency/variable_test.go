@@ -11,7 +11,7 @@ import (
 )
 
 // pendingAfter returns what the last write waits for after some commands.
-func pendingAfter(t *testing.T, options, commands string) latency.Stretch {
+func pendingAfter(t *testing.T, options, commands string) latency.PathStretch {
 	t.Helper()
 	v := scenariotest.Breaking(t, "cluster leader=n1 "+options+"\nrun until leader ; advance 200ms ; "+commands).View()
 	return latency.Last(latency.Path(v, v.LastExec().Machine))
@@ -35,7 +35,7 @@ func TestWaitNamesTheVariable(t *testing.T) {
 		{"nodes=5", "crash n4 n5 ; hold append n3 ; " + write + "corrupt raft n1 matchIndex[n2]=2 ; clear all ; ", facts.MatchForgotten, 3},
 	} {
 		s := pendingAfter(t, c.options, c.commands+"advance 300ms")
-		if b, _ := s.Root().(latency.Variable); b.Effect != c.effect || b.Index != c.index {
+		if b, _ := s.Root().(latency.ChangedVariable); b.Effect != c.effect || b.Index != c.index {
 			t.Errorf("after %s the write %s, want effect %d at entry %d", c.commands, s.Sentence(), c.effect, c.index)
 		}
 	}
@@ -51,7 +51,7 @@ func TestRaisedCommitIndexStillNeedsAMajority(t *testing.T) {
 func TestUnreadableEntryOutweighsAnOldFailure(t *testing.T) {
 	s := pendingAfter(t, "", "crash n3 ; write n1 set x 1 ; advance 1s ; disk n1 unreadable 3 ; restart n3 ; advance 2s ; crash n2 ; "+
 		"write n1 set y 2 ; advance 1s")
-	if s.Root() != (latency.Unreadable{Node: "n1", Index: 3}) {
+	if s.Root() != (latency.UnreadableLog{Node: "n1", Index: 3}) {
 		t.Errorf("the write %s, want the unreadable entry", s.Sentence())
 	}
 }

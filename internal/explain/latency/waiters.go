@@ -44,7 +44,7 @@ type DiskOperation struct {
 // Read describes an operation at a moment. It reuses what is still true of its last result.
 func (d *DiskOperation) Read(v replay.View, op replay.MachineView) {
 	if d.op != op.Machine {
-		d.earlier = facts.Before(v, op).Unfinished(catalog.Exec)
+		d.earlier = facts.ViewBefore(v, op).Unfinished(catalog.Exec)
 	} else if d.v == v || d.isSettled && v.Events() >= d.v.Events() {
 		return
 	}
@@ -57,7 +57,7 @@ func (d *DiskOperation) Read(v replay.View, op replay.MachineView) {
 	}
 
 	d.Ahead = facts.DiskAhead(v, op)
-	if blocking := facts.Blocking(v, op); blocking.Known() {
+	if blocking := facts.BlockingOperation(v, op); blocking.Known() {
 		d.readWrites(blocking)
 		d.readOthers(blocking)
 	}
@@ -80,8 +80,8 @@ func (d *DiskOperation) Waiting() (all, either int) {
 func (d *DiskOperation) HasAllWrites() bool { return d.Untraced == 0 && !d.Unloaded && !d.OnlyCritical }
 
 func (d *DiskOperation) readWrites(op replay.MachineView) {
-	life := Span{From: op.Born(), To: min(facts.EndOf(d.v, op.Machine), d.v.Now())}
-	t := tracer{v: d.v, explains: true}
+	life := TimeSpan{From: op.Born(), To: min(facts.EndOf(d.v, op.Machine), d.v.Now())}
+	t := pathTracer{v: d.v, explains: true}
 	voter := blockedVoterOf(d.v, op)
 
 	var behind []facts.DiskWait
@@ -116,19 +116,19 @@ func (d *DiskOperation) readWrites(op replay.MachineView) {
 
 // candidates returns the writes to trace, the oldest first, and counts the others that were in flight during an operation.
 // Those whose entries it stores are the first choice.
-func (d *DiskOperation) candidates(op replay.MachineView, life Span) (writes []*replay.Machine) {
+func (d *DiskOperation) candidates(op replay.MachineView, life TimeSpan) (writes []*replay.Machine) {
 	add := func(write *replay.Machine) {
 		if !slices.Contains(writes, write) {
 			writes = append(writes, write)
 		}
 	}
 
-	before := facts.Before(d.v, d.v.Of(d.op))
+	before := facts.ViewBefore(d.v, d.v.Of(d.op))
 	later := d.v.ByKind(catalog.Exec)[len(before.ByKind(catalog.Exec)):]
 	later = later[:facts.BornBy(later, life.To)]
 
 	for _, entry := range d.Entries {
-		if write := d.v.Writer(entry); facts.Is(op, catalog.Append) && facts.Is(write, catalog.Exec) && facts.IsOpen(before.Of(write.Machine)) {
+		if write := d.v.Writer(entry); facts.IsKind(op, catalog.Append) && facts.IsKind(write, catalog.Exec) && facts.IsOpen(before.Of(write.Machine)) {
 			add(write.Machine)
 		}
 	}
@@ -180,7 +180,7 @@ func (d *DiskOperation) readOthers(op replay.MachineView) {
 }
 
 // waitForDisk returns the time in which an operation is on the critical path of a write. life is the time of that operation.
-func (t *tracer) waitForDisk(write *replay.Machine, op replay.MachineView, life Span) (wait facts.DiskWait, waits bool) {
+func (t *pathTracer) waitForDisk(write *replay.Machine, op replay.MachineView, life TimeSpan) (wait facts.DiskWait, waits bool) {
 	path := t.trace(write, partsIn(t.v, write, life))
 	lineUp(path, max(life.From, write.Born()))
 
@@ -206,9 +206,9 @@ func (t *tracer) waitForDisk(write *replay.Machine, op replay.MachineView, life 
 }
 
 // reasonFor says why a stretch depends on a disk operation, if it does.
-func (s Stretch) reasonFor(v replay.View, op replay.MachineView) (_ facts.WaitReason, ok bool) {
+func (s PathStretch) reasonFor(v replay.View, op replay.MachineView) (_ facts.WaitReason, ok bool) {
 	isOp := func(b Blocker) bool {
-		blocker, ok := b.(Operation)
+		blocker, ok := b.(OperationBlocker)
 		return ok && blocker.Machine == op.Machine
 	}
 
@@ -233,9 +233,9 @@ type blockedVoter struct {
 
 func blockedVoterOf(v replay.View, op replay.MachineView) blockedVoter {
 	if !op.Open() {
-		v = facts.At(v, facts.EndOf(v, op.Machine)-1)
+		v = facts.ViewAt(v, facts.EndOf(v, op.Machine)-1)
 	}
-	b := facts.BlockerOf(v, op.Node())
+	b := facts.MainBlockerOf(v, op.Node())
 	blocks := b.Disk.Machine == op.Machine || b.Root.Machine == op.Machine
 	if !blocks || !v.Records().Faults { // nobody knows which real servers can answer
 		return blockedVoter{}
@@ -249,7 +249,7 @@ func (b blockedVoter) waitOf(entry *replay.Machine) (wait facts.DiskWait, ok boo
 		return wait, false
 	}
 	q := facts.MajorityOf(b.then, b.then.Of(entry))
-	isBlocked := func(x facts.Voter) bool { return x.Node == b.op.Node() && x.Stage == facts.Storing }
+	isBlocked := func(x facts.PeerVoter) bool { return x.Node == b.op.Node() && x.Stage == facts.Storing }
 	place := slices.IndexFunc(q.Open, isBlocked)
 	missing := q.Needs - q.Known
 

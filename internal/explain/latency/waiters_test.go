@@ -103,7 +103,7 @@ func checkDiskWaits(t *testing.T, v replay.View, op *replay.Machine) {
 
 	// What is remembered from other moments must not show.
 	for _, at := range []sm.Time{op.Born(), op.Born() + 1e6, op.Born() + 5e6, op.Born() + 1e9, v.Now()} {
-		then := facts.At(v, at)
+		then := facts.ViewAt(v, at)
 		d.Read(then, then.Of(op))
 		if fresh := diskOperation(then, op); !slices.Equal(d.Writes, fresh.Writes) || !slices.Equal(d.Others, fresh.Others) {
 			t.Errorf("%s has stale waiters at %v", op.Name(), at)
@@ -125,8 +125,8 @@ func TestOriginThroughBatches(t *testing.T) {
 			if !write.Known() {
 				continue
 			}
-			ofEntry := facts.Origin(v, v.Of(entry), v.LastExec().ID())[0]
-			ofDisk := facts.Origin(v, v.Of(op), write.ID())[0]
+			ofEntry := facts.CauseChain(v, v.Of(entry), v.LastExec().ID())[0]
+			ofDisk := facts.CauseChain(v, v.Of(op), write.ID())[0]
 			if ofEntry != write.Machine || ofDisk != write.Machine {
 				t.Errorf("%s leads to %s and %s to %s, want %s", entry.Name(), ofEntry.Name(), op.Name(), ofDisk.Name(), write.Name())
 			}

@@ -40,7 +40,7 @@ func (l *Logs) readFaults(short func(node string) string) {
 }
 
 // readGraveFaults reads the freeze, the cuts and the bad disk of a node.
-func (l *Logs) readGraveFaults(n *Node, active injected.List) {
+func (l *Logs) readGraveFaults(n *NodeLog, active injected.List) {
 	thawed := n.State
 	thawed.Frozen = false
 	cutOff := narrate.FaultOn(l.View, thawed)
@@ -78,7 +78,7 @@ func (l *Logs) readGraveFaults(n *Node, active injected.List) {
 
 // addCutLinks says which nodes a node cannot reach because of cut links. It leaves out nodes that are cut
 // off themselves.
-func (l *Logs) addCutLinks(n *Node, active injected.List) {
+func (l *Logs) addCutLinks(n *NodeLog, active injected.List) {
 	var both, oneWay []string
 	for other := range l.eachNode {
 		switch {

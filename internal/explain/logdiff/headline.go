@@ -19,7 +19,7 @@ func (l *Logs) Headline() narrate.Headline {
 	if l.View.Timeline().Traced() {
 		return narrate.Headline{Text: l.traced()}
 	}
-	if !slices.ContainsFunc(l.Nodes, func(n Node) bool { return !n.State.Unseen }) && len(l.Nodes) > 0 {
+	if !slices.ContainsFunc(l.Nodes, func(n NodeLog) bool { return !n.State.Unseen }) && len(l.Nodes) > 0 {
 		return narrate.Headline{Text: "No server is recorded at this moment.", More: "You see the logs as they were last recorded."}
 	}
 	if l.Last == 0 {
@@ -89,7 +89,7 @@ func (l *Logs) same() narrate.Headline {
 	case outsiders:
 		h.Text = "All members have the same log."
 	}
-	switch open, leftOut := (span{best.Committed + 1, best.Last()}), l.leftOut(); {
+	switch open, leftOut := (entryRange{best.Committed + 1, best.Last()}), l.leftOut(); {
 	case leftOut != "":
 		h.More = leftOut
 	case l.leaderless():
@@ -127,7 +127,7 @@ func (l *Logs) leftOut() string {
 func (l *Logs) diverged() (h narrate.Headline) {
 	for n := range l.eachNode {
 		if n.Member != replay.Outside && n.Diverges > 0 {
-			h.Text = n.Name + " has diverged: its " + span{n.Diverges, n.Diverges}.String() + " differs from " + l.Best().Name + "'s."
+			h.Text = n.Name + " has diverged: its " + entryRange{n.Diverges, n.Diverges}.String() + " differs from " + l.Best().Name + "'s."
 			h.More = "Raft does not notice that."
 			return h
 		}
@@ -158,7 +158,7 @@ func (l *Logs) endsDiffer() (h narrate.Headline) {
 		switch own, other := n.lastTerm(), best.lastTerm(); {
 		case !n.counts() || best.State.Unseen:
 		case n.Last() > best.Last():
-			return narrate.Headline{Text: n.Name + " has " + span{best.Last() + 1, n.Last()}.String() + ", which " + best.Name + " lacks."}
+			return narrate.Headline{Text: n.Name + " has " + entryRange{best.Last() + 1, n.Last()}.String() + ", which " + best.Name + " lacks."}
 		case own != other && min(own, other) > 0: // one of the two is only in a snapshot
 			return narrate.Headline{Text: fmt.Sprintf("%s's entry %d has term %d, and %s's has term %d.", n.Name, n.Last(), own, best.Name, other)}
 		}
@@ -166,14 +166,14 @@ func (l *Logs) endsDiffer() (h narrate.Headline) {
 	return h
 }
 
-// span is a range of entries in a sentence.
-type span catalog.Range
+// entryRange is a range of entries in a sentence.
+type entryRange catalog.Range
 
 // String returns "entries 4–6" or "entry 4".
-func (r span) String() string { return catalog.Range(r).Entries() }
+func (r entryRange) String() string { return catalog.Range(r).Entries() }
 
 // say returns the word for one entry or for many.
-func (r span) say(one, many string) string {
+func (r entryRange) say(one, many string) string {
 	if r.First == r.Last {
 		return one
 	}
@@ -181,7 +181,7 @@ func (r span) say(one, many string) string {
 }
 
 // firstDifferent returns the member whose log differs first from the best one, or nil.
-func (l *Logs) firstDifferent() (first *Node) {
+func (l *Logs) firstDifferent() (first *NodeLog) {
 	for n := range l.eachNode {
 		if n.counts() && n.Differs > 0 && (first == nil || n.Differs < first.Differs) {
 			first = n
@@ -191,7 +191,7 @@ func (l *Logs) firstDifferent() (first *Node) {
 }
 
 // shortest returns the member whose log ends first, or nil if all end like the best one.
-func (l *Logs) shortest() (first *Node) {
+func (l *Logs) shortest() (first *NodeLog) {
 	for n := range l.eachNode {
 		if n.counts() && n.Last() < l.Best().Last() && (first == nil || n.Last() < first.Last()) {
 			first = n
@@ -202,12 +202,12 @@ func (l *Logs) shortest() (first *Node) {
 
 // differs says which entries of a node differ from those in the best log, and what will happen to
 // them.
-func (l *Logs) differs(n *Node) narrate.Headline {
-	best, they := l.Best().Name, span{n.Differs, n.Span.Last}
+func (l *Logs) differs(n *NodeLog) narrate.Headline {
+	best, they := l.Best().Name, entryRange{n.Differs, n.Span.Last}
 	var names []string // of all nodes like it
 	reached, hasThirdLog := true, false
 	for other := range l.eachNode {
-		if other.counts() && they == (span{other.Differs, other.Span.Last}) {
+		if other.counts() && they == (entryRange{other.Differs, other.Span.Last}) {
 			names = append(names, other.Name)
 			reached = reached && facts.AbsenceOf(l.View, l.Leader, other.Name) == facts.Present
 		} else if other.counts() && other.Differs > 0 && firstDifference(other, n) > 0 {
@@ -224,7 +224,7 @@ func (l *Logs) differs(n *Node) narrate.Headline {
 			Text: name + "'s " + they.String() + they.say(" differs", " differ") + " from " + best + "'s.",
 			More: name + " cannot win an election, so the next leader will replace " + them + ".",
 		}
-		if l.anyCanWin(func(rival *Node) bool { return rival.Differs > 0 && rival.Differs <= n.Differs }) {
+		if l.anyCanWin(func(rival *NodeLog) bool { return rival.Differs > 0 && rival.Differs <= n.Differs }) {
 			h.More = survivalIsOpen
 		}
 		return h
@@ -244,7 +244,7 @@ const survivalIsOpen = "It is still open which entries survive."
 // disagree is the headline for three or more rival logs without a leader. To compare two of them would suggest that one will win.
 func (l *Logs) disagree(from uint64) narrate.Headline {
 	h := narrate.Headline{Text: fmt.Sprintf("The logs differ from entry %d on.", from)}
-	if l.anyCanWin(func(rival *Node) bool { return rival.Differs > 0 }) {
+	if l.anyCanWin(func(rival *NodeLog) bool { return rival.Differs > 0 }) {
 		h.More = survivalIsOpen
 	}
 	return h
@@ -254,9 +254,9 @@ func (l *Logs) disagree(from uint64) narrate.Headline {
 func (l *Logs) changes() (h narrate.Headline) {
 	for n := range l.eachNode {
 		if n.Truncated.First > 0 {
-			h.Text = n.Name + " removed its " + span(n.Truncated).String() + "."
+			h.Text = n.Name + " removed its " + entryRange(n.Truncated).String() + "."
 			if n.Span.Last >= n.Truncated.First && n.Span.Stored < n.Truncated.First {
-				h.More = "It is writing " + l.Best().Name + "'s " + span{n.Truncated.First, n.Span.Last}.String() + " instead."
+				h.More = "It is writing " + l.Best().Name + "'s " + entryRange{n.Truncated.First, n.Span.Last}.String() + " instead."
 			}
 			return h
 		}
@@ -268,11 +268,11 @@ func (l *Logs) changes() (h narrate.Headline) {
 // their disks.
 func (l *Logs) writing() (h narrate.Headline) {
 	var names []string
-	var spans []span
+	var spans []entryRange
 	for n := range l.eachNode {
 		if n.Span.Last > n.Span.Stored && !n.State.Unseen {
 			names = append(names, n.Name)
-			spans = append(spans, span{min(l.Last, max(n.Span.Stored+1, n.Span.First)), min(n.Span.Last, indexMax)})
+			spans = append(spans, entryRange{min(l.Last, max(n.Span.Stored+1, n.Span.First)), min(n.Span.Last, indexMax)})
 		}
 	}
 	if len(names) == 0 {
@@ -296,10 +296,10 @@ func (l *Logs) writing() (h narrate.Headline) {
 }
 
 // lacks says which entries a node and those like it do not have, and why.
-func (l *Logs) lacks(n *Node) narrate.Headline {
-	they := span{n.Last() + 1, l.Best().Last()}
+func (l *Logs) lacks(n *NodeLog) narrate.Headline {
+	they := entryRange{n.Last() + 1, l.Best().Last()}
 	var names, reasons []string
-	var away []facts.Voter
+	var away []facts.PeerVoter
 	for other := range l.eachNode {
 		if !other.counts() || other.Last() != n.Last() {
 			continue
@@ -311,7 +311,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 
 		lack := facts.LackOf(l.View, l.Leader, other.Name)
 		if lack.Absence != facts.Present { // these share a clause
-			away = append(away, facts.Voter{Node: other.Name, Absence: lack.Absence})
+			away = append(away, facts.PeerVoter{Node: other.Name, Absence: lack.Absence})
 		} else if why := narrate.WhyLacks(l.View, lack); why != "" && !slices.Contains(reasons, why) {
 			reasons = append(reasons, why)
 		}
@@ -321,8 +321,8 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 	switch {
 	case l.Leader == "" && !l.leaderless():
 		h.More = "The leader is not recorded."
-	case l.Leader == "" && l.anyCanWin(func(rival *Node) bool { return rival.Last() < they.Last }):
-		h.More = "A node without " + they.say("it", span{they.Last, they.Last}.String()) + " can still win an election."
+	case l.Leader == "" && l.anyCanWin(func(rival *NodeLog) bool { return rival.Last() < they.Last }):
+		h.More = "A node without " + they.say("it", entryRange{they.Last, they.Last}.String()) + " can still win an election."
 	case l.Leader == "":
 		h.More = "The next leader must have " + they.say("it.", "them.")
 	case l.Best().Span.Stored < they.First: // raft sends entries once they are on the leader's disk
@@ -339,7 +339,7 @@ func (l *Logs) lacks(n *Node) narrate.Headline {
 func (l *Logs) leaderless() bool { return l.Leader == "" && l.View.UnseenLeader() == "" }
 
 // anyCanWin reports whether one of some nodes may win an election, once all nodes run and reach each other.
-func (l *Logs) anyCanWin(some func(*Node) bool) bool {
+func (l *Logs) anyCanWin(some func(*NodeLog) bool) bool {
 	winners := facts.Winners(l.View)
 	for n := range l.eachNode {
 		if some(n) && slices.ContainsFunc(winners, func(w election.Winner) bool { return w.Name == n.Name }) {

@@ -13,7 +13,7 @@ import (
 // Logs are the logs of all nodes at a moment.
 type Logs struct {
 	View   replay.View // the moment
-	Nodes  []Node      // sorted by name
+	Nodes  []NodeLog   // sorted by name
 	Leader string      // the newest one; empty: nobody leads
 	First  uint64      // the lowest index that is in a log; 0: all logs are empty
 	Last   uint64      // the highest index that is in a log or a snapshot; 0: none
@@ -25,12 +25,12 @@ type Logs struct {
 // indexMax is the highest index that is shown, so that calculations with indexes cannot overflow.
 const indexMax = 1 << 62
 
-// Read reads how far the logs reach at a moment. It keeps the memory of the last call. Node.Short is what
+// Read reads how far the logs reach at a moment. It keeps the memory of the last call. NodeLog.Short is what
 // short returns for a node's name.
 func (l *Logs) Read(v replay.View, short func(node string) string) {
 	names := v.Roster()
 	if more := len(names) - cap(l.Nodes); more > 0 {
-		l.Nodes = append(l.Nodes[:cap(l.Nodes)], make([]Node, more)...)
+		l.Nodes = append(l.Nodes[:cap(l.Nodes)], make([]NodeLog, more)...)
 	}
 	*l = Logs{View: v, Nodes: l.Nodes[:len(names)], Leader: v.NewestLeader(), Term: 1}
 	config := replay.Configuration{}
@@ -40,7 +40,7 @@ func (l *Logs) Read(v replay.View, short func(node string) string) {
 	mayHaveHoles := v.Records().SimulatedNetwork && v.Missing() == 0 && (facts.IsTampered(v) || v.CountBroken(rules.DurableLog) > 0)
 	for i, name := range names {
 		n := &l.Nodes[i]
-		*n = Node{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0], Faults: n.Faults[:0]}
+		*n = NodeLog{Name: name, Short: short(name), State: v.Node(name), Span: v.LogSpan(name), Member: config.Of(name), view: v, here: n.here[:0], removed: n.removed[:0], Faults: n.Faults[:0]}
 		if forged := v.ForgedLog(name); n.State.Life == 0 || forged.Last() > 0 {
 			n.forge(forged)
 		}
@@ -143,7 +143,7 @@ func lowest(indexes ...uint64) (low uint64) {
 // firstDifference returns the first index at which two logs have entries of different terms, or 0.
 // It is a binary search: logs that agree on an entry agree on all entries before it (Log Matching in
 // the Raft paper).
-func firstDifference(a, b *Node) uint64 {
+func firstDifference(a, b *NodeLog) uint64 {
 	low, high := max(a.Span.First, b.Span.First), min(a.Span.Last, b.Span.Last, indexMax)+1
 	if a == b || low == 0 || low >= high {
 		return 0
@@ -167,7 +167,7 @@ func firstDifference(a, b *Node) uint64 {
 }
 
 // countsMore reports whether the cluster would rather continue with a node's log than with another's.
-func (n *Node) countsMore(other *Node) bool {
+func (n *NodeLog) countsMore(other *NodeLog) bool {
 	if n.LeftOut != other.LeftOut {
 		return other.LeftOut
 	}
@@ -176,7 +176,7 @@ func (n *Node) countsMore(other *Node) bool {
 
 // Best returns the node whose log counts: the leader, or else the most up-to-date one that no recovery
 // has left out.
-func (l *Logs) Best() *Node {
+func (l *Logs) Best() *NodeLog {
 	if len(l.Nodes) == 0 {
 		return nil
 	}
@@ -184,7 +184,7 @@ func (l *Logs) Best() *Node {
 }
 
 // Find returns the node with a name, or nil.
-func (l *Logs) Find(name string) *Node {
+func (l *Logs) Find(name string) *NodeLog {
 	for n := range l.eachNode {
 		if n.Name == name {
 			return n
@@ -194,13 +194,13 @@ func (l *Logs) Find(name string) *Node {
 }
 
 // Load reads a node's entries between two indexes, both included. Only these can be drawn.
-func (l *Logs) Load(n *Node, from, to uint64) {
+func (l *Logs) Load(n *NodeLog, from, to uint64) {
 	n.here = l.View.AppendLog(n.here[:0], n.Name, from, to)
 	n.removed = l.appendRemoved(n.removed[:0], n, from, to)
 }
 
 // appendRemoved appends the entries of a node's Truncated between two indexes, both included.
-func (l *Logs) appendRemoved(all []*replay.Machine, n *Node, from, to uint64) []*replay.Machine {
+func (l *Logs) appendRemoved(all []*replay.Machine, n *NodeLog, from, to uint64) []*replay.Machine {
 	r := n.Truncated
 	if r.First == 0 || r.First > to || r.Last < from {
 		return all
@@ -212,13 +212,13 @@ func (l *Logs) appendRemoved(all []*replay.Machine, n *Node, from, to uint64) []
 }
 
 // RemovedAt returns the entry of a node's Truncated at an index, or nil. The index need not be loaded.
-func (l *Logs) RemovedAt(n *Node, index uint64) *replay.Machine {
+func (l *Logs) RemovedAt(n *NodeLog, index uint64) *replay.Machine {
 	return find(l.appendRemoved(nil, n, index, index), index)
 }
 
 // At returns the entry that a node has at a loaded index, and the one that it removed there a
 // moment ago. They are the zero views if there are none.
-func (l *Logs) At(n *Node, index uint64) (is, was replay.MachineView) {
+func (l *Logs) At(n *NodeLog, index uint64) (is, was replay.MachineView) {
 	return l.View.Of(find(n.here, index)), l.View.Of(find(n.removed, index))
 }
 
@@ -235,11 +235,11 @@ func find(entries []*replay.Machine, index uint64) *replay.Machine {
 
 // Conflicts reports whether the leader has another entry at an index: of another term, or with other
 // contents. e is the zero view if the node has never started.
-func (l *Logs) Conflicts(n *Node, e replay.MachineView, index uint64) bool {
+func (l *Logs) Conflicts(n *NodeLog, e replay.MachineView, index uint64) bool {
 	return l.Leader != "" && (n.Differs > 0 && index >= n.Differs || e.Known() && l.View.Contradicts(e.Machine, l.Leader))
 }
 
-func (l *Logs) eachNode(yield func(*Node) bool) {
+func (l *Logs) eachNode(yield func(*NodeLog) bool) {
 	for i := range l.Nodes {
 		if !yield(&l.Nodes[i]) {
 			return

@@ -14,8 +14,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Node is a node with its log.
-type Node struct {
+// NodeLog is a node with its log.
+type NodeLog struct {
 	Name      string
 	Short     string // its name for readers with little room
 	State     replay.NodeState
@@ -43,12 +43,12 @@ type Node struct {
 
 // IsUsual reports whether a node's role is one that needs no word if there is little room: a sign
 // shows the leader.
-func (n *Node) IsUsual() bool {
+func (n *NodeLog) IsUsual() bool {
 	return n.Role == catalog.Leader || n.Role == catalog.Follower || n.Role == catalog.Candidate
 }
 
 // StateDiffers returns "differs since 7" if the state of the node's app does, or "".
-func (n *Node) StateDiffers() string {
+func (n *NodeLog) StateDiffers() string {
 	if n.WrongFrom == 0 {
 		return ""
 	}
@@ -56,7 +56,7 @@ func (n *Node) StateDiffers() string {
 }
 
 // counts reports whether the node is a member whose log is known.
-func (n *Node) counts() bool { return n.Member != replay.Outside && !n.State.Unseen && !n.apart }
+func (n *NodeLog) counts() bool { return n.Member != replay.Outside && !n.State.Unseen && !n.apart }
 
 // Snapshot stands for entries that only a snapshot has.
 const Snapshot = "snapshot"
@@ -67,7 +67,7 @@ const Untracked = "older"
 // Before says how the entries up to an index compare with the best log, in a word and in a shorter one:
 // "1–45" if it has them all, "differs", "up to 45" if its disk has no more, "writing" if the rest is on the way there, or Snapshot.
 // A node that was left out has its "own log". It returns "" for an empty log.
-func (n *Node) Before(to uint64) (text, short string) {
+func (n *NodeLog) Before(to uint64) (text, short string) {
 	last, stored := n.Last(), n.stored()
 	switch {
 	case last == 0:
@@ -89,22 +89,22 @@ func (n *Node) Before(to uint64) (text, short string) {
 }
 
 // keeps reports whether the log itself has an entry. Raft keeps TrailingLogs entries although a snapshot covers them.
-func (n *Node) keeps(index uint64) bool {
+func (n *NodeLog) keeps(index uint64) bool {
 	return n.Span.Untracked.Has(index) || n.TermAt(index) > 0
 }
 
 // Last returns the last entry of the log or of the snapshot, 0 if there is none.
-func (n *Node) Last() uint64 {
+func (n *NodeLog) Last() uint64 {
 	return min(max(n.Span.Last, n.Span.Covered(), n.Span.Untracked.Last), indexMax)
 }
 
 // stored is Last without the entries that are being written.
-func (n *Node) stored() uint64 {
+func (n *NodeLog) stored() uint64 {
 	return min(max(n.Span.Stored, n.Span.Covered(), n.Span.Untracked.Last), n.Last())
 }
 
 // TermAt returns the term of an entry, or 0 if the log does not have it.
-func (n *Node) TermAt(index uint64) (term uint64) {
+func (n *NodeLog) TermAt(index uint64) (term uint64) {
 	if term = max(n.Forged.At(index), n.Forgotten(index)); term == 0 {
 		term, _ = facts.TermAt(n.view, n.Name, index)
 	}
@@ -112,7 +112,7 @@ func (n *Node) TermAt(index uint64) (term uint64) {
 }
 
 // lastTerm returns the term of Last, or 0 if that is not known.
-func (n *Node) lastTerm() uint64 {
+func (n *NodeLog) lastTerm() uint64 {
 	if n.Last() == n.Span.Snapshot {
 		return n.Span.SnapTerm
 	}
@@ -120,7 +120,7 @@ func (n *Node) lastTerm() uint64 {
 }
 
 // holeAtFront returns the entries before the log that no snapshot covers. That takes a fault such as a deleted snapshot.
-func (n *Node) holeAtFront() catalog.Range {
+func (n *NodeLog) holeAtFront() catalog.Range {
 	gap := catalog.Range{First: n.Span.Snapshot + 1, Last: max(1, cmp.Or(n.Span.Untracked.First, n.Span.First)) - 1}
 	if gap.Last < gap.First || n.keeps(gap.First) {
 		return catalog.Range{}
@@ -135,7 +135,7 @@ func (n *Node) holeAtFront() catalog.Range {
 }
 
 // hasLostSnapshots reports whether a user has deleted the node's snapshots.
-func (n *Node) hasLostSnapshots() bool {
+func (n *NodeLog) hasLostSnapshots() bool {
 	return slices.ContainsFunc(n.view.Injected().All(), func(f *faultlist.Fault) bool {
 		forge, _ := f.Command.(grammar.Forge)
 		return forge.NoSnapshots && slices.Contains(forge.Nodes, n.Name)
@@ -143,7 +143,7 @@ func (n *Node) hasLostSnapshots() bool {
 }
 
 // hole returns the first entries that are missing inside the log. Raft applies nothing beyond one, so only the later entries need a look.
-func (n *Node) hole() catalog.Range {
+func (n *NodeLog) hole() catalog.Range {
 	next := max(n.Span.First, max(n.State.Applied, n.Span.Covered())+1)
 	for _, entry := range n.view.LogBetween(n.Name, next, n.Span.Last) {
 		index := facts.IndexOf(entry)
@@ -156,20 +156,20 @@ func (n *Node) hole() catalog.Range {
 }
 
 // Forgotten returns the term of an applied entry that the timeline of a long run has no machine for. Otherwise it returns 0.
-func (n *Node) Forgotten(index uint64) (term uint64) {
+func (n *NodeLog) Forgotten(index uint64) (term uint64) {
 	return n.view.ForgottenTerm(n.Name, index)
 }
 
 // forge shows the log of a node that has never started.
-func (n *Node) forge(f catalog.ForgedLog) {
+func (n *NodeLog) forge(f catalog.ForgedLog) {
 	last := f.Last()
 	n.Forged, n.State.Term, n.State.Last, n.State.LastTerm = f, f.Term, last, f.At(last)
 	n.Span.First, n.Span.Last, n.Span.Stored = f.First, last, last
 	n.Span.Untracked = f.Untracked
 }
 
-func (n *Node) role(v replay.View, config replay.Configuration) string {
-	switch is, down := n.State.Role, narrate.Down(v, n.State); {
+func (n *NodeLog) role(v replay.View, config replay.Configuration) string {
+	switch is, down := n.State.Role, narrate.DownWords(v, n.State); {
 	case down != "":
 		return down
 	case is == catalog.Follower && isJoining(v, config, n.Name):
@@ -198,7 +198,7 @@ func isJoining(v replay.View, config replay.Configuration, node string) bool {
 }
 
 // truncated returns what a node removed from its log, until its disk has something new there.
-func (n *Node) truncated(v replay.View) catalog.Range {
+func (n *NodeLog) truncated(v replay.View) catalog.Range {
 	m := v.Newest(catalog.Truncate, n.Name)
 	if !m.Known() || m.Life() != n.State.Life || m.StateName() != catalog.Done {
 		return catalog.Range{}

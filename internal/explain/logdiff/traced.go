@@ -26,11 +26,11 @@ func (l *Logs) traced() string {
 			names = append(names, n.Name)
 		}
 	}
-	return human.Pick(len(names), "The log of ", "The logs of ") + human.JoinAnd(names) + human.Pick(len(names), " ends", " end") + " with " + span{last, last}.String() + "."
+	return human.Pick(len(names), "The log of ", "The logs of ") + human.JoinAnd(names) + human.Pick(len(names), " ends", " end") + " with " + entryRange{last, last}.String() + "."
 }
 
 // isApart reports whether a node of a trace belongs to another test, or has a log that no line has shown yet.
-func (l *Logs) isApart(n *Node) bool {
+func (l *Logs) isApart(n *NodeLog) bool {
 	if !l.View.Timeline().Traced() {
 		return false
 	}

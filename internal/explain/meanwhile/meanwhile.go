@@ -37,7 +37,7 @@ const (
 )
 
 // Of returns the interference of a request with all its attempts.
-func Of(v replay.View, call facts.Call, reason *blame.Reason) (s Interference) {
+func Of(v replay.View, call facts.ClientCall, reason *blame.Reason) (s Interference) {
 	if reason.IsZero() {
 		return s
 	}
@@ -55,7 +55,7 @@ func Of(v replay.View, call facts.Call, reason *blame.Reason) (s Interference) {
 }
 
 // decisionOf returns the first moment at which the client had its answer, and the fates of all attempts were decided. That may be v.
-func decisionOf(v replay.View, call facts.Call) replay.View {
+func decisionOf(v replay.View, call facts.ClientCall) replay.View {
 	if call.Pending {
 		return v
 	}
@@ -67,14 +67,14 @@ func decisionOf(v replay.View, call facts.Call) replay.View {
 			return v
 		}
 		if o.Entry != nil && o.Fate != replay.FateNeverStored {
-			event = max(event, facts.Decision(v, o.Entry).Events()-1)
+			event = max(event, facts.ViewAtDecision(v, o.Entry).Events()-1)
 		}
 	}
 	return facts.AfterInstant(v, event)
 }
 
 // hasLostItsLeader reports whether the leader that a request first went to could not decide it.
-func hasLostItsLeader(decided replay.View, call facts.Call) bool {
+func hasLostItsLeader(decided replay.View, call facts.ClientCall) bool {
 	o := decided.Outcome(call.Attempts[0].Machine)
 	switch {
 	case len(call.Attempts) > 1:
@@ -92,9 +92,9 @@ func hasLostItsLeader(decided replay.View, call facts.Call) bool {
 }
 
 // findElections adds the elections for later terms than the one in which the request began.
-func (s *Interference) findElections(v, decided replay.View, call facts.Call) {
+func (s *Interference) findElections(v, decided replay.View, call facts.ClientCall) {
 	first := call.Attempts[0]
-	term := facts.Before(v, first).Node(first.Node()).Term
+	term := facts.ViewBefore(v, first).Node(first.Node()).Term
 	if entry := v.Outcome(first.Machine).Entry; entry != nil {
 		term, _, _ = entry.Position()
 	}
@@ -129,7 +129,7 @@ func (s *Interference) followWinner(v replay.View, attempts []replay.MachineView
 		return
 	}
 
-	s.Rival = facts.Effect(v, election, func(effect replay.MachineView, _ string) bool { return facts.Is(effect, catalog.Entry) })
+	s.Rival = facts.Effect(v, election, func(effect replay.MachineView, _ string) bool { return facts.IsKind(effect, catalog.Entry) })
 	for _, attempt := range attempts {
 		if o := v.Outcome(attempt.Machine); o.IsGone() && s.Rival.Known() {
 			s.Message = conflicting(v, o, election.Node())

@@ -16,18 +16,18 @@ type Neighbor struct {
 	Write    replay.MachineView
 	Earlier  bool // in the log, or else in time
 	Swapped  bool // the two were sent in the other order
-	Relation Relation
+	Relation DiskRelation
 }
 
-// Relation says what two writes had to do with each other on the leader's disk.
-type Relation uint8
+// DiskRelation says what two writes had to do with each other on the leader's disk.
+type DiskRelation uint8
 
 // The relations.
 const (
-	Overlaps Relation = iota // nothing more is known
-	Batched                  // one disk write has both entries
-	Ahead                    // the request was queued while the neighbor was being written
-	Behind                   // the other way round
+	Overlaps DiskRelation = iota // nothing more is known
+	Batched                      // one disk write has both entries
+	Ahead                        // the request was queued while the neighbor was being written
+	Behind                       // the other way round
 )
 
 // neighborsRead is how many writes before and after a request are checked.
@@ -64,7 +64,7 @@ func Neighbors(v replay.View, write replay.MachineView, most int) (all []Neighbo
 	more = len(all) > most
 	all = all[:min(len(all), most)]
 	own := passageOf(v, write)
-	passages := make(map[*replay.Machine]passage, len(all))
+	passages := make(map[*replay.Machine]wayToDisk, len(all))
 	for i, n := range all {
 		other := passageOf(v, n.Write)
 		passages[n.Write.Machine] = other
@@ -76,24 +76,24 @@ func Neighbors(v replay.View, write replay.MachineView, most int) (all []Neighbo
 	return all, more
 }
 
-// passage is the way of a write to its leader's disk. Each part is the zero view until the write has come that far.
-type passage struct{ write, proposal, entry, disk replay.MachineView }
+// wayToDisk is the way of a write to its leader's disk. Each part is the zero view until the write has come that far.
+type wayToDisk struct{ write, proposal, entry, disk replay.MachineView }
 
-func passageOf(v replay.View, write replay.MachineView) passage {
+func passageOf(v replay.View, write replay.MachineView) wayToDisk {
 	effect := func(m replay.MachineView, kind *sm.Kind) replay.MachineView {
 		return facts.Effect(v, m, func(effect replay.MachineView, _ string) bool {
 			return effect.Known() && effect.Kind().Ordinary() == kind
 		})
 	}
 
-	p := passage{write: write, proposal: effect(write, catalog.Apply)}
+	p := wayToDisk{write: write, proposal: effect(write, catalog.Apply)}
 	p.entry = effect(p.proposal, catalog.Entry)
 	p.disk = effect(p.entry, catalog.Append)
 	return p
 }
 
 // compare orders writes by the furthest step that both have taken. One that is further comes first.
-func (p passage) compare(other passage) int {
+func (p wayToDisk) compare(other wayToDisk) int {
 	born := func(m replay.MachineView) int {
 		if !m.Known() {
 			return math.MaxInt
@@ -107,7 +107,7 @@ func (p passage) compare(other passage) int {
 	)
 }
 
-func (p passage) relationTo(v replay.View, other passage) Relation {
+func (p wayToDisk) relationTo(v replay.View, other wayToDisk) DiskRelation {
 	switch {
 	case p.disk.Known() && p.disk.Machine == other.disk.Machine:
 		return Batched
@@ -120,7 +120,7 @@ func (p passage) relationTo(v replay.View, other passage) Relation {
 }
 
 // queuedBehind reports whether a write was proposed before the disk write of an earlier entry had ended.
-func (p passage) queuedBehind(v replay.View, other passage) bool {
+func (p wayToDisk) queuedBehind(v replay.View, other wayToDisk) bool {
 	if !p.proposal.Known() || !other.disk.Known() || other.compare(p) > 0 {
 		return false
 	}

@@ -12,12 +12,12 @@ import (
 
 // This file has the words for what the state machines of real servers get and return.
 
-// Contrast words the result of facts.DifferentAnswers: "3 on a and c, but 1 on b, which had restarted". It is safe to print.
-func Contrast(all []facts.Response) string {
+// DifferentAnswersWords words the result of facts.DifferentAnswers: "3 on a and c, but 1 on b, which had restarted". It is safe to print.
+func DifferentAnswersWords(all []facts.FSMResponse) string {
 	const answersMax = 5
 	all = all[:min(len(all), answersMax)]
 	texts := excerpts(all)
-	hasOtherPast := slices.ContainsFunc(all, func(a facts.Response) bool { return pastOf(a) != pastOf(all[0]) })
+	hasOtherPast := slices.ContainsFunc(all, func(a facts.FSMResponse) bool { return pastOf(a) != pastOf(all[0]) })
 
 	var parts []string
 	for i, a := range all {
@@ -34,7 +34,7 @@ func Contrast(all []facts.Response) string {
 	return human.Clean(parts[0] + ", but " + strings.Join(parts[1:], ", and "))
 }
 
-func pastOf(a facts.Response) string {
+func pastOf(a facts.FSMResponse) string {
 	switch {
 	case a.Restarted && a.Restored:
 		return "restarted and restored a snapshot"
@@ -47,7 +47,7 @@ func pastOf(a facts.Response) string {
 }
 
 // excerpts shortens the texts of answers. If they only differ late, it leaves out their beginning.
-func excerpts(all []facts.Response) (texts []string) {
+func excerpts(all []facts.FSMResponse) (texts []string) {
 	const lead = LabelMax / 2 // characters before the difference
 
 	first := []rune(human.Clip(all[0].Text, sentenceMax))
@@ -71,13 +71,13 @@ func excerpts(all []facts.Response) (texts []string) {
 }
 
 // withAnswers puts different answers into the headlines of their write and its applies.
-func withAnswers(v replay.View, f finding, m replay.MachineView) finding {
+func withAnswers(v replay.View, f explainedHeadline, m replay.MachineView) explainedHeadline {
 	if !v.Records().FSMResults {
 		return f
 	}
 
 	entry := m.Machine
-	if facts.Is(m, catalog.Exec) {
+	if facts.IsKind(m, catalog.Exec) {
 		entry = v.Outcome(m.Machine).Entry
 	}
 	all := facts.DifferentAnswers(v, entry)
@@ -87,9 +87,9 @@ func withAnswers(v replay.View, f finding, m replay.MachineView) finding {
 
 	what := "Entry " + indexOf(v.Of(entry))
 	if write := v.Writer(entry); write.Known() {
-		what = called(write)
+		what = callName(write)
 	}
-	f.Text = what + " returned " + Contrast(all) + "."
+	f.Text = what + " returned " + DifferentAnswersWords(all) + "."
 	f.More = ""
 	f.Why = "These FSMs got the same command. So their states differed, or Apply depends on something else, such as the clock. That may be intended."
 	return f
@@ -109,8 +109,8 @@ func fsmApplyWords(m replay.MachineView) string {
 }
 
 // describeFSMApplies describes the first entry of a call, and counts the others.
-func (s *scene) describeFSMApplies() {
-	var all []*change
+func (s *stepEvents) describeFSMApplies() {
+	var all []*machineChange
 	for _, c := range s.changes {
 		if c.kind == catalog.FSMApply && len(c.moves) > 0 {
 			c.described = true
@@ -118,7 +118,7 @@ func (s *scene) describeFSMApplies() {
 		}
 	}
 
-	for _, alike := range groupBy(all, func(c *change) string { return c.node + " " + c.m.StateName() }) {
+	for _, alike := range groupBy(all, func(c *machineChange) string { return c.node + " " + c.m.StateName() }) {
 		more := ""
 		if len(alike) > 1 {
 			more = " (and " + human.Count(len(alike)-1, "more entry") + ")"

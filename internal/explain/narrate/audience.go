@@ -18,8 +18,8 @@ const (
 	forRun                        // forTranscript, where each violation has a line of its own: see BrokenLine
 )
 
-// either picks the words for the audience.
-func (a audience) either(transcript, screen string) string {
+// pickWords picks the words for the audience.
+func (a audience) pickWords(transcript, screen string) string {
 	if a == forScreen {
 		return screen
 	}
@@ -28,7 +28,7 @@ func (a audience) either(transcript, screen string) string {
 
 // tag returns the name of a machine between two texts, or nothing on a screen.
 func (a audience) tag(before string, m replay.MachineView, after string) string {
-	return a.either(before+m.Name()+after, "")
+	return a.pickWords(before+m.Name()+after, "")
 }
 
 // name returns what to call a machine.
@@ -41,7 +41,7 @@ func (a audience) name(v replay.View, m replay.MachineView) string {
 
 // request returns what to call a request of a client or an administrator.
 func (a audience) request(m replay.MachineView) string {
-	return a.either(m.Name()+" "+m.Label(), called(m))
+	return a.pickWords(m.Name()+" "+m.Label(), callName(m))
 }
 
 // violation returns a violation with the sentence for the audience.
@@ -62,10 +62,10 @@ func plainName(v replay.View, m replay.MachineView) string {
 	kind := m.Kind().Model()
 	switch {
 	case catalog.IsUserRequest(kind):
-		return called(m)
+		return callName(m)
 	case catalog.IsDisk(kind), catalog.IsMessage(kind):
 		return OperationWords(v, m, false)
-	case facts.Is(m, catalog.Node):
+	case facts.IsKind(m, catalog.Node):
 		return m.Node()
 	}
 	return cmp.Or(LabelOf(v, m.Machine).What, "an operation") + Around(" on ", m.Node(), "")

@@ -147,7 +147,7 @@ func crowded(tb testing.TB) *replay.Timeline {
 }
 
 func TestCrowdedLeaderIsCutOff(t *testing.T) {
-	if got, want := narrate.Doing(crowded(t).View(), "n1").Text, "cut off"; got != want {
+	if got, want := narrate.ActivityOf(crowded(t).View(), "n1").Text, "cut off"; got != want {
 		t.Errorf("n1 does %q, want %q", got, want)
 	}
 }
@@ -161,7 +161,7 @@ func BenchmarkCrowded(b *testing.B) {
 	}{
 		{"write", func() { narrate.Awaited(v, v.Exec(5000).Machine) }},
 		{"read", func() { narrate.Awaited(v, v.Exec(5001).Machine) }},
-		{"node", func() { narrate.Doing(v, "n1") }},
+		{"node", func() { narrate.ActivityOf(v, "n1") }},
 	} {
 		b.Run(bench.name, func(b *testing.B) {
 			b.ReportAllocs()

@@ -78,9 +78,9 @@ func briefCall(m replay.MachineView, e *sm.Event, state string) string {
 		return "the client retries on " + m.Node() + ", in attempt " + itoa(m.Number(catalog.AttrAttempt))
 	case e.Type == sm.Born:
 		if isNumbered := m.Command() != m.Label(); isNumbered {
-			return m.Node() + " gets " + called(m)
+			return m.Node() + " gets " + callName(m)
 		}
-		return "a client asks " + m.Node() + " to " + called(m)
+		return "a client asks " + m.Node() + " to " + callName(m)
 	case state == catalog.Done:
 		return "the client is told ok"
 	case state == catalog.Failed:
@@ -160,7 +160,7 @@ func briefFault(v replay.View, m replay.MachineView, e *sm.Event) string {
 
 // Absent says which nodes a node cannot reach: "n3 is cut off from n1. n2 is down".
 func Absent(v replay.View, node string) string {
-	nodes := map[facts.Absence][]string{}
+	nodes := map[facts.PeerAbsence][]string{}
 	for _, name := range v.Nodes() {
 		if why := facts.AbsenceOf(v, node, name); why.IsCut() {
 			nodes[facts.CutOff] = append(nodes[facts.CutOff], name)
@@ -172,7 +172,7 @@ func Absent(v replay.View, node string) string {
 	if cut := nodes[facts.CutOff]; len(cut) > 0 {
 		parts = append(parts, node+" is cut off from "+List(cut))
 	}
-	for _, why := range []facts.Absence{facts.Down, facts.Frozen, facts.Misplaced} {
+	for _, why := range []facts.PeerAbsence{facts.Down, facts.Frozen, facts.Misplaced} {
 		if len(nodes[why]) > 0 {
 			parts = append(parts, absentWords(why, node, nodes[why]))
 		}

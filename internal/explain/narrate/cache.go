@@ -38,9 +38,9 @@ func cacheLine(t *replay.Timeline, event int, note catalog.CacheNote) string {
 func flushWords(node string) string { return node + " flushes its cache to disk" }
 
 // flushesBy adds the flushes that are due by a time, and have no line yet.
-func (c *coming) flushesBy(at sm.Time) {
+func (c *forecastBuilder) flushesBy(at sm.Time) {
 	for len(c.flushes) > 0 && c.flushes[0].Due <= at {
-		c.add(c.flushes[0].Due, nil, result{what: flushWords(c.flushes[0].Node)})
+		c.add(c.flushes[0].Due, nil, forecastResult{what: flushWords(c.flushes[0].Node)})
 		c.flushes = c.flushes[1:]
 	}
 }
@@ -156,9 +156,9 @@ type cacheNote struct {
 }
 
 // describeCaches describes those notes. It precedes describeLives, which would take the entries that are left for a start.
-func (s *scene) describeCaches() {
-	s.find(catalog.Entry, "", catalog.Stored, func(c *change) {
-		c.described = c.born && facts.IsAmidPowerCut(facts.Before(s.after, c.m), c.node)
+func (s *stepEvents) describeCaches() {
+	s.find(catalog.Entry, "", catalog.Stored, func(c *machineChange) {
+		c.described = c.born && facts.IsAmidPowerCut(facts.ViewBefore(s.after, c.m), c.node)
 	})
 
 	for _, note := range s.cacheNotes {
@@ -172,7 +172,7 @@ func (s *scene) describeCaches() {
 }
 
 // describePowerCut tells the end of a life and what the node forgets in one clause. The node may also have been down before.
-func (s *scene) describePowerCut(note cacheNote) {
+func (s *stepEvents) describePowerCut(note cacheNote) {
 	before := s.t.At(note.event)
 	cut, _ := facts.LastPowerCut(s.t.At(note.event+1), note.Node)
 	life := s.changeOf(before.Newest(catalog.Node, note.Node))

@@ -212,7 +212,7 @@ func takesCacheForDisk(v replay.View, text string) bool {
 
 func TestFlushIsAnnounced(t *testing.T) {
 	const cached = calmCluster + "disk n2 nosync flush=2s ; write n1 set x 1 wait ; advance 200ms\n"
-	next := narrate.Coming(scenariotest.Lines(t, cached).View(), 1)[0]
+	next := narrate.Forecast(scenariotest.Lines(t, cached).View(), 1)[0]
 	v := scenariotest.Lines(t, cached+"step").View()
 	if next.Text != "n2 flushes its cache to disk." || next.At != v.Now() || facts.IsAnyCacheDirty(v) {
 		t.Errorf("announced %+v, but the step ends at %v with %+v", next, v.Now(), v.Cache("n2"))
@@ -225,7 +225,7 @@ func TestOutdatedAnswerIsAnnounced(t *testing.T) {
 		"crash n2":       "n1 learns that n2 has entry 3.",
 		"crash n2 power": "n2's response reaches n1, but n2 has since forgotten entry 3.",
 	} {
-		if got := fmt.Sprint(narrate.Coming(scenariotest.Lines(t, answered+crash).View(), 3)); !strings.Contains(got, want) {
+		if got := fmt.Sprint(narrate.Forecast(scenariotest.Lines(t, answered+crash).View(), 3)); !strings.Contains(got, want) {
 			t.Errorf("after %s: got %s, want %q", crash, got, want)
 		}
 	}

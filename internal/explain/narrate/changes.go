@@ -37,7 +37,7 @@ func MachineChange(t *replay.Timeline, c replay.Change) string {
 	text := name + " began"
 	term, index, _ := m.Position()
 	entry := "entry " + itoa(index) + " of term " + replay.TermText(term)
-	switch move, isEntry := entryMoves[m.StateName()], facts.Is(m, catalog.Entry); {
+	switch move, isEntry := entryMoves[m.StateName()], facts.IsKind(m, catalog.Entry); {
 	case e.Type == sm.Abandoned && t.Traced():
 		text = tracedMove(m)
 	case e.Machine != m.ID() && t.Records().Gaps:
@@ -73,7 +73,7 @@ func CellChange(t *replay.Timeline, c replay.Change, node string, index uint64) 
 }
 
 // FieldChange says which of a node's fields changed: "n2's term went from 2 to 3".
-func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []replay.Field) string {
+func FieldChange(t *replay.Timeline, c replay.Change, node string, fields []replay.NodeField) string {
 	before, after := t.At(c.From), t.At(c.Event+1)
 	var parts []string
 	verb := " went" // only the first part has it

@@ -16,7 +16,7 @@ import (
 // In a hostile recording too, each change is earlier than the one before, and has a safe text.
 func TestChangesOfHostileRuns(t *testing.T) {
 	tier.Slow(t)
-	fields := []replay.Field{replay.FieldRole, replay.FieldTerm, replay.FieldVote, replay.FieldLeader,
+	fields := []replay.NodeField{replay.FieldRole, replay.FieldTerm, replay.FieldVote, replay.FieldLeader,
 		replay.FieldLast, replay.FieldCommit, replay.FieldApplied, replay.FieldSnapshot}
 	for seed := range uint64(30) {
 		run := timelinetest.Hostile(t, rand.New(rand.NewPCG(seed, 0)), 3)

@@ -77,7 +77,7 @@ var comings = []struct {
 
 func TestRequestOfACrashedLeaderComesNext(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster leader=n1 ; run until leader ; advance 200ms ; write n1 set x 1 ; run until n1:2/3 stored ; advance 100us ; crash n1")
-	next := narrate.Coming(run.View(), 9)
+	next := narrate.Forecast(run.View(), 9)
 	if len(next) != 2 || !strings.HasPrefix(next[0].Text, "Entry 3 reaches n") || next[1].At < next[0].At {
 		t.Errorf("got %v, want the arrivals on n2 and n3", next)
 	}
@@ -93,7 +93,7 @@ func TestComing(t *testing.T) {
 			s.wait()
 			c.play(s)
 			v := s.timeline().View()
-			next := narrate.Coming(v, 9)
+			next := narrate.Forecast(v, 9)
 			var got []string
 			for _, n := range next {
 				got = append(got, fmt.Sprint(max(0, n.At-v.Now())/1e6, " ", n.Text))
@@ -101,12 +101,12 @@ func TestComing(t *testing.T) {
 			if !slices.Equal(got, c.want) {
 				t.Errorf("\ngot  %q\nwant %q", got, c.want)
 			}
-			if first := narrate.Coming(v, 1); !slices.Equal(first, next[:min(1, len(next))]) {
+			if first := narrate.Forecast(v, 1); !slices.Equal(first, next[:min(1, len(next))]) {
 				t.Errorf("one line is %v", first)
 			}
 		})
 	}
-	if got := narrate.Coming(replay.NewTimeline().View(), 1); len(got) != 1 || got[0].Text != "Nothing: no node has started." {
+	if got := narrate.Forecast(replay.NewTimeline().View(), 1); len(got) != 1 || got[0].Text != "Nothing: no node has started." {
 		t.Errorf("before the start: %v", got)
 	}
 }
@@ -119,7 +119,7 @@ func TestComingNonsense(t *testing.T) {
 		rnd.Read(b)
 		tl := fabricate(t, b)
 		for to := 0; to < tl.Events(); to += 7 {
-			for _, n := range narrate.Coming(tl.At(to), 99) {
+			for _, n := range narrate.Forecast(tl.At(to), 99) {
 				if n.Text == "" || strings.ContainsFunc(n.Text, unicode.IsControl) || !utf8.ValidString(n.Text) {
 					t.Fatalf("%q is no text", n.Text)
 				}

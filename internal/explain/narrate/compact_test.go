@@ -26,7 +26,7 @@ reload n1 TrailingLogs=1`, trailing))
 
 		snapshot := v.Newest(catalog.Snapshot, "n1")
 		done, _, _ := snapshot.Entered(snapshot.State())
-		from, to := narrate.Bounds(run, done)
+		from, to := narrate.StepBounds(run, done)
 		want := fmt.Sprintf("TrailingLogs=%d keeps n1's whole log, so there is nothing to compact", trailing)
 		for place, got := range map[string]string{
 			"transcript":     narrate.Line(run, done),

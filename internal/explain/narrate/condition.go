@@ -42,7 +42,7 @@ func operandWords(v replay.View, c cond.Cond) string {
 	return conditionWords(v, c)
 }
 
-var markWords = map[cond.Mark]string{
+var markWords = map[cond.NodeNumber]string{
 	cond.Commit:  "commit index",
 	cond.Applied: "applied index",
 	cond.Last:    "last index",
@@ -152,7 +152,7 @@ func refWords(v replay.View, ref cond.Ref) string {
 	case ref.Form == cond.EntryAt:
 		return entryOf(ref.Term, ref.Index) + on
 	case m.Known() && catalog.IsUserRequest(m.Kind().Model()):
-		return called(m)
+		return callName(m)
 	case m.Known() && ref.Form == cond.ByID:
 		return plainName(v, m)
 	case ref.Form == cond.ByID:

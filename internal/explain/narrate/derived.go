@@ -39,18 +39,18 @@ func Repeats(line replay.MachineView) string {
 	return itoa(n) + " times until " + line.Calendar().Short(sm.Time(line.Now().Number(catalog.AttrUntil)))
 }
 
-func derivedLabel(m replay.MachineView) Label {
+func derivedLabel(m replay.MachineView) MachineLabel {
 	switch m.Kind().Model() {
 	case catalog.LoggedStory:
-		return Label{What: "server logs"}
+		return MachineLabel{What: "server logs"}
 	case catalog.LoggedServer:
-		return Label{What: strings.ToLower(m.StateName())}
+		return MachineLabel{What: strings.ToLower(m.StateName())}
 	case catalog.LoggedLine:
-		return Label{What: catalog.ParseLine(m.Node(), m.Label()).Sentence}
+		return MachineLabel{What: catalog.ParseLine(m.Node(), m.Label()).Sentence}
 	case catalog.LoggedFinding:
-		return Label{What: "finding"}
+		return MachineLabel{What: "finding"}
 	}
-	return Label{What: m.Label()}
+	return MachineLabel{What: m.Label()}
 }
 
 // serverWords says which role a server has.

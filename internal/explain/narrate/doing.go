@@ -13,8 +13,8 @@ import (
 	"raftscope/sm/diskwork"
 )
 
-// Activity is what a node's raft is doing.
-type Activity struct {
+// NodeActivity is what a node's raft is doing.
+type NodeActivity struct {
 	Text    string          // short: "writing 4–6 to disk", "waiting for n2"; empty if the node is idle
 	Machine *replay.Machine // the operation or entry that Text is about; may be nil
 }
@@ -22,94 +22,94 @@ type Activity struct {
 // Campaigning is the Text of a candidate that does nothing else.
 const Campaigning = "campaigning"
 
-// Doing returns what a node's raft is doing. The text is safe to print to a terminal.
-func Doing(v replay.View, node string) Activity {
-	a := doing(v, node)
+// ActivityOf returns what a node's raft is doing. The text is safe to print to a terminal.
+func ActivityOf(v replay.View, node string) NodeActivity {
+	a := activityOf(v, node)
 	a.Text = human.Clean(a.Text)
 	return a
 }
 
-// doing looks at the disk first, because everything else that reaches a node must wait for it.
-func doing(v replay.View, node string) Activity {
+// activityOf looks at the disk first, because everything else that reaches a node must wait for it.
+func activityOf(v replay.View, node string) NodeActivity {
 	n := v.Node(node)
-	switch down := Down(v, n); down {
+	switch down := DownWords(v, n); down {
 	case "":
 	case NotRecorded:
-		return Activity{whyUnseen(v, n), nil}
+		return NodeActivity{whyUnseen(v, n), nil}
 	case NotKnown:
-		return Activity{down + ": its start is missing", nil}
+		return NodeActivity{down + ": its start is missing", nil}
 	default:
 		if life := v.Newest(catalog.Node, node); life.Known() && catalog.EndsAbruptly(life.Text(catalog.AttrReason)) {
 			down += " at some time after " + human.Rounded(life.Since(), 3)
 		}
-		return Activity{down, nil}
+		return NodeActivity{down, nil}
 	}
 	if v.Timeline().Traced() {
 		return tracedActivity(v, n)
 	}
-	disk := facts.BlockerOf(v, node).Root
+	disk := facts.MainBlockerOf(v, node).Root
 	_, misplaced := v.DetourTo(node)
 	snapshot, _ := facts.ShipmentTo(v, n.Leader, node)
 	switch behind := catchingUp(v, n); {
 	case n.Stopping:
 		w, _ := shutdownWaits(v, n)
-		return Activity{"shutting down", w.machine}
+		return NodeActivity{"shutting down", w.machine}
 	case behind != "":
-		return Activity{behind, disk.Machine}
+		return NodeActivity{behind, disk.Machine}
 	case n.Frozen:
-		return Activity{"frozen", disk.Machine}
+		return NodeActivity{"frozen", disk.Machine}
 	case misplaced && n.Role != catalog.Leader && !disk.Known():
-		return Activity{"others have a wrong address", nil}
-	case n.Role == catalog.Candidate && (!disk.Known() || facts.Is(disk, catalog.Meta)):
+		return NodeActivity{"others have a wrong address", nil}
+	case n.Role == catalog.Candidate && (!disk.Known() || facts.IsKind(disk, catalog.Meta)):
 		election, _ := newestOpen(v, n, catalog.Election)
-		return Activity{Campaigning, election.Machine}
+		return NodeActivity{Campaigning, election.Machine}
 	case snapshot.Leaving:
-		return Activity{"receiving " + snapshot.Amount(), snapshot.Step.Machine}
+		return NodeActivity{"receiving " + snapshot.Amount(), snapshot.Step.Machine}
 	case disk.Known():
-		return Activity{diskText(v, disk), disk.Machine}
+		return NodeActivity{diskText(v, disk), disk.Machine}
 	case v.CutOff(node):
-		return Activity{FaultOn(v, n), nil}
+		return NodeActivity{FaultOn(v, n), nil}
 	}
 	if a := awaitsOthers(v, n); a.Text != "" {
 		return a
 	}
-	if m := facts.Capturing(v, node); m.Known() {
-		return Activity{"in FSM.Snapshot", m.Machine}
+	if m := facts.SnapshotInCapture(v, node); m.Known() {
+		return NodeActivity{"in FSM.Snapshot", m.Machine}
 	}
 	if entry := slowApply(v, node); entry.Known() {
-		return Activity{applyText(entry, n.Commit), entry.Machine}
+		return NodeActivity{applyText(entry, n.Commit), entry.Machine}
 	}
-	return Activity{}
+	return NodeActivity{}
 }
 
 // awaitsOthers says which other nodes a node is waiting for.
-func awaitsOthers(v replay.View, n replay.NodeState) Activity {
+func awaitsOthers(v replay.View, n replay.NodeState) NodeActivity {
 	switch {
 	case facts.BlockingApply(v, n.Name).Known(): // it would not notice their messages
-		return Activity{}
+		return NodeActivity{}
 	case n.Role == catalog.Leader:
 		return awaitsFollowers(v, n)
 	}
 	if w, ok := v.Waits(n.Name); ok && cannotSend(v, w.Leader, n.Name) != "" { // the end of the backoff will not help
-		return Activity{"gets no entries from " + w.Leader, w.Replication}
+		return NodeActivity{"gets no entries from " + w.Leader, w.Replication}
 	}
 	if lacks, w := leftBehind(v, n); lacks > 0 {
-		return Activity{itoa(lacks) + " behind, leader in backoff", w.Replication}
+		return NodeActivity{itoa(lacks) + " behind, leader in backoff", w.Replication}
 	}
 	if w, ok := v.Waits(n.Name); ok && w.Stuck {
-		return Activity{"gets no entries from " + w.Leader, w.Replication}
+		return NodeActivity{"gets no entries from " + w.Leader, w.Replication}
 	} else if ok {
-		return Activity{"waiting for " + w.Leader + " to retry", w.Replication}
+		return NodeActivity{"waiting for " + w.Leader + " to retry", w.Replication}
 	}
-	return Activity{}
+	return NodeActivity{}
 }
 
-// NotKnown is what Down returns if the recording has lost the start of the node.
+// NotKnown is what [DownWords] returns if the recording has lost the start of the node.
 const NotKnown = "not known"
 
-// Down says what became of a node that does not run: "not started", "crashed", "recovered", "shut down",
+// DownWords says what became of a node that does not run: "not started", "crashed", "recovered", "shut down",
 // NotKnown or NotRecorded. It returns "" for a node that runs.
-func Down(v replay.View, n replay.NodeState) string {
+func DownWords(v replay.View, n replay.NodeState) string {
 	switch {
 	case n.Up:
 		return ""
@@ -184,15 +184,15 @@ func diskText(v replay.View, m replay.MachineView) string {
 
 // awaitsFollowers says whose answers the leader needs to commit its next entry. It names only
 // followers that can answer, unless they are too few.
-func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
+func awaitsFollowers(v replay.View, leader replay.NodeState) NodeActivity {
 	index := nextCommit(v, leader)
 	if index == 0 {
-		return Activity{}
+		return NodeActivity{}
 	}
 	q := facts.MajorityAt(v, leader.Name, index)
 	missing, needed := nodesOf(q.Open), q.Needs-q.Known
 	if needed <= 0 {
-		return Activity{} // the leader is about to count the answers
+		return NodeActivity{} // the leader is about to count the answers
 	}
 	if len(missing) < needed {
 		missing = append(missing, nodesOf(q.Away)...)
@@ -203,9 +203,9 @@ func awaitsFollowers(v replay.View, leader replay.NodeState) Activity {
 	}
 	entry := cmp.Or(v.LogBetween(leader.Name, index, index)...)
 	if len(missing) > 3 || 1 < needed && needed < len(missing) {
-		return Activity{"waiting for " + strconv.Itoa(needed) + " of " + human.Plural(len(missing), "follower"), entry}
+		return NodeActivity{"waiting for " + strconv.Itoa(needed) + " of " + human.Plural(len(missing), "follower"), entry}
 	}
-	return Activity{"waiting for " + anyOf(missing, needed), entry}
+	return NodeActivity{"waiting for " + anyOf(missing, needed), entry}
 }
 
 // nextCommit returns the index of the entry that the leader commits next, or 0 if it has committed

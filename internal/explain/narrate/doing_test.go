@@ -26,11 +26,11 @@ func TestDoingOfLostStart(t *testing.T) {
 		if lost >= 0 {
 			events = slices.Delete(events, lost, lost+1)
 		}
-		if got := narrate.Doing(timeline(t, events).View(), "n1").Text; got != want {
+		if got := narrate.ActivityOf(timeline(t, events).View(), "n1").Text; got != want {
 			t.Errorf("without event %d: %q, expected %q", lost, got, want)
 		}
 	}
-	if got := narrate.Doing(timeline(t, s.Events[:0]).View(), "n1").Text; got != "not started" {
+	if got := narrate.ActivityOf(timeline(t, s.Events[:0]).View(), "n1").Text; got != "not started" {
 		t.Errorf("without any event: %q", got)
 	}
 }
@@ -48,7 +48,7 @@ func TestDoingWithoutEntries(t *testing.T) {
 		s.Born("node", "n2", 1, "", "n2", "")
 		s.MoveDue(s.Born("replication", "n1", 1, "", "n1>n2", "term 2"), state, 5120*time.Millisecond)
 		v := timeline(t, s.Events).View()
-		if got := narrate.Doing(v, "n2").Text; got != want {
+		if got := narrate.ActivityOf(v, "n2").Text; got != want {
 			t.Errorf("%s: n2 is %q, want %q", state, got, want)
 		}
 	}
@@ -79,7 +79,7 @@ func TestDoingWaits(t *testing.T) {
 		}
 		s.Move(s.Born("entry", "n1", 1, "", "2/1", "set x 1"), "stored")
 		s.Add(sm.Event{Type: sm.Command, Text: test.cut})
-		if got := narrate.Doing(timeline(t, s.Events).View(), "n1").Text; got != test.want {
+		if got := narrate.ActivityOf(timeline(t, s.Events).View(), "n1").Text; got != test.want {
 			t.Errorf("%d nodes, %q: n1 is %q, want %q", test.nodes, test.cut, got, test.want)
 		}
 	}
@@ -92,7 +92,7 @@ func TestDoingWaitsForOwnTerm(t *testing.T) {
 	for at, ok := tl.NextVisible(0, 1); ok; at, ok = tl.NextVisible(at, 1) {
 		v := tl.At(at)
 		for _, node := range v.Nodes() {
-			does := narrate.Doing(v, node)
+			does := narrate.ActivityOf(v, node)
 			if v.Node(node).Role != catalog.Leader || !strings.HasPrefix(does.Text, "waiting for ") {
 				continue
 			}

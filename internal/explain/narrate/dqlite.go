@@ -12,7 +12,7 @@ import (
 )
 
 // dqliteLabel is the label of a machine from a trace of dqlite. It is empty if the trace says enough for the ordinary one.
-func dqliteLabel(m replay.MachineView) (l Label) {
+func dqliteLabel(m replay.MachineView) (l MachineLabel) {
 	switch kind := m.Kind().Ordinary(); {
 	case kind == m.Kind().Model():
 	case kind == catalog.Exec:

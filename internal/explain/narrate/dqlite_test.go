@@ -33,7 +33,7 @@ func TestDqlite(t *testing.T) {
 	for i := run.NextNotable(-1, 1); i >= 0; i = run.NextNotable(i, 1) {
 		fmt.Fprintln(&b, narrate.Notable(run, i))
 	}
-	if next := narrate.Coming(end, 5); len(next) > 0 {
+	if next := narrate.Forecast(end, 5); len(next) > 0 {
 		t.Errorf("the trace says what comes next: %v", next)
 	}
 	golden.Same(t, "testdata/dqlite.txt", b.String())

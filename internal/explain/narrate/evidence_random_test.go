@@ -126,7 +126,7 @@ func (e evidence) soon(after sm.Time) (_ replay.View, isUndisturbed bool) {
 }
 
 // checkBlockage checks that the node does not take the step that a blockage rules out.
-func (e evidence) checkBlockage(b facts.Blockage, sentence string) {
+func (e evidence) checkBlockage(b facts.VariableBlockage, sentence string) {
 	node := b.Change.Node
 	later, _ := e.soon(200e6)
 	isOutgrown := later.Node(node).Last >= b.Index || later.NewestLeader() != e.NewestLeader()
@@ -168,8 +168,8 @@ func (e evidence) checkPath(write *replay.Machine) {
 		if s.Cause.Resource == latency.OnApplyQueue || s.Cause.Resource == latency.OnReplay || s.Cause.Resource == latency.OnFullQueue {
 			then.require(slices.ContainsFunc(then.Log(s.Cause.Node), isApplying), s.Sentence())
 		}
-		if b, ok := s.Root().(latency.Variable); ok {
-			then.checkBlockage(facts.Blockage(b), s.Sentence())
+		if b, ok := s.Root().(latency.ChangedVariable); ok {
+			then.checkBlockage(facts.VariableBlockage(b), s.Sentence())
 		}
 	}
 }

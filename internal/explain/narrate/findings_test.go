@@ -87,7 +87,7 @@ func (s *storyteller) tell(tl *replay.Timeline) {
 			}
 		}
 		for _, name := range v.Nodes() {
-			if is := narrate.Doing(v, name).Text; is != "" && s.isNew(nil, "doing "+is) {
+			if is := narrate.ActivityOf(v, name).Text; is != "" && s.isNew(nil, "doing "+is) {
 				fmt.Fprintf(&s.text, "%s  %s: %s\n", human.Seconds(v.Now()), name, is)
 			}
 		}

@@ -20,7 +20,7 @@ cut n2 for=3500ms ; advance 20ms ; freeze n3 for=1500ms ; advance 900ms
 	scenariotest.Search(t, scenario, func(run *replay.Timeline) bool {
 		titled, plain := 0, 0
 		for from, to := 0, 0; to < run.Events(); {
-			from, to = narrate.Bounds(run, to)
+			from, to = narrate.StepBounds(run, to)
 			text := narrate.TellInstant(run, from, to)
 			if strings.Contains(text, "n1, leader of term 2, sends") {
 				titled++

@@ -12,22 +12,22 @@ import (
 
 // This file has the sentences of steps that stay on one write.
 
-// Focus is the write that a sentence is about. With the zero value, it is about everything.
-type Focus struct {
+// WriteFocus is the write that a sentence is about. With the zero value, it is about everything.
+type WriteFocus struct {
 	Entries []*replay.Machine             // of its attempts
 	Omits   func(replay.MachineView) bool // the operations that only serve other calls
 }
 
 // narrow drops the changes outside of a focus, before any clause can mention them.
-func (s *scene) narrow(focus Focus) {
+func (s *stepEvents) narrow(focus WriteFocus) {
 	s.focus = focus
 	if focus.Omits != nil {
-		s.changes = slices.DeleteFunc(s.changes, func(c *change) bool { return focus.Omits(c.m) })
+		s.changes = slices.DeleteFunc(s.changes, func(c *machineChange) bool { return focus.Omits(c.m) })
 	}
 }
 
 // indexIn returns the entry of a batch whose majority matters: that of the write, or else the last one.
-func (f Focus) indexIn(first, last uint64) uint64 {
+func (f WriteFocus) indexIn(first, last uint64) uint64 {
 	for _, entry := range slices.Backward(f.Entries) {
 		if index := facts.IndexOf(entry); first <= index && index <= last {
 			return index
@@ -37,7 +37,7 @@ func (f Focus) indexIn(first, last uint64) uint64 {
 }
 
 // describeLoss says that a commit has decided against the write. No event of its own shows that.
-func (s *scene) describeLoss() {
+func (s *stepEvents) describeLoss() {
 	for _, entry := range s.focus.Entries {
 		if s.before.Fate(entry) == replay.FateUndecided && s.after.Fate(entry) == replay.FateLost {
 			term, index, _ := entry.Position()
@@ -64,7 +64,7 @@ func Waiting(v replay.View, write *replay.Machine) string {
 	default:
 		does = " is waiting for " + s.Awaited()
 	}
-	return human.Sentence(human.Clean(called(last) + does)) // a command keeps its case
+	return human.Sentence(human.Clean(callName(last) + does)) // a command keeps its case
 }
 
 // awaitsFate is Waiting for a write whose client has its last answer.
@@ -76,7 +76,7 @@ func awaitsFate(v replay.View, write *replay.Machine) string {
 		}
 
 		entry := "entry " + indexOf(v.Of(o.Entry))
-		holders := facts.AccountOf(v, o.Entry).Where((*facts.Copy).IsInLog)
+		holders := facts.AccountOf(v, o.Entry).Where((*facts.EntryCopy).IsInLog)
 		switch {
 		case o.Fate == replay.FateUndecided:
 			return Sentence(v, entry+" is waiting for a leader to commit "+toCommit(facts.ProspectOf(v, o.Entry)))
@@ -91,7 +91,7 @@ func awaitsFate(v replay.View, write *replay.Machine) string {
 }
 
 // toCommit says what a leader can still commit at the index of an undecided entry.
-func toCommit(p facts.Prospect) string {
+func toCommit(p facts.EntryProspect) string {
 	switch p {
 	case facts.WillTakeEffect:
 		return "it"
@@ -102,12 +102,12 @@ func toCommit(p facts.Prospect) string {
 }
 
 // NextFor returns what an unsettled write does next: the result of the soonest operation that steps watch, or else what it waits for.
-func NextFor(v replay.View, write *replay.Machine, isWatched func(replay.View, replay.MachineView) bool) Next {
+func NextFor(v replay.View, write *replay.Machine, isWatched func(replay.View, replay.MachineView) bool) ForecastItem {
 	if next, ok := FirstDue(v, isWatched); ok {
 		return next
 	}
 	if last := facts.LastAttempt(v, write); last.Open() && facts.IsIn(last, catalog.Start) {
-		return Next{Machine: last.Machine, Text: Sentence(v, finishesExecuting(last))}
+		return ForecastItem{Machine: last.Machine, Text: Sentence(v, finishesExecuting(last))}
 	}
-	return Next{Text: Waiting(v, write)}
+	return ForecastItem{Text: Waiting(v, write)}
 }

@@ -11,24 +11,24 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Next is something that will happen without anyone doing anything.
-type Next struct {
+// ForecastItem is something that will happen without anyone doing anything.
+type ForecastItem struct {
 	At      sm.Time         // when; 0 if that is not known, for example because a user holds it
 	Machine *replay.Machine // what will change; may be nil
 	Text    string          // the direct result: "Entries 4–6 are on n2's disk."
 }
 
-// Coming returns what comes next, at most n: the soonest first, and at the end what is held.
+// Forecast returns what comes next, at most n: the soonest first, and at the end what is held.
 // Heartbeats and raft's timers are left out, unless nothing else is pending. For real servers, it predicts
 // nothing, and says what their recordings have next.
-func Coming(v replay.View, n int) []Next {
+func Forecast(v replay.View, n int) []ForecastItem {
 	if n <= 0 {
 		return nil
 	}
 	if v.Records().ExternalNodes {
 		return recordedNext(v, n)
 	}
-	c := coming{v: v, most: n, flushes: facts.Flushes(v)}
+	c := forecastBuilder{v: v, most: n, flushes: facts.Flushes(v)}
 	pending := withOrphans(v, v.Pending())
 	if isAboutToSend(v) {
 		c.sends(pending)
@@ -77,8 +77,8 @@ func withOrphans(v replay.View, pending []replay.Pending) []replay.Pending {
 }
 
 // FirstDue returns the result of the soonest pending operation that matters.
-func FirstDue(v replay.View, matters func(replay.View, replay.MachineView) bool) (_ Next, ok bool) {
-	c := coming{v: v, most: 1}
+func FirstDue(v replay.View, matters func(replay.View, replay.MachineView) bool) (_ ForecastItem, ok bool) {
+	c := forecastBuilder{v: v, most: 1}
 	for _, p := range v.Pending() {
 		if !matters(v, v.Of(p.Machine)) {
 			continue
@@ -88,27 +88,27 @@ func FirstDue(v replay.View, matters func(replay.View, replay.MachineView) bool)
 			return c.out[0], true
 		}
 	}
-	return Next{}, false
+	return ForecastItem{}, false
 }
 
-// coming collects what comes next.
-type coming struct {
+// forecastBuilder collects what comes next.
+type forecastBuilder struct {
 	v    replay.View
-	out  []Next
+	out  []ForecastItem
 	most int
-	last result // the newest of out
+	last forecastResult // the newest of out
 
-	flushes []facts.Flush // that are not in out
+	flushes []facts.PendingFlush // that are not in out
 }
 
-// result says what happens, and where. Equal results on several nodes make one sentence.
-type result struct {
+// forecastResult says what happens, and where. Equal results on several nodes make one sentence.
+type forecastResult struct {
 	what  string
 	nodes []string // may be empty
 	place string   // "disk" or "cache", if it happens there
 }
 
-func (r result) text() string {
+func (r forecastResult) text() string {
 	switch {
 	case r.place != "":
 		return r.what + " " + possessive(r.nodes) + " " + human.Pick(len(r.nodes), r.place, r.place+"s")
@@ -118,7 +118,7 @@ func (r result) text() string {
 	return r.what
 }
 
-func (c *coming) add(at sm.Time, m *replay.Machine, r result) {
+func (c *forecastBuilder) add(at sm.Time, m *replay.Machine, r forecastResult) {
 	newest := len(c.out) - 1
 	same := r.what == c.last.what && r.place == c.last.place && c.out[newest].At == at
 	switch {
@@ -131,19 +131,19 @@ func (c *coming) add(at sm.Time, m *replay.Machine, r result) {
 		return
 	default:
 		c.last = r
-		c.out = append(c.out, Next{At: at, Machine: m})
+		c.out = append(c.out, ForecastItem{At: at, Machine: m})
 		newest++
 	}
 	c.out[newest].Text = Sentence(c.v, c.last.text())
 }
 
 // say adds a line without a known time.
-func (c *coming) say(m *replay.Machine, text ...string) {
-	c.add(0, m, result{what: strings.Join(text, "")})
+func (c *forecastBuilder) say(m *replay.Machine, text ...string) {
+	c.add(0, m, forecastResult{what: strings.Join(text, "")})
 }
 
 // held says what a user, a rule or a freeze holds.
-func (c *coming) held(all []replay.Held) {
+func (c *forecastBuilder) held(all []replay.Held) {
 	for _, name := range c.v.Nodes() {
 		if c.v.Node(name).Frozen {
 			c.say(nil, name, " is frozen")
@@ -156,7 +156,7 @@ func (c *coming) held(all []replay.Held) {
 		}
 		who := "you are"
 		if h.By != "" && h.By != "hand" {
-			who = injected(c.v, h.By) + " is"
+			who = faultRuleWords(c.v, h.By) + " is"
 		}
 		c.say(h.Machine, who, " holding ", OperationWords(c.v, m, m.StateName() == catalog.Answered))
 	}
@@ -166,7 +166,7 @@ func (c *coming) held(all []replay.Held) {
 const instantsAhead = 32
 
 // recordedNext returns the sentences of the next n steps.
-func recordedNext(v replay.View, n int) (all []Next) {
+func recordedNext(v replay.View, n int) (all []ForecastItem) {
 	t, from := v.Timeline(), v.Events()
 	if from > 0 {
 		from = EndOfStep(t, from-1)
@@ -177,7 +177,7 @@ func recordedNext(v replay.View, n int) (all []Next) {
 		}
 		to := EndOfStep(t, from)
 		if text := TellInstant(t, from, to); text != "" {
-			all = append(all, Next{At: t.At(to).Now(), Text: Sentence(v, text)})
+			all = append(all, ForecastItem{At: t.At(to).Now(), Text: Sentence(v, text)})
 		}
 		from = to
 	}

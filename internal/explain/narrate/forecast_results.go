@@ -11,63 +11,63 @@ import (
 
 // result returns the direct result of a pending operation. It is empty for what is not worth a
 // line: heartbeats, timers, messages that will not arrive, and work without a due time.
-func (c *coming) result(p replay.Pending) result {
+func (c *forecastBuilder) result(p replay.Pending) forecastResult {
 	m := c.v.Of(p.Machine)
 	kind := m.Kind().Model()
 	switch fault := m.Fault(); {
 	case p.Held, p.Known() && p.Due < c.v.Now(), kind == catalog.Heartbeat, kind == catalog.Replication:
-		return result{}
+		return forecastResult{}
 	case catalog.IsMessage(kind):
 		return c.arrival(m, p.Known())
 	case !p.Known(): // it may wait forever, like a snapshot for its bytes
-		return result{}
+		return forecastResult{}
 	case fault.Verb == catalog.FaultFails:
-		return result{what: OperationWords(c.v, m, false) + " fails"}
+		return forecastResult{what: OperationWords(c.v, m, false) + " fails"}
 	case fault.Verb == catalog.FaultCrashes:
-		return result{what: m.Node() + " crashes"}
+		return forecastResult{what: m.Node() + " crashes"}
 	}
 	return c.done(m)
 }
 
 // done returns the result of an operation of a disk or a state machine.
-func (c *coming) done(m replay.MachineView) result {
+func (c *forecastBuilder) done(m replay.MachineView) forecastResult {
 	node := []string{m.Node()}
 	to := writeMedium(c.v, m)
 	//raftscope:covers diskKind
 	switch kind := m.Kind().Model(); kind {
 	case catalog.Append:
-		return result{spanOnAre(c.v, m) + to.in, node, to.noun}
+		return forecastResult{spanOnAre(c.v, m) + to.in, node, to.noun}
 	case catalog.Truncate, catalog.Compact:
-		return result{spanOnAre(c.v, m) + " removed from", node, to.noun}
+		return forecastResult{spanOnAre(c.v, m) + " removed from", node, to.noun}
 	case catalog.Meta:
 		return stored(m, to)
 	case catalog.Snapshot:
-		return result{what: m.Node() + "'s " + covering(m) + " is on its disk"}
+		return forecastResult{what: m.Node() + "'s " + snapshotName(m) + " is on its disk"}
 	case catalog.Restore:
-		return result{what: m.Node() + " finishes " + workOf(m).Doing + " its " + covering(m)}
+		return forecastResult{what: m.Node() + " finishes " + workOf(m).Doing + " its " + snapshotName(m)}
 	case catalog.Entry:
-		return result{listOn(c.v, m.Node(), []uint64{facts.IndexOf(m.Machine)}) + " is applied on", node, ""}
+		return forecastResult{listOn(c.v, m.Node(), []uint64{facts.IndexOf(m.Machine)}) + " is applied on", node, ""}
 	}
-	return result{what: nameWithLabel(m) + " continues"}
+	return forecastResult{what: nameWithLabel(m) + " continues"}
 }
 
 // stored returns the result of a write of the term or the vote.
-func stored(m replay.MachineView, to medium) result {
+func stored(m replay.MachineView, to storageMedium) forecastResult {
 	switch label := metaLabel(m); label.Form {
 	case catalog.LabelVoteFor:
-		return result{what: m.Node() + "'s vote for " + clipLabel(label.Text) + " is" + to.inIts()}
+		return forecastResult{what: m.Node() + "'s vote for " + clipLabel(label.Text) + " is" + to.inIts()}
 	case catalog.LabelVoteTerm:
-		return result{what: "the term of " + m.Node() + "'s vote is" + to.inIts()}
+		return forecastResult{what: "the term of " + m.Node() + "'s vote is" + to.inIts()}
 	}
-	return result{clipLabel(m.Label()) + " is" + to.in, []string{m.Node()}, to.noun}
+	return forecastResult{clipLabel(m.Label()) + " is" + to.in, []string{m.Node()}, to.noun}
 }
 
 // arrival returns the result of a message or its answer. isDue means that its time of arrival is
 // known. In a simulated network, others do not arrive.
-func (c *coming) arrival(m replay.MachineView, isDue bool) result {
+func (c *forecastBuilder) arrival(m replay.MachineView, isDue bool) forecastResult {
 	_, to := endsOf(m)
 	if m.StateName() == catalog.Delivered || !isDue && c.v.Records().SimulatedNetwork || c.getsNoAnswer(m) || followsUnanswered(c.v, m) {
-		return result{}
+		return forecastResult{}
 	}
 	if m.StateName() == catalog.Answered {
 		return c.answer(m)
@@ -75,20 +75,20 @@ func (c *coming) arrival(m replay.MachineView, isDue bool) result {
 	if d, astray := m.Detour(); astray {
 		to = d.Reaches
 	}
-	if facts.Is(m, catalog.AppendRPC) {
-		first, last, ok := carried(m)
+	if facts.IsKind(m, catalog.AppendRPC) {
+		first, last, ok := requestEntries(m)
 		if ok {
-			return result{spanOn(c.v, m) + human.Pick(int(last-first+1), " reaches", " reach"), []string{to}, ""}
+			return forecastResult{spanOn(c.v, m) + human.Pick(int(last-first+1), " reaches", " reach"), []string{to}, ""}
 		}
 		if commit := m.Number(catalog.AttrCommit); commit > c.v.Node(to).Commit {
-			return result{what: to + " hears that entries up to " + fmt.Sprint(commit) + " are committed"}
+			return forecastResult{what: to + " hears that entries up to " + fmt.Sprint(commit) + " are committed"}
 		}
 	}
-	return result{messageWords(m) + " reaches", []string{to}, ""}
+	return forecastResult{messageWords(m) + " reaches", []string{to}, ""}
 }
 
 // isOnOldPipeline reports whether a request is on a connection to an earlier life of its receiver.
-func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
+func (c *forecastBuilder) isOnOldPipeline(m replay.MachineView, to string) bool {
 	life := c.v.Newest(catalog.Node, to)
 	if m.Number(catalog.AttrPipelined) == 0 || !life.Known() {
 		return false
@@ -99,7 +99,7 @@ func (c *coming) isOnOldPipeline(m replay.MachineView, to string) bool {
 }
 
 // getsNoAnswer reports whether a message or its answer is lost, or the receiver is down.
-func (c *coming) getsNoAnswer(m replay.MachineView) bool {
+func (c *forecastBuilder) getsNoAnswer(m replay.MachineView) bool {
 	from, to := endsOf(m)
 	if d, astray := m.Detour(); astray && d.Reaches == "" {
 		return true
@@ -119,29 +119,29 @@ func (c *coming) getsNoAnswer(m replay.MachineView) bool {
 }
 
 // answer returns the result of an answer that arrives.
-func (c *coming) answer(m replay.MachineView) result {
+func (c *forecastBuilder) answer(m replay.MachineView) forecastResult {
 	from, to := endsOf(m)
 	state := ""
 	handled := facts.EffectAs(c.v, m, catalog.ArrivesAs)
 	if handled.Known() {
 		state = handled.StateName()
 	}
-	first, last, ok := carried(m)
+	first, last, ok := requestEntries(m)
 	learns := from + " learns that " + to
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.AppendRPC && ok && state == catalog.Done:
 		if lost, ok := facts.ForgottenSince(c.v, to, facts.LastMove(handled), catalog.Range{First: first, Last: last}); ok {
-			return result{what: to + "'s response reaches " + from + ", but " + to + " has since forgotten " + lost.Entries()}
+			return forecastResult{what: to + "'s response reaches " + from + ", but " + to + " has since forgotten " + lost.Entries()}
 		}
-		return result{what: learns + " has " + spanOn(c.v, m)}
+		return forecastResult{what: learns + " has " + spanOn(c.v, m)}
 	case kind == catalog.AppendRPC && ok && state == catalog.Rejected:
-		return result{what: learns + " rejected " + spanOn(c.v, m)}
+		return forecastResult{what: learns + " rejected " + spanOn(c.v, m)}
 	case kind == catalog.InstallRPC && state == catalog.Done:
-		return result{what: learns + " has installed its snapshot"}
+		return forecastResult{what: learns + " has installed its snapshot"}
 	case kind == catalog.VoteRPC && state == catalog.Done:
-		return result{to + "'s vote reaches", []string{from}, ""}
+		return forecastResult{to + "'s vote reaches", []string{from}, ""}
 	case kind == catalog.VoteRPC && state == catalog.Rejected:
-		return result{what: learns + " does not vote for it"}
+		return forecastResult{what: learns + " does not vote for it"}
 	}
-	return result{to + "'s response reaches", []string{from}, ""}
+	return forecastResult{to + "'s response reaches", []string{from}, ""}
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // waits says what raft is waiting for while no operation is pending that would be worth a line.
-func (c *coming) waits(pending []replay.Pending, held bool) {
+func (c *forecastBuilder) waits(pending []replay.Pending, held bool) {
 	if !c.v.Records().Roles {
 		return
 	}
@@ -40,7 +40,7 @@ func finishesExecuting(write replay.MachineView) string {
 }
 
 // executing names the newest writes that a node executes. How long that takes is not known.
-func (c *coming) executing() {
+func (c *forecastBuilder) executing() {
 	const back = 8
 	for _, m := range slices.Backward(slices.Collect(c.v.Recent(catalog.Exec, "", back))) {
 		if m.Open() && m.StateName() == catalog.Start {
@@ -51,7 +51,7 @@ func (c *coming) executing() {
 
 // news says what a leader will tell its followers: its newest entries, or what is committed. For the
 // latter, it waits one to two CommitTimeouts.
-func (c *coming) news(pending []replay.Pending) {
+func (c *forecastBuilder) news(pending []replay.Pending) {
 	if untold := c.sends(pending); len(untold) > 0 {
 		name := c.v.Leader()
 		c.say(nil, name, " tells ", List(untold), " that entries up to ", fmt.Sprint(c.v.Node(name).Commit), " are committed")
@@ -67,7 +67,7 @@ func isAboutToSend(v replay.View) bool {
 }
 
 // sends says which followers get the leader's newest entries next. It returns those that only lack its commit index.
-func (c *coming) sends(pending []replay.Pending) (untold []string) {
+func (c *forecastBuilder) sends(pending []replay.Pending) (untold []string) {
 	name := c.v.Leader()
 	leader := c.v.Node(name)
 	waits := map[string]bool{} // for an answer of the peer, or for the next try
@@ -100,37 +100,37 @@ func (c *coming) sends(pending []replay.Pending) (untold []string) {
 }
 
 // hasDiskWork reports whether a disk operation has not ended. Without a due time, it has no forecast.
-func (c *coming) hasDiskWork() bool {
+func (c *forecastBuilder) hasDiskWork() bool {
 	return slices.ContainsFunc(catalog.DiskKinds(), func(kind *sm.Kind) bool { return len(c.v.Unfinished(kind)) > 0 })
 }
 
 // retries names the leader's requests that got lost, and when it sends the next ones. Nothing
 // shortens this wait, which is up to 10.24 s (replication.go, failureWait and maxFailureScale).
-func (c *coming) retries(pending []replay.Pending) {
+func (c *forecastBuilder) retries(pending []replay.Pending) {
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)
 		leader, peer := endsOf(m)
-		if !facts.Is(m, catalog.Replication) || p.Due < c.v.Now() {
+		if !facts.IsKind(m, catalog.Replication) || p.Due < c.v.Now() {
 			continue
 		}
 		if m.StateName() == catalog.Ending && isRemoved(c.v, m) {
-			c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then, to tell it that it was removed"})
+			c.add(p.Due, p.Machine, forecastResult{what: leader + " tries to reach " + peer + " again by then, to tell it that it was removed"})
 		}
 		if m.StateName() == catalog.Backoff {
-			c.add(p.Due, p.Machine, result{what: leader + " tries to reach " + peer + " again by then"})
+			c.add(p.Due, p.Machine, forecastResult{what: leader + " tries to reach " + peer + " again by then"})
 		}
 	}
 	for _, p := range pending {
 		m := c.v.Of(p.Machine)
 		if catalog.IsReplicating(m.Kind().Model()) && c.getsNoAnswer(m) {
 			leader, peer := endsOf(m)
-			c.add(0, p.Machine, result{leader + " gets no response from", []string{peer}, ""})
+			c.add(0, p.Machine, forecastResult{leader + " gets no response from", []string{peer}, ""})
 		}
 	}
 }
 
 // elections names the nodes that start an election, unless they hear from a leader before.
-func (c *coming) elections() {
+func (c *forecastBuilder) elections() {
 	var silent []string
 	campaigns := false
 	for _, name := range c.v.Nodes() {
@@ -150,20 +150,20 @@ func (c *coming) elections() {
 }
 
 // leases names the leaders that cannot reach a majority.
-func (c *coming) leases() {
+func (c *forecastBuilder) leases() {
 	for _, name := range c.v.Nodes() {
 		if n, q := c.v.Node(name), c.v.Quorum(name); !n.Up || n.Frozen || n.Stopping || n.Role != catalog.Leader || q.Majority(q.Reaches) {
 			continue
 		}
 		// Only the main goroutine checks the lease.
-		if op := cmp.Or(facts.BlockerOf(c.v, name).Root, facts.BlockingApply(c.v, name)); !facts.FaultOn(op).Held() {
+		if op := cmp.Or(facts.MainBlockerOf(c.v, name).Root, facts.BlockingApply(c.v, name)); !facts.FaultOn(op).Held() {
 			c.say(nil, name, " steps down, because it reaches no majority")
 		}
 	}
 }
 
 // heartbeats is the last resort: nothing but heartbeats will happen.
-func (c *coming) heartbeats() {
+func (c *forecastBuilder) heartbeats() {
 	leader := c.v.Leader()
 	every := facts.HeartbeatInterval(c.v, leader)
 	switch {

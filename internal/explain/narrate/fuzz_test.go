@@ -122,7 +122,7 @@ func fabricate(t *testing.T, b []byte) *replay.Timeline {
 func tell(t *testing.T, tl *replay.Timeline) {
 	t.Helper()
 	for from, to := 0, 0; from < tl.Events(); from = to {
-		if _, to = narrate.Bounds(tl, from); to <= from {
+		if _, to = narrate.StepBounds(tl, from); to <= from {
 			t.Fatalf("the instant of event %d ends at %d", from, to)
 		}
 		text := narrate.TellInstant(tl, from, to)
@@ -162,7 +162,7 @@ func label(t *testing.T, tl *replay.Timeline) {
 			narrate.Awaited(v, m)
 		}
 		for _, name := range v.Nodes() {
-			isText(t, narrate.Doing(v, name).Text)
+			isText(t, narrate.ActivityOf(v, name).Text)
 			narrate.Absent(v, name)
 		}
 	}

@@ -44,8 +44,8 @@ func stateDoc(m replay.MachineView) string {
 
 const sentenceMax = 300 // characters of a text from elsewhere, within a sentence
 
-// finding is a headline with its explanation.
-type finding struct {
+// explainedHeadline is a headline with its explanation.
+type explainedHeadline struct {
 	Headline
 	Fate     string  // the beginning of Text, if that only repeats the verdict; see CourseOf
 	Where    string  // More, if that only repeats the table of copies
@@ -63,9 +63,9 @@ type finding struct {
 	Named    namedFaults
 }
 
-// found returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
-func found(text string, why ...string) finding {
-	return finding{Text: human.Sentence(text), Why: JoinSentences(why...)}
+// newHeadline returns a finding whose headline is one sentence. Further sentences explain it, and may be empty.
+func newHeadline(text string, why ...string) explainedHeadline {
+	return explainedHeadline{Text: human.Sentence(text), Why: JoinSentences(why...)}
 }
 
 // HeadlineOf says the most important thing about a machine at this moment: what it is waiting for,
@@ -76,19 +76,19 @@ func HeadlineOf(v replay.View, m *replay.Machine) Headline {
 }
 
 // Describe returns the results of HeadlineOf and Explain, at the cost of one. path is that of m, or nil if the caller has none.
-func Describe(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
+func Describe(v replay.View, m *replay.Machine, path []latency.PathStretch) (h Headline, why string) {
 	return findingOf(v, m, path).withReason(v, path).cleaned()
 }
 
 // DescribeWrite is DescribeSpelledOut for a caller that has the reason.
-func DescribeWrite(v replay.View, write *replay.Machine, path []latency.Stretch, r Reason) (h Headline, why string) {
+func DescribeWrite(v replay.View, write *replay.Machine, path []latency.PathStretch, r ReasonText) (h Headline, why string) {
 	f := findingOf(v, write, path).spelledOut(v)
 	f.Why = JoinSentences(f.Lead, r.Full, f.Why)
 	return f.cleaned()
 }
 
 // withReason completes the explanation. That costs more than all the rest, so a headline does without it.
-func (f finding) withReason(v replay.View, path []latency.Stretch) finding {
+func (f explainedHeadline) withReason(v replay.View, path []latency.PathStretch) explainedHeadline {
 	r := blame.Explain(v, f.Call, path)
 	if f.Entry != nil {
 		r = blame.ExplainEntry(v, f.Entry)
@@ -98,7 +98,7 @@ func (f finding) withReason(v replay.View, path []latency.Stretch) finding {
 }
 
 // cleaned returns the texts of a finding, safe to print to a terminal.
-func (f finding) cleaned() (h Headline, why string) {
+func (f explainedHeadline) cleaned() (h Headline, why string) {
 	return Headline{Text: human.Clean(f.Text), More: human.Clean(f.More), Side: human.Clean(f.Side), Value: human.Clean(f.Value)}, human.Clean(f.Why)
 }
 
@@ -109,13 +109,13 @@ func Explain(v replay.View, m *replay.Machine) string {
 	return why
 }
 
-func findingOf(v replay.View, m *replay.Machine, path []latency.Stretch) finding {
+func findingOf(v replay.View, m *replay.Machine, path []latency.PathStretch) explainedHeadline {
 	w := v.Of(m)
-	return completed(v, kindFinding(v, w, path), w)
+	return completeHeadline(v, kindFinding(v, w, path), w)
 }
 
-// completed adds to the finding of a machine what matters more, or besides.
-func completed(v replay.View, f finding, w replay.MachineView) finding {
+// completeHeadline adds to the finding of a machine what matters more, or besides.
+func completeHeadline(v replay.View, f explainedHeadline, w replay.MachineView) explainedHeadline {
 	f = withStuck(v, f, w)
 	if d, ok := detourOf(v, w); ok {
 		f = withDetour(f, d)
@@ -132,7 +132,7 @@ func completed(v replay.View, f finding, w replay.MachineView) finding {
 	return withLoss(v, f, w)
 }
 
-func withViolation(v replay.View, f finding, w replay.MachineView) finding {
+func withViolation(v replay.View, f explainedHeadline, w replay.MachineView) explainedHeadline {
 	if b, ok := BrokenBy(v, w); ok && !hasOutlivedStall(v, w, b) {
 		if cause, _ := whyNoStart(v, w); cause != "" { // the cause is in its files, and not a mistake of raft
 			f.More = "This breaks " + facts.Invariant(v, clipLabel(b.Rule)) + "."
@@ -158,12 +158,12 @@ func BrokenBy(v replay.View, m replay.MachineView) (b rules.Violation, ok bool) 
 	return v.BrokenBy(v.Outcome(m.Machine).Entry)
 }
 
-func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
+func kindFinding(v replay.View, m replay.MachineView, path []latency.PathStretch) explainedHeadline {
 	if !m.Known() {
 		return clusterFinding(v)
 	}
 	if v.Timeline().Traced() && m.Abandoned() {
-		return found(human.Capital(tracedMove(m)))
+		return newHeadline(human.Capital(tracedMove(m)))
 	}
 	//raftscope:covers simulatedKind joinedKind
 	//raftscope:except userRequestKind messageKind: the next switch has them
@@ -174,7 +174,7 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 	case catalog.Entry:
 		return entryFinding(v, m)
 	case catalog.FSMApply:
-		return found(fsmApplyWords(m))
+		return newHeadline(fsmApplyWords(m))
 	case catalog.Append, catalog.Compact, catalog.Meta, catalog.Restore:
 		return diskFinding(v, m)
 	case catalog.Truncate:
@@ -202,7 +202,7 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 	case catalog.IsMessage(kind):
 		return messageFinding(v, m)
 	case catalog.IsDqlite(kind):
-		return found(dqliteWords(v, m))
+		return newHeadline(dqliteWords(v, m))
 	case catalog.IsDerived(kind):
 		return derivedFinding(m)
 	}
@@ -210,6 +210,6 @@ func kindFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 }
 
 // otherFinding describes a machine by its label and its state.
-func otherFinding(m replay.MachineView) finding {
-	return found(PlainLabel(m).What+": "+m.StateName(), stateDoc(m))
+func otherFinding(m replay.MachineView) explainedHeadline {
+	return newHeadline(PlainLabel(m).What+": "+m.StateName(), stateDoc(m))
 }

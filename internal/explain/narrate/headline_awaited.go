@@ -19,7 +19,7 @@ func Awaited(v replay.View, call *replay.Machine) []replay.MachineView {
 }
 
 // AwaitedOn is Awaited for an open call whose critical path is known.
-func AwaitedOn(v replay.View, call *replay.Machine, path []latency.Stretch) []replay.MachineView {
+func AwaitedOn(v replay.View, call *replay.Machine, path []latency.PathStretch) []replay.MachineView {
 	m := v.Of(call)
 	var all []replay.MachineView
 	if s := latency.Last(path); isBlocked(s) {
@@ -33,13 +33,13 @@ func AwaitedOn(v replay.View, call *replay.Machine, path []latency.Stretch) []re
 	case m.StateName() == catalog.Verifying:
 		all = slices.Collect(v.Recent(catalog.Heartbeat, node, heartbeatsBack)) // most are not recorded
 	case !apply.Known(), facts.IsIn(entry, catalog.Committed), facts.IsIn(entry, catalog.Applying):
-		all = append(all, facts.Applying(v, node))
+		all = append(all, facts.EntryInApply(v, node))
 	case !entry.Known():
-		all = append(all, facts.BlockerOf(v, node).Root, facts.BlockingApply(v, node))
+		all = append(all, facts.MainBlockerOf(v, node).Root, facts.BlockingApply(v, node))
 	case entry.StateName() == catalog.Created:
 		all = append(all, newestEffect(v, entry, catalog.Append, ""))
 	case entry.StateName() == catalog.Stored:
-		all = quorum{facts.MajorityOf(v, entry)}.operations(v)
+		all = majorityWords{facts.MajorityOf(v, entry)}.operations(v)
 	}
 	return slices.DeleteFunc(all, func(m replay.MachineView) bool { return !facts.IsOpen(m) })
 }
@@ -47,13 +47,13 @@ func AwaitedOn(v replay.View, call *replay.Machine, path []latency.Stretch) []re
 const heartbeatsBack = 64 // heartbeats among which Awaited looks for open ones
 
 // operations returns what a majority is waiting for.
-func (q quorum) operations(v replay.View) (all []replay.MachineView) {
+func (q majorityWords) operations(v replay.View) (all []replay.MachineView) {
 	if q.Known >= q.Needs {
-		return []replay.MachineView{facts.BlockerOf(v, q.Leader).Root, facts.BlockingApply(v, q.Leader)}
+		return []replay.MachineView{facts.MainBlockerOf(v, q.Leader).Root, facts.BlockingApply(v, q.Leader)}
 	}
 	for _, x := range slices.Concat(q.Open, q.Away) {
 		if x.Stage == facts.Storing {
-			all = append(all, facts.BlockerOf(v, x.Node).Root)
+			all = append(all, facts.MainBlockerOf(v, x.Node).Root)
 		} else {
 			all = append(all, facts.BlockingApply(v, x.Node), x.Request)
 		}

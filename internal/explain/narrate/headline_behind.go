@@ -10,7 +10,7 @@ import (
 )
 
 // missedValue says what a consistent read would have returned, unless the missed write says that itself.
-func missedValue(read replay.MachineView, m facts.Missed) string {
+func missedValue(read replay.MachineView, m facts.MissedWrites) string {
 	key := clipLabel(catalog.ParseRequest(read.Label()).Args)
 	switch value := m.Newest.Text(catalog.AttrResult); {
 	case m.Writes == 1 && (isSet(m.Newest) || value == ""):
@@ -18,7 +18,7 @@ func missedValue(read replay.MachineView, m facts.Missed) string {
 	case value != "":
 		return "By then, " + key + " was " + clipLabel(value) + "."
 	}
-	return "The last one was " + called(m.Newest) + "."
+	return "The last one was " + callName(m.Newest) + "."
 }
 
 // appliedLater says when the node of a read applied an entry that the read missed.
@@ -34,7 +34,7 @@ func appliedLater(v replay.View, read replay.MachineView, entry *replay.Machine)
 // whyAbsent says why a leader got no answers from a node, or returns "".
 func whyAbsent(v replay.View, leader, node string) string {
 	if why := facts.AbsenceOf(v, leader, node); why != facts.Present {
-		return latency.Absent{Node: node, Why: why}.Clause("was") + "."
+		return latency.AbsentNode{Node: node, Why: why}.Clause("was") + "."
 	}
 	return ""
 }
@@ -60,12 +60,12 @@ func whyMissed(v replay.View, node string, entry *replay.Machine) string {
 	skips, _ := facts.ApplyBlockage(v, node)
 	switch own := v.CopyOn(node, entry); {
 	case skips.Exists():
-		return human.Sentence(latency.Variable(skips).Clause())
+		return human.Sentence(latency.ChangedVariable(skips).Clause())
 	case v.Node(node).Commit >= at:
 		text := node + " knew that " + index + " was committed, but had not applied it."
-		if busy := facts.Applying(v, node); busy.Known() {
+		if busy := facts.EntryInApply(v, node); busy.Known() {
 			text += " Its FSM was applying entry " + indexOf(busy) + stuck.ByUser(v, busy) + "."
-		} else if busy := facts.Capturing(v, node); busy.Known() {
+		} else if busy := facts.SnapshotInCapture(v, node); busy.Known() {
 			text += " Its FSM was in FSM.Snapshot" + stuck.ByUser(v, busy) + "."
 		}
 		return text

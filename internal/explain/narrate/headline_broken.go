@@ -59,7 +59,7 @@ func heldStallSeenFrom(v replay.View, s facts.HeldStall) (text, more string) {
 	}
 
 	disk := "disk"
-	if by := facts.FaultOn(v.Timeline().AtSeq(s.Seq).Of(op.Machine)).By; facts.CitesRule(facts.Cited(v, by)) {
+	if by := facts.FaultOn(v.Timeline().AtSeq(s.Seq).Of(op.Machine)).By; facts.CitesRule(facts.CitableCause(v, by)) {
 		disk += " (" + by.String() + ")"
 	}
 	if !op.IsHeld() {

@@ -13,9 +13,9 @@ import (
 
 // callFinding describes what a client or a user asked for: a write, a read, a configuration change
 // or a transfer. path is the critical path of a write, or nil if the caller has none.
-func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) finding {
-	what := called(m)
-	if facts.Is(m, catalog.Transfer) {
+func callFinding(v replay.View, m replay.MachineView, path []latency.PathStretch) explainedHeadline {
+	what := callName(m)
+	if facts.IsKind(m, catalog.Transfer) {
 		what = "The leadership transfer"
 	}
 	f := callOutcome(v, m, what, path)
@@ -24,25 +24,25 @@ func callFinding(v replay.View, m replay.MachineView, path []latency.Stretch) fi
 }
 
 // attemptOutcome describes one attempt of a call.
-func attemptOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+func attemptOutcome(v replay.View, m replay.MachineView, what string, path []latency.PathStretch) explainedHeadline {
 	if path == nil {
 		path = latency.Path(v, m.Machine)
 	}
 	o := v.Outcome(m.Machine)
-	var f finding
+	var f explainedHeadline
 	switch recovered := v.LostInRecovery(o.Entry); {
 	case recovered != nil:
 		f = lostInRecovery(what, o, human.JoinAnd(recovered))
 	case o.Fate == replay.FateReplaced && v.UndoneByBackup(o.Entry):
-		f = found(what+" was undone by the restore of a backup", "The backup is older than its entry "+indexOf(v.Of(o.Entry))+".")
+		f = newHeadline(what+" was undone by the restore of a backup", "The backup is older than its entry "+indexOf(v.Of(o.Entry))+".")
 	case o.Never:
 		f = neverAnswered(v, m, what, o)
-	case facts.Is(m, catalog.UserRestore):
+	case facts.IsKind(m, catalog.UserRestore):
 		f = userRestoreFinding(v, m)
 	case !o.Answered && m.Interrupted():
 		f = interruptedCall(m, what, o)
 	case !o.Answered && m.Abandoned():
-		f = withBlocker(path, found(what+" got no response, because "+m.Node()+" went down"), o)
+		f = withBlocker(path, newHeadline(what+" got no response, because "+m.Node()+" went down"), o)
 	case facts.ProposesNothing(v, m):
 		f = handlerFinding(v, m, what, o)
 	case !o.Answered && o.IsGone():
@@ -50,22 +50,24 @@ func attemptOutcome(v replay.View, m replay.MachineView, what string, path []lat
 	case !o.Answered:
 		f = callWaits(v, m, what, path)
 	case o.Told == catalog.ToldOK && o.IsGone():
-		f = onlyFate(found(what + " is lost, although it was acknowledged"))
+		f = onlyFate(newHeadline(what + " is lost, although it was acknowledged"))
 	case o.Told == catalog.ToldOK:
-		f = withRisk(v, succeeded(v, m, what, o, path), o.Entry)
+		f = withRisk(v, successHeadline(v, m, what, o, path), o.Entry)
 	default:
-		f = withBlocker(path, refused(v, m, what, o), o)
+		f = withBlocker(path, errorHeadline(v, m, what, o), o)
 	}
 	f.Why = JoinSentences(comparison(m), f.Why, timeoutWords(v, m))
-	f.Side, f.Value = "client", told(m, o)
+	f.Side, f.Value = "client", clientStatus(m, o)
 	return withApplyError(v, f, m)
 }
 
-// Told says what the client of a call knows: "ok", "error: leadership lost", "no answer yet". It is not yet safe to print.
-func Told(v replay.View, call replay.MachineView) string { return told(call, v.Outcome(call.Machine)) }
+// ClientStatus says what the client of a call knows: "ok", "error: leadership lost", "no answer yet". It is not yet safe to print.
+func ClientStatus(v replay.View, call replay.MachineView) string {
+	return clientStatus(call, v.Outcome(call.Machine))
+}
 
-// told is what the client knows.
-func told(m replay.MachineView, o replay.Outcome) string {
+// clientStatus is what the client knows.
+func clientStatus(m replay.MachineView, o replay.Outcome) string {
 	switch {
 	case !o.Answered && m.Interrupted():
 		return NotRecorded
@@ -75,20 +77,20 @@ func told(m replay.MachineView, o replay.Outcome) string {
 		return "no response yet"
 	case o.Told != catalog.ToldOK:
 		return "error: " + clipReason(catalog.ShortError(o.Told))
-	case o.Result != "" && facts.Is(m, catalog.Exec) && !isSet(m):
+	case o.Result != "" && facts.IsKind(m, catalog.Exec) && !isSet(m):
 		return "ok, result " + clipLabel(o.Result)
 	}
 	return "ok" + Around(", result ", clipLabel(m.Text(catalog.AttrAnswer)), "")
 }
 
 // callWaits describes a request that has not been answered.
-func callWaits(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+func callWaits(v replay.View, m replay.MachineView, what string, path []latency.PathStretch) explainedHeadline {
 	if node := v.Node(m.Node()); node.Frozen {
-		f := found(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
-		f.Named.absent = []facts.Voter{{Node: node.Name, Absence: facts.Frozen}}
+		f := newHeadline(what+" is waiting for "+node.Name+", which is frozen", "A frozen node writes, sends and receives nothing.")
+		f.Named.absent = []facts.PeerVoter{{Node: node.Name, Absence: facts.Frozen}}
 		return f
 	} else if node.Stopping {
-		f := found(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get a response.")
+		f := newHeadline(what+" is waiting for "+node.Name+", which is shutting down", "Raft finishes the disk write and the apply in progress. Calls that it leaves in its queues never get a response.")
 		f.More = shutdownFinding(v, node).Text
 		return f
 	}
@@ -110,7 +112,7 @@ func callWaits(v replay.View, m replay.MachineView, what string, path []latency.
 }
 
 // writeWaits says how far a write has got, and what must happen next.
-func writeWaits(v replay.View, m replay.MachineView, what string) finding {
+func writeWaits(v replay.View, m replay.MachineView, what string) explainedHeadline {
 	node := m.Node()
 	switch m.StateName() {
 	case catalog.Start:
@@ -119,11 +121,11 @@ func writeWaits(v replay.View, m replay.MachineView, what string) finding {
 			doing = node + " has just received " + what
 		}
 		if v.Node(node).Role != catalog.Leader {
-			return found(doing, "Only a leader can store writes, and "+node+" is not the leader.")
+			return newHeadline(doing, "Only a leader can store writes, and "+node+" is not the leader.")
 		}
-		return found(doing, "Then it passes the result to raft, which replicates it.")
+		return newHeadline(doing, "Then it passes the result to raft, which replicates it.")
 	case catalog.Queued:
-		return found(what+" is waiting for earlier writes on "+node, "It reads before it writes, so it must see what they wrote.")
+		return newHeadline(what+" is waiting for earlier writes on "+node, "It reads before it writes, so it must see what they wrote.")
 	case catalog.AwaitFSM:
 		return awaitApplied(v, m, what)
 	}
@@ -132,16 +134,16 @@ func writeWaits(v replay.View, m replay.MachineView, what string) finding {
 }
 
 // readWaits describes a read that has not been answered.
-func readWaits(v replay.View, m replay.MachineView, what string) finding {
+func readWaits(v replay.View, m replay.MachineView, what string) explainedHeadline {
 	node := m.Node()
 	switch m.StateName() {
 	case catalog.Start:
-		return found(node + " is handling " + what)
+		return newHeadline(node + " is handling " + what)
 	case catalog.AwaitFSM:
 		return awaitApplied(v, m, what)
 	}
-	q := quorum{facts.Confirmations(v, node)}
-	f := found(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
+	q := majorityWords{facts.Confirmations(v, node)}
+	f := newHeadline(what+" is waiting for "+node+" to confirm that it is still the leader", "If another node had taken over, "+node+"'s data could be old.")
 	switch needed := q.Needs - q.Known; {
 	case needed > len(q.Open):
 		f.Text = human.Sentence(what + " is waiting for a majority, but " + q.absent())
@@ -153,26 +155,26 @@ func readWaits(v replay.View, m replay.MachineView, what string) finding {
 
 // awaitApplied describes a request that must see all earlier writes. It may have a barrier, which is
 // an entry that is applied after all of them.
-func awaitApplied(v replay.View, m replay.MachineView, what string) finding {
+func awaitApplied(v replay.View, m replay.MachineView, what string) explainedHeadline {
 	if barrier := newestEffect(v, m, catalog.Apply, catalog.WaitsFor); facts.IsOpen(barrier) {
 		f := pathlessWaits(v, barrier, "The barrier of "+what)
 		f.Why = "Once " + m.Node() + " has applied the barrier, it has applied all earlier writes too. Then " + what + " sees them."
 		return f
 	}
-	return found(what+" is waiting until "+m.Node()+" has applied all earlier entries", "It must see all earlier writes.")
+	return newHeadline(what+" is waiting until "+m.Node()+" has applied all earlier entries", "It must see all earlier writes.")
 }
 
 // changeWaits describes a configuration change that has not been answered.
-func changeWaits(v replay.View, m replay.MachineView, what string) finding {
+func changeWaits(v replay.View, m replay.MachineView, what string) explainedHeadline {
 	latest, committed := v.Members(m.Node())
 	if latest != nil && committed != nil && latest.Index != committed.Index && !newestEffect(v, m, catalog.Entry, "").Known() {
-		return found(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
+		return newHeadline(what+" is waiting until the change before it is committed", "Raft changes one member at a time, so that the old and the new majority always overlap.")
 	}
 	return pathlessWaits(v, m, what)
 }
 
 // applyFinding describes a request to raft like the call that made it.
-func applyFinding(v replay.View, m replay.MachineView) finding {
+func applyFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	for _, role := range []string{catalog.Proposes, catalog.WaitsFor} {
 		if call := facts.CauseAs(v, m, role); call.Known() && catalog.IsUserRequest(call.Kind().Model()) {
 			return callFinding(v, call, nil)
@@ -185,7 +187,7 @@ func applyFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // pathlessWaits is applyWaits with the blocker, for a request that has no path: a barrier or a configuration change.
-func pathlessWaits(v replay.View, m replay.MachineView, what string) finding {
+func pathlessWaits(v replay.View, m replay.MachineView, what string) explainedHeadline {
 	f := applyWaits(v, m, what, m.Node())
 	if entry := newestEffect(v, m, catalog.Entry, ""); entry.Known() && !f.Located {
 		return withWait(v, f, what, latency.PendingEntry(v, entry))
@@ -194,9 +196,9 @@ func pathlessWaits(v replay.View, m replay.MachineView, what string) finding {
 }
 
 // applyWaits describes a request to raft that has not been answered.
-func applyWaits(v replay.View, apply replay.MachineView, what, node string) finding {
+func applyWaits(v replay.View, apply replay.MachineView, what, node string) explainedHeadline {
 	if !apply.Known() {
-		return found(what + " is waiting for " + node)
+		return newHeadline(what + " is waiting for " + node)
 	}
 	if entry := newestEffect(v, apply, catalog.Entry, ""); entry.Known() {
 		return entryWaits(v, entry, what)
@@ -205,12 +207,12 @@ func applyWaits(v replay.View, apply replay.MachineView, what, node string) find
 }
 
 // entryWaits describes a request whose entry is in the leader's log, or on its way there.
-func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
+func entryWaits(v replay.View, entry replay.MachineView, what string) explainedHeadline {
 	node, index := entry.Node(), "entry "+indexOf(entry)
 	switch entry.StateName() {
 	case catalog.Created:
 		disk := newestEffect(v, entry, catalog.Append, "")
-		f := found(what+" is waiting for "+node+"'s disk"+ByUser(disk), node+" first writes "+index+" to its own "+nodeMedium(v, node).noun+". Then it sends it to the other nodes.")
+		f := newHeadline(what+" is waiting for "+node+"'s disk"+ByUser(disk), node+" first writes "+index+" to its own "+nodeMedium(v, node).noun+". Then it sends it to the other nodes.")
 		f.Named.operations = []replay.MachineView{disk}
 		return f
 	case catalog.Stored:
@@ -218,25 +220,25 @@ func entryWaits(v replay.View, entry replay.MachineView, what string) finding {
 	case catalog.Committed, catalog.Applying:
 		if c, isClaimed := facts.ClaimOf(v, entry); isClaimed {
 			f := quorumFinding(v, entry, what)
-			f.Why = JoinSentences(human.Sentence(claims(c, index)), f.Why)
+			f.Why = JoinSentences(human.Sentence(claimedEntriesWords(c, index)), f.Why)
 			return f
 		}
 		return committedFinding(v, entry, what)
 	case catalog.Applied, catalog.Compacted:
-		return found(what + " is applied. The response is on its way")
+		return newHeadline(what + " is applied. The response is on its way")
 	}
-	return found(what + " is waiting for " + node)
+	return newHeadline(what + " is waiting for " + node)
 }
 
 // quorumFinding describes a request that waits for a majority.
-func quorumFinding(v replay.View, entry replay.MachineView, what string) finding {
-	q := quorum{facts.MajorityOf(v, entry)}
+func quorumFinding(v replay.View, entry replay.MachineView, what string) explainedHeadline {
+	q := majorityWords{facts.MajorityOf(v, entry)}
 	if q.Known >= q.Needs {
 		return commitFinding(v, q, entry, what)
 	}
-	f := found(what+" "+q.waits(v), q.next(v, entry.Machine))
+	f := newHeadline(what+" "+q.waits(v), q.next(v, entry.Machine))
 	if b := facts.CommitBlockage(v, q.Leader, q.Index); b.Exists() { // the next answer may commit nothing
-		f.Why = JoinSentences(whereStored(v, entry.Machine), human.Sentence(latency.Variable(b).Clause()))
+		f.Why = JoinSentences(whereStored(v, entry.Machine), human.Sentence(latency.ChangedVariable(b).Clause()))
 	}
 	group, _ := q.Deciding()
 	f.Absent = len(group) == 0
@@ -259,33 +261,33 @@ func quorumFinding(v replay.View, entry replay.MachineView, what string) finding
 }
 
 // commitFinding describes a request that a majority has stored, as the leader knows.
-func commitFinding(v replay.View, q quorum, entry replay.MachineView, what string) finding {
+func commitFinding(v replay.View, q majorityWords, entry replay.MachineView, what string) explainedHeadline {
 	majority := outOf(q.Known, q.Voters) + q.nouns() + " have entry " + itoa(q.Index)
 	why := majority + ". That is a majority."
 	if b := facts.CommitBlockage(v, q.Leader, q.Index); b.Exists() {
-		return found(what+" is waiting for "+latency.Variable(b).Noun(), whereStored(v, entry.Machine))
+		return newHeadline(what+" is waiting for "+latency.ChangedVariable(b).Noun(), whereStored(v, entry.Machine))
 	}
-	if facts.BlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
+	if facts.MainBlockerOf(v, q.Leader).Disk.Known() || facts.BlockingApply(v, q.Leader).Known() {
 		why = majority + ", so it can be committed. But " + q.Leader + "'s raft does one thing at a time."
-		return found(what+" is waiting for "+q.Leader+" to commit it", why)
+		return newHeadline(what+" is waiting for "+q.Leader+" to commit it", why)
 	}
-	return found(q.Leader+" is about to commit "+what, why)
+	return newHeadline(q.Leader+" is about to commit "+what, why)
 }
 
 // handlerFinding describes a call for which a handler has not called Apply. It may be a read.
-func handlerFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome) finding {
+func handlerFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome) explainedHeadline {
 	node, to := m.Node(), m.Text(catalog.AttrForwarded)
 	switch barrier := newestEffect(v, m, catalog.Apply, catalog.WaitsFor); {
 	case o.Told == catalog.ToldOK:
-		return found(what + " " + answerWords(m) + " after " + timeOf(m))
+		return newHeadline(what + " " + answerWords(m) + " after " + timeOf(m))
 	case o.Answered:
-		return refused(v, m, what, o)
+		return errorHeadline(v, m, what, o)
 	case facts.IsOpen(barrier):
 		return awaitApplied(v, m, what)
 	case to != "":
-		return found(node + "'s handler has forwarded " + what + " to " + to)
+		return newHeadline(node + "'s handler has forwarded " + what + " to " + to)
 	case v.Node(node).Frozen, v.Node(node).Stopping:
 		return callWaits(v, m, what, nil)
 	}
-	return found(node + " is handling " + what)
+	return newHeadline(node + " is handling " + what)
 }

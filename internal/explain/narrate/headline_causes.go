@@ -21,7 +21,7 @@ const (
 )
 
 // blocker returns the longest cause of a path among those whose waits, faults or bytes matter. ok is false if there is none.
-func blocker(path []latency.Stretch) (most latency.Total, ok bool) {
+func blocker(path []latency.PathStretch) (most latency.CauseTotal, ok bool) {
 	var took, blocked sm.Time
 	for _, s := range path {
 		if took += s.Took; s.HasReason() {
@@ -33,7 +33,7 @@ func blocker(path []latency.Stretch) (most latency.Total, ok bool) {
 		return most, false
 	}
 	for _, t := range latency.Totals(path) {
-		if t.Took > most.Took && t.Time(latency.Stretch.HasReason) >= least {
+		if t.Took > most.Took && t.Time(latency.PathStretch.HasReason) >= least {
 			most = t
 		}
 	}
@@ -41,11 +41,11 @@ func blocker(path []latency.Stretch) (most latency.Total, ok bool) {
 }
 
 // tookFinding says how long a write took, and why.
-func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.Stretch) (f finding) {
+func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outcome, path []latency.PathStretch) (f explainedHeadline) {
 	_, took := m.Motion()
 	path = blame.WithoutMinorDelays(v, path)
 	how, late := "", latency.Culprits{}
-	if slices.ContainsFunc(path, latency.Stretch.Faulted) {
+	if slices.ContainsFunc(path, latency.PathStretch.Faulted) {
 		late = latency.CulpritsOf(v, m.Machine, path)
 	}
 	if s, ok := blocker(path); ok {
@@ -63,13 +63,13 @@ func tookFinding(v replay.View, m replay.MachineView, what string, o replay.Outc
 	if m.Inferred() {
 		f.Why = "The application did not report this write. It is timed from when " + m.Node() + " began to store it, and its response is derived."
 	}
-	f = found(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
+	f = newHeadline(strings.TrimSuffix(what+" took "+human.Duration(took)+"; "+how, "; "), f.Why)
 	f.More = latency.PauseLimit(v, path)
 	return f
 }
 
 // mostOf names what took most of a write that nothing blocked for long: "most of it was disk writes".
-func mostOf(v replay.View, path []latency.Stretch, took sm.Time) string {
+func mostOf(v replay.View, path []latency.PathStretch, took sm.Time) string {
 	var waited sm.Time
 	for _, s := range path {
 		if !s.Own {
@@ -84,7 +84,7 @@ func mostOf(v replay.View, path []latency.Stretch, took sm.Time) string {
 }
 
 // othersDown names the voters that could not store a write in place of a slow follower.
-func othersDown(v replay.View, s latency.Stretch) string {
+func othersDown(v replay.View, s latency.PathStretch) string {
 	if s.Stage != latency.FollowerDisk {
 		return ""
 	}
@@ -98,7 +98,7 @@ func othersDown(v replay.View, s latency.Stretch) string {
 
 // withBlocker adds to the finding of a write that did not succeed what it waited for until then. If the write was stored, its
 // fate matters more.
-func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
+func withBlocker(path []latency.PathStretch, f explainedHeadline, o replay.Outcome) explainedHeadline {
 	s, ok := blocker(path)
 	if !ok {
 		return f
@@ -115,12 +115,12 @@ func withBlocker(path []latency.Stretch, f finding, o replay.Outcome) finding {
 }
 
 // isBlocked reports whether a stretch is a wait for something known.
-func isBlocked(s latency.Stretch) bool {
+func isBlocked(s latency.PathStretch) bool {
 	return !s.Own && !s.Unnamed() && (s.Took > 0 || s.Operation() != nil)
 }
 
 // withWait replaces the first sentence about a request that is blocked. The others say what must happen next.
-func withWait(v replay.View, f finding, what string, s latency.Stretch) finding {
+func withWait(v replay.View, f explainedHeadline, what string, s latency.PathStretch) explainedHeadline {
 	switch {
 	case !isBlocked(s), f.Absent:
 		return f
@@ -138,14 +138,14 @@ func withWait(v replay.View, f finding, what string, s latency.Stretch) finding 
 }
 
 // queueFinding describes something that a node's raft has not begun to handle since some time, such as "set x 1 is".
-func queueFinding(v replay.View, whatIs, node string, since sm.Time) finding {
+func queueFinding(v replay.View, whatIs, node string, since sm.Time) explainedHeadline {
 	s, ok := latency.BehindMain(v, node, since)
 	if !ok {
-		return found(whatIs + " waiting for " + node)
+		return newHeadline(whatIs + " waiting for " + node)
 	}
 	why := node + "'s raft does one thing at a time."
 	if s.Cause.Resource == latency.OnFullQueue {
 		why = node + " has committed up to entry " + itoa(v.Node(node).Commit) + ". Its raft continues when the FSM takes the next batch."
 	}
-	return found(whatIs+" waiting for "+s.Reason(), why)
+	return newHeadline(whatIs+" waiting for "+s.Reason(), why)
 }

@@ -11,12 +11,12 @@ import (
 
 // clusterFinding says who leads, and which call began last. That need not be the last write in the log:
 // calls can overtake each other.
-func clusterFinding(v replay.View) finding {
+func clusterFinding(v replay.View) explainedHeadline {
 	if v.Timeline().Derived() {
 		return loggedLeaders(v)
 	}
 	if !v.Records().Roles {
-		return found("This recording does not say which node leads")
+		return newHeadline("This recording does not say which node leads")
 	}
 	if v.Timeline().Traced() {
 		return tracedCluster(v)
@@ -28,34 +28,34 @@ func clusterFinding(v replay.View) finding {
 			return f
 		}
 		return leaderless(v)
-	case v.CutOff(leader) && facts.BlockerOf(v, leader).Disk.Known():
-		return found(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
+	case v.CutOff(leader) && facts.MainBlockerOf(v, leader).Disk.Known():
+		return newHeadline(leader+" still leads, but it is cut off", "It can commit nothing. It steps down when its lease has expired and its disk write is done.")
 	case v.CutOff(leader):
-		return found(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
+		return newHeadline(leader+" still leads, but it is cut off", "It can commit nothing, and steps down when its lease expires.")
 	case v.Leader() == "" && facts.IsOpen(election) && facts.RoundOf(election) == catalog.VoteRPC:
 		return electionFinding(v, election)
 	case v.Leader() == "":
-		return found(leader + " is the leader, but the cluster does not agree on that")
+		return newHeadline(leader + " is the leader, but the cluster does not agree on that")
 	}
-	f := found(leader+" is the leader", human.Sentence(stillWaiting(v)))
+	f := newHeadline(leader+" is the leader", human.Sentence(stillWaiting(v)))
 	switch last := v.LastExec(); {
 	case !last.Known() && v.Timeline().Joined():
 		f.Text += " No write is recorded so far."
 	case !last.Known():
 		f.Text += " Nothing has been written yet."
-	case last.Open() || last.Interrupted() || !facts.Is(last, catalog.Exec):
+	case last.Open() || last.Interrupted() || !facts.IsKind(last, catalog.Exec):
 	case v.Outcome(last.Machine).Told == catalog.ToldOK:
-		f.More = "The last call was " + called(last) + "."
+		f.More = "The last call was " + callName(last) + "."
 	default:
-		f.More = "The last call, " + called(last) + ", got an error."
+		f.More = "The last call, " + callName(last) + ", got an error."
 	}
 	return f
 }
 
 // leaderless says why there is no leader.
-func leaderless(v replay.View) finding {
+func leaderless(v replay.View) explainedHeadline {
 	if v.Timeline().Events() == 0 {
-		return found("There are no events yet")
+		return newHeadline("There are no events yet")
 	}
 
 	all := v.Roster()
@@ -63,15 +63,15 @@ func leaderless(v replay.View) finding {
 		all = members.Voters
 	}
 	if v.Missing() > 0 && slices.ContainsFunc(all, func(name string) bool { return v.Node(name).Role == "" }) {
-		return found("It is not known who leads", "Earlier events are missing.")
+		return newHeadline("It is not known who leads", "Earlier events are missing.")
 	}
 	if text := unelectable(v); text != "" {
-		return found(text, whoCounts(v))
+		return newHeadline(text, whoCounts(v))
 	}
 	if e := v.Newest(catalog.Election, ""); facts.IsOpen(e) {
 		return electionFinding(v, e)
 	}
-	return found("There is no leader", "Each node waits for a random time, between one and two HeartbeatTimeouts. The first one whose wait ends starts an election.")
+	return newHeadline("There is no leader", "Each node waits for a random time, between one and two HeartbeatTimeouts. The first one whose wait ends starts an election.")
 }
 
 // unelectable says that the cluster has no leader and cannot elect one, or returns "".
@@ -109,7 +109,7 @@ func whoCounts(v replay.View) string {
 // downOf returns the nodes that are not running.
 func downOf(v replay.View, nodes []string) []string {
 	return slices.DeleteFunc(slices.Clone(nodes), func(name string) bool {
-		down := Down(v, v.Node(name))
+		down := DownWords(v, v.Node(name))
 		return down == "" || down == NotKnown || down == NotRecorded
 	})
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // withDetour adds to a finding that a node's address is wrong, and what repairs that.
-func withDetour(f finding, d replay.Detour) finding {
+func withDetour(f explainedHeadline, d replay.Detour) explainedHeadline {
 	f.More = human.Sentence(d.String())
 	switch d.Reaches {
 	case "":
@@ -31,15 +31,15 @@ func detourOf(v replay.View, m replay.MachineView) (replay.Detour, bool) {
 				return d, true
 			}
 		}
-	case facts.Is(m, catalog.Node) && m.Open():
+	case facts.IsKind(m, catalog.Node) && m.Open():
 		return v.DetourTo(m.Node())
-	case facts.Is(m, catalog.Election):
+	case facts.IsKind(m, catalog.Election):
 		for l := range m.EffectsBack {
 			if d, ok := v.Of(l.Machine).Detour(); ok {
 				return d, true
 			}
 		}
-	case facts.Is(m, catalog.Replication) && m.Open():
+	case facts.IsKind(m, catalog.Replication) && m.Open():
 		return v.Detour(endsOf(m))
 	}
 	return m.Detour()

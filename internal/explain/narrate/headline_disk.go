@@ -11,45 +11,45 @@ import (
 )
 
 // diskFinding describes one operation of a disk.
-func diskFinding(v replay.View, m replay.MachineView) finding {
+func diskFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	f := diskStateFinding(v, m)
 	f.More = Durability(v, m)
 	return f
 }
 
-func diskStateFinding(v replay.View, m replay.MachineView) finding {
+func diskStateFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	a, node := actionOf(v, m), m.Node()
 	did := node + " " + a.Did + " " + a.What()
 	reason, _, _ := m.Failure()
 	switch state := m.StateName(); {
 	case latency.IsDoneBeforeCrash(m):
-		return found(did + ", and went down right after that")
+		return newHeadline(did + ", and went down right after that")
 	case m.DoneAnyway():
-		return found(did + ", but got an error" + colonReason(reason))
+		return newHeadline(did + ", but got an error" + colonReason(reason))
 	case m.Abandoned():
-		return found(wentDown(m) + " before it had " + a.Done + " " + a.What())
+		return newHeadline(wentDown(m) + " before it had " + a.Done + " " + a.What())
 	case state == catalog.Done:
-		f := found(did + " in " + timeOf(m))
+		f := newHeadline(did + " in " + timeOf(m))
 		f.Sequel = fileAfter(m)
 		return f
 	case state == catalog.Failed:
-		return found(node + " could not " + a.Do + " " + a.What() + colonReason(reason))
+		return newHeadline(node + " could not " + a.Do + " " + a.What() + colonReason(reason))
 	case state == catalog.Writing, state == catalog.Deleting:
-		return found(node + " is " + a.Doing + " " + a.What() + butUser(m))
+		return newHeadline(node + " is " + a.Doing + " " + a.What() + butUser(m))
 	}
-	f := found(node + " is about to " + a.Do + " " + a.What() + butUser(m))
+	f := newHeadline(node + " is about to " + a.Do + " " + a.What() + butUser(m))
 	if facts.IsDisk(m) && ByUser(m) == youHold {
-		f = found("You hold " + node + "'s " + workOf(m).NounOf(heldObject(v, m)))
+		f = newHeadline("You hold " + node + "'s " + workOf(m).NounOf(heldObject(v, m)))
 	}
-	if other := facts.BlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
-		f.Why = "Its disk is still busy " + working(v, other) + "."
+	if other := facts.MainBlockerOf(v, node).Root; other.Known() && other.Machine != m.Machine {
+		f.Why = "Its disk is still busy " + diskWorkWords(v, other) + "."
 	}
 	return f
 }
 
 // heldObject is what a held operation is about to write, read or remove.
 func heldObject(v replay.View, m replay.MachineView) string {
-	if facts.Is(m, catalog.Meta) {
+	if facts.IsKind(m, catalog.Meta) {
 		return savedWords(m)
 	}
 	return diskObject(v, m)
@@ -65,8 +65,8 @@ func fileAfter(m replay.MachineView) string {
 	return "Its raft.db is " + human.Bytes(int64(size)) + ", with " + human.Count(int(free), "free page") + "."
 }
 
-// working is what a disk does: "writing entries 4–6 to disk".
-func working(v replay.View, m replay.MachineView) string {
+// diskWorkWords is what a disk does: "writing entries 4–6 to disk".
+func diskWorkWords(v replay.View, m replay.MachineView) string {
 	a := actionOf(v, m)
 	return a.Doing + " " + a.What()
 }
@@ -84,7 +84,7 @@ func butUser(m replay.MachineView) string {
 }
 
 // truncateFinding describes a removal of entries that conflict with the leader's.
-func truncateFinding(v replay.View, m replay.MachineView) finding {
+func truncateFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	f := diskFinding(v, m)
 	request := facts.CauseAs(v, m, catalog.TruncatesBy)
 	if !request.Known() || m.Abandoned() {
@@ -138,14 +138,14 @@ func knownEntries(v replay.View, truncate replay.MachineView) string {
 }
 
 // snapshotFinding describes a snapshot that a node takes or gets.
-func snapshotFinding(v replay.View, m replay.MachineView) finding {
+func snapshotFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	reason, _, failed := m.Failure()
 	if failed && m.Number(catalog.AttrIndex) == 0 {
 		reason = cmp.Or(replay.Refusal(reason), reason)
-		return found(m.Node() + " takes no snapshot" + colonReason(reason))
+		return newHeadline(m.Node() + " takes no snapshot" + colonReason(reason))
 	}
-	if facts.Capturing(v, m.Node()).Machine == m.Machine {
-		return found(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
+	if facts.SnapshotInCapture(v, m.Node()).Machine == m.Machine {
+		return newHeadline(m.Node()+" is in FSM.Snapshot", "Raft calls it on the goroutine that applies entries, so those wait.")
 	}
 	f := diskFinding(v, m)
 	f.More = snapshotCost(v, m)
@@ -169,15 +169,15 @@ func snapshotFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // barrierFinding describes a barrier in the queue of a disk.
-func barrierFinding(m replay.MachineView) finding {
+func barrierFinding(m replay.MachineView) explainedHeadline {
 	node, what := m.Node(), spanWords(m)
 	switch {
 	case !m.Open():
-		return found(node + " no longer holds back disk writes")
+		return newHeadline(node + " no longer holds back disk writes")
 	case m.StateName() == catalog.Draining || m.Number(catalog.AttrBlocks) == 0:
-		return found(node + " finishes earlier disk writes before it removes its " + what)
+		return newHeadline(node + " finishes earlier disk writes before it removes its " + what)
 	}
-	return found("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
+	return newHeadline("New disk writes wait until "+node+" has removed its "+what, "They use the indexes that the removal frees.")
 }
 
 // Removal says what a finished truncation has removed, without the writes that it has cost: "n1 removed its entries 4–6".

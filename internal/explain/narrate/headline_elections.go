@@ -12,7 +12,7 @@ import (
 
 // electionFinding describes an attempt to become leader. If no election can succeed now, that matters
 // more than the details of this one.
-func electionFinding(v replay.View, m replay.MachineView) finding {
+func electionFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	f := attemptFinding(v, m)
 	if unelectableAfter(v, m) != "" {
 		f.Why = whoCounts(v)
@@ -49,43 +49,43 @@ func aftermath(v replay.View, election replay.MachineView) string {
 	return ""
 }
 
-func attemptFinding(v replay.View, m replay.MachineView) finding {
+func attemptFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	node, term := m.Node(), m.Subject()
 	if m.Abandoned() {
-		return found(wentDown(m) + " during its election of " + term)
+		return newHeadline(wentDown(m) + " during its election of " + term)
 	}
 	b := facts.BallotOf(v, m)
 	v, m = b.At, b.Election
 	switch {
 	case m.StateName() == catalog.Won:
-		return found(node+" won the election of "+term+" in "+timeOf(m)+", with "+voteShare(b)+" votes",
+		return newHeadline(node+" won the election of "+term+" in "+timeOf(m)+", with "+voteShare(b)+" votes",
 			"A leader first adds a no-op entry to its log. It can commit older entries only together with one of its own term.")
 	case m.StateName() == catalog.Lost && b.IsPreVote():
-		return found(node+" gave up during its pre-vote", whyGivenUp(v, m))
+		return newHeadline(node+" gave up during its pre-vote", whyGivenUp(v, m))
 	case m.StateName() == catalog.Lost:
-		return found(node+" gave up its election of "+term, whyGivenUp(v, m))
+		return newHeadline(node+" gave up its election of "+term, whyGivenUp(v, m))
 	case !m.Open() && b.IsPreVote():
-		f := found(node+" found no majority that would vote for it", firstDenial(v, b.FirstNo()))
+		f := newHeadline(node+" found no majority that would vote for it", firstDenial(v, b.FirstNo()))
 		f.More = voteShare(b) + " said yes, and " + votesNeeded(b) + " are needed."
 		return f
 	case !m.Open():
-		f := found(node+" did not win "+term+": it got "+voteShare(b)+" votes and needed "+votesNeeded(b), "It tries again in a new term.")
+		f := newHeadline(node+" did not win "+term+": it got "+voteShare(b)+" votes and needed "+votesNeeded(b), "It tries again in a new term.")
 		if f.More = rivalOf(v, m); f.More != "" {
 			f.Why += " Election timeouts are random, so two candidates rarely collide twice."
 		}
 		return f
 	}
 	f := campaign(v, m, b)
-	if q := (quorum{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
+	if q := (majorityWords{facts.Confirmations(v, node)}); q.Needs-q.Known > len(q.Open) {
 		f.Text = node + " wants to become leader, but " + q.absentFor("it") + "."
 	}
 	return f
 }
 
 // campaign describes an election that has not ended.
-func campaign(v replay.View, m replay.MachineView, b facts.Ballot) finding {
+func campaign(v replay.View, m replay.MachineView, b facts.Ballot) explainedHeadline {
 	node, term := m.Node(), m.Subject()
-	f := finding{Why: firstDenial(v, b.FirstNo())}
+	f := explainedHeadline{Why: firstDenial(v, b.FirstNo())}
 	switch {
 	case b.IsPreVote():
 		f.Text = node + " is asking whether the others would vote for it."
@@ -96,8 +96,8 @@ func campaign(v replay.View, m replay.MachineView, b facts.Ballot) finding {
 		}
 		f.Why = cmp.Or(f.Why, began+" If a majority would vote for it, it starts a real election, of "+term+".")
 		return f
-	case !slices.ContainsFunc(b.Votes, func(x facts.Vote) bool { return x.Request.Known() }):
-		return found(node+" is voting for itself in "+term+butUser(facts.BlockerOf(v, node).Root), "It writes the term and its vote"+nodeMedium(v, node).toShort()+". Then it asks the others for their votes.")
+	case !slices.ContainsFunc(b.Votes, func(x facts.BallotVote) bool { return x.Request.Known() }):
+		return newHeadline(node+" is voting for itself in "+term+butUser(facts.MainBlockerOf(v, node).Root), "It writes the term and its vote"+nodeMedium(v, node).toShort()+". Then it asks the others for their votes.")
 	case b.IsLost():
 		f.Text = node + " cannot win " + term + " anymore."
 	default:
@@ -148,22 +148,22 @@ func rivalOf(v replay.View, m replay.MachineView) string {
 }
 
 // voteFinding describes how a node handles a request for its vote.
-func voteFinding(v replay.View, m replay.MachineView) finding {
+func voteFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	from, to := endsOf(m)
 	term := " in term " + itoa(m.Number(catalog.AttrTerm))
 	switch {
 	case m.Abandoned():
-		return found(wentDown(m) + " before it had answered " + from)
+		return newHeadline(wentDown(m) + " before it had answered " + from)
 	case m.Open() && facts.IsPreVote(m):
-		return found(to + " is deciding whether it would vote for " + from + term)
+		return newHeadline(to + " is deciding whether it would vote for " + from + term)
 	case m.Open():
 		why := "It writes its vote to disk before it answers, so that it cannot vote twice in a term."
 		if nodeMedium(v, to) == cacheMedium {
 			why = "It only writes its vote to its cache, so after a power cut it can vote twice in a term."
 		}
-		return found(to+" is deciding whether to vote for "+from+term, why)
+		return newHeadline(to+" is deciding whether to vote for "+from+term, why)
 	}
-	f := found(to + " " + voteWords(m, inPast) + term)
+	f := newHeadline(to + " " + voteWords(m, inPast) + term)
 	if m.StateName() == catalog.Rejected {
 		f.Why = whyNoVote(v, m)
 		f.More = f.Why // a narrow screen has no other room for it
@@ -172,16 +172,16 @@ func voteFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // transferWaits describes a leadership transfer that is still running.
-func transferWaits(v replay.View, m replay.MachineView, what string) finding {
+func transferWaits(v replay.View, m replay.MachineView, what string) explainedHeadline {
 	node, to := m.Node(), "another node"
 	if call := newestEffect(v, m, catalog.TimeoutNow, catalog.Sends); call.Known() {
 		_, to = endsOf(call)
 	}
 	switch m.StateName() {
 	case catalog.CatchingUp:
-		return found(node+" is sending the next leader the entries that it lacks", "Meanwhile, "+node+" refuses writes. They are not stored, so clients can safely try again.")
+		return newHeadline(node+" is sending the next leader the entries that it lacks", "Meanwhile, "+node+" refuses writes. They are not stored, so clients can safely try again.")
 	case catalog.Sent:
-		return found(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
+		return newHeadline(node+" has asked "+to+" to start an election", node+" still leads, but it refuses writes. It steps down when "+to+" asks for its vote.")
 	}
 	return queueFinding(v, what+" is", node, m.Since())
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // messageFinding describes a message as its sender sees it.
-func messageFinding(v replay.View, m replay.MachineView) finding {
+func messageFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	from, to := endsOf(m)
 	what, is := sentBy(m)
 	loss := v.Loss(m.Machine)
@@ -22,25 +22,25 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 	case m.Outlives():
 		return outlivingFinding(v, m)
 	case m.Abandoned():
-		return found(wentDown(m) + " before " + to + " had answered")
+		return newHeadline(wentDown(m) + " before " + to + " had answered")
 	case lost && state == catalog.Answered:
-		return found(to+"'s response will not reach "+from, lostWords(v, loss, from))
+		return newHeadline(to+"'s response will not reach "+from, lostWords(v, loss, from))
 	case lost:
-		return found(what+" will not reach "+to, lostWords(v, loss, from))
+		return newHeadline(what+" will not reach "+to, lostWords(v, loss, from))
 	case retransmits && state == catalog.Answered:
-		return found("A partition has dropped "+to+"'s response to "+from+ByUser(m), retransmissionWords(v, m, next))
+		return newHeadline("A partition has dropped "+to+"'s response to "+from+ByUser(m), retransmissionWords(v, m, next))
 	case retransmits && state == catalog.Sent:
-		return found("A partition has dropped "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
+		return newHeadline("A partition has dropped "+what+" on the way to "+to+ByUser(m), retransmissionWords(v, m, next))
 	case state == catalog.Sent && v.Unseen(to):
-		return found(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
-	case state == catalog.Sent && !v.Records().Arrivals && facts.BlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
-		return found(to+" has not read "+what+" yet", to+" is still "+working(v, facts.BlockerOf(v, to).Disk)+".")
+		return newHeadline(from+" is waiting for "+to+" to answer "+what, to+" is not recorded, so it is not known whether that has arrived.")
+	case state == catalog.Sent && !v.Records().Arrivals && facts.MainBlockerOf(v, to).Disk.Known(): // the transport reads a request after it has answered the one before
+		return newHeadline(to+" has not read "+what+" yet", to+" is still "+diskWorkWords(v, facts.MainBlockerOf(v, to).Disk)+".")
 	case state == catalog.Sent:
-		return found(what + " " + is + " on the way to " + to + ByUser(m))
+		return newHeadline(what + " " + is + " on the way to " + to + ByUser(m))
 	case state == catalog.Delivered, state == catalog.Done, state == catalog.Rejected:
 		return arrived(v, m, what, to)
 	case state == catalog.Answered:
-		return found(to + "'s response is on the way to " + from + ByUser(m))
+		return newHeadline(to + "'s response is on the way to " + from + ByUser(m))
 	case state == catalog.Failed:
 		return unansweredFinding(v, m)
 	}
@@ -48,7 +48,7 @@ func messageFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // outlivingFinding describes a request that was held when its sender went down.
-func outlivingFinding(v replay.View, m replay.MachineView) finding {
+func outlivingFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	from, to := endsOf(m)
 	what, is := sentBy(m)
 	if len(m.Effects()) > 0 {
@@ -58,23 +58,23 @@ func outlivingFinding(v replay.View, m replay.MachineView) finding {
 	}
 	_, late := v.Late(m.Machine)
 	if _, lost := v.Lost(m.Machine); lost || !m.Open() && !late {
-		return found(what + " did not reach " + to)
+		return newHeadline(what + " did not reach " + to)
 	}
-	return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" went down meanwhile.")
+	return newHeadline(what+" "+is+" still on the way to "+to+ByUser(m), from+" went down meanwhile.")
 }
 
 // unansweredFinding describes a message whose sender has given up. The message can still arrive.
-func unansweredFinding(v replay.View, m replay.MachineView) finding {
+func unansweredFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	from, to := endsOf(m)
 	what, is := sentBy(m)
 	p, late := v.Late(m.Machine)
 	switch {
 	case late && p.What == catalog.Answered:
-		return found(to+"'s response is still on the way to "+from+ByUser(m), from+" no longer waits for it.")
+		return newHeadline(to+"'s response is still on the way to "+from+ByUser(m), from+" no longer waits for it.")
 	case late:
-		return found(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for a response.")
+		return newHeadline(what+" "+is+" still on the way to "+to+ByUser(m), from+" no longer waits for a response.")
 	}
-	f := found(from+" got no response from "+to, "The message or its response was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
+	f := newHeadline(from+" got no response from "+to, "The message or its response was dropped, or "+to+" is down or slow. "+from+" cannot tell which.")
 	reason, _, _ := m.Failure()
 	if why := brokenConnection(v, m, reason, inPast); why != "" {
 		f.Why = Sentence(v, why)
@@ -89,7 +89,7 @@ func unansweredFinding(v replay.View, m replay.MachineView) finding {
 }
 
 // lostWords says why a message is lost, and what its sender does.
-func lostWords(v replay.View, loss replay.Loss, from string) string {
+func lostWords(v replay.View, loss replay.MessageLoss, from string) string {
 	text := from + " does not know that yet. It waits for a response until its timeout."
 	switch {
 	case loss.Cause == replay.CutLink && facts.OptionsOf(v).Retransmits():
@@ -111,86 +111,86 @@ func retransmissionWords(v replay.View, m replay.MachineView, next sm.Time) stri
 }
 
 // arrived describes a message by what its receiver does with it, or did.
-func arrived(v replay.View, m replay.MachineView, what, to string) finding {
+func arrived(v replay.View, m replay.MachineView, what, to string) explainedHeadline {
 	//raftscope:covers handlingKind
 	switch handling := facts.EffectAs(v, m, catalog.ArrivesAs); {
-	case facts.Is(handling, catalog.AppendFollower):
+	case facts.IsKind(handling, catalog.AppendFollower):
 		return appendFinding(v, handling)
-	case facts.Is(handling, catalog.Vote):
+	case facts.IsKind(handling, catalog.Vote):
 		return voteFinding(v, handling)
-	case facts.Is(handling, catalog.Install):
+	case facts.IsKind(handling, catalog.Install):
 		return installFinding(v, handling)
 	case m.Open():
-		return found(to + " is handling " + what)
+		return newHeadline(to + " is handling " + what)
 	case newestEffect(v, m, catalog.Election, catalog.Starts).Known():
-		return found(to + " has started an election, as " + m.Node() + " asked")
+		return newHeadline(to + " has started an election, as " + m.Node() + " asked")
 	case m.StateName() == catalog.Rejected:
-		return found(to + " rejected " + what)
+		return newHeadline(to + " rejected " + what)
 	}
-	return found(to + " answered " + what)
+	return newHeadline(to + " answered " + what)
 }
 
 // appendFinding describes how a node handles an AppendEntries request.
-func appendFinding(v replay.View, m replay.MachineView) finding {
+func appendFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	_, to := endsOf(m)
 	what, is := sentBy(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
-		return found(wentDown(m) + " before it had answered " + what)
+		return newHeadline(wentDown(m) + " before it had answered " + what)
 	case state == catalog.Received:
 		return queueFinding(v, what+" "+is, to, m.Since())
 	case state == catalog.Truncating, state == catalog.Appending:
-		if disk := facts.BlockerOf(v, to).Root; facts.Is(disk, catalog.Truncate) {
+		if disk := facts.MainBlockerOf(v, to).Root; facts.IsKind(disk, catalog.Truncate) {
 			return truncateFinding(v, disk)
 		} else if disk.Known() {
 			return diskFinding(v, disk)
 		}
 	case state == catalog.Rejected:
-		return found(to+" rejected "+what, Sentence(v, whyRejected(v, m, inPast)))
+		return newHeadline(to+" rejected "+what, Sentence(v, whyRejected(v, m, inPast)))
 	case state == catalog.Done && m.Number(catalog.AttrNewEntries) > 0:
 		return storedFinding(v, m, to, what)
 	case state == catalog.Done:
-		return found(to + " " + appendWords(m, inPast))
+		return newHeadline(to + " " + appendWords(m, inPast))
 	}
-	return found(to + " is handling " + what)
+	return newHeadline(to + " is handling " + what)
 }
 
 // storedFinding describes how a node stored new entries, and what it removed to make room for them.
-func storedFinding(v replay.View, m replay.MachineView, to, what string) finding {
+func storedFinding(v replay.View, m replay.MachineView, to, what string) explainedHeadline {
 	in := " in " + timeOf(m)
 	removal := newestEffect(v, m, catalog.Truncate, "")
 	if !removal.Known() {
-		return found(to + " stored " + what + in)
+		return newHeadline(to + " stored " + what + in)
 	}
-	f := found(to + " removed its " + spanWords(removal) + " and stored " + what + in)
+	f := newHeadline(to + " removed its " + spanWords(removal) + " and stored " + what + in)
 	f.Sequel = lossOf(v, removal)
 	return f
 }
 
 // installFinding describes how a node installs the leader's snapshot.
-func installFinding(v replay.View, m replay.MachineView) finding {
+func installFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	from, to := endsOf(m)
 	switch state := m.StateName(); {
 	case m.Abandoned():
-		return found(wentDown(m) + " before it had installed " + from + "'s snapshot")
+		return newHeadline(wentDown(m) + " before it had installed " + from + "'s snapshot")
 	case state == catalog.Done:
-		return found(installed(m)+" in "+timeOf(m),
+		return newHeadline(installed(m)+" in "+timeOf(m),
 			cmp.Or(outdated(facts.AtEnd(v, m), m), "It continues with the entries after the snapshot."))
 	case state == catalog.Rejected, state == catalog.Failed:
-		return found(to + " did not install " + from + "'s snapshot")
+		return newHeadline(to + " did not install " + from + "'s snapshot")
 	}
-	f := found(to+" is installing "+messageWords(m), outdated(v, m))
+	f := newHeadline(to+" is installing "+messageWords(m), outdated(v, m))
 	if request := facts.CauseAs(v, m, catalog.ArrivesAs); f.Why == "" && request.Known() {
-		f.Why = human.Sentence(whySnapshotSent(facts.Before(v, request), from, to, inPast))
+		f.Why = human.Sentence(whySnapshotSent(facts.ViewBefore(v, request), from, to, inPast))
 	}
-	switch disk := facts.BlockerOf(v, to).Disk; {
+	switch disk := facts.MainBlockerOf(v, to).Disk; {
 	case !disk.Known():
-	case facts.Is(disk, catalog.Snapshot):
+	case facts.IsKind(disk, catalog.Snapshot):
 		f.More = "It is saving the snapshot to disk" + butUser(disk) + "."
-	case facts.Is(disk, catalog.Restore):
+	case facts.IsKind(disk, catalog.Restore):
 		f.More = "It is loading the snapshot into its FSM" + butUser(disk) + "."
 	default:
-		f.More = "It is " + working(v, disk) + butUser(disk) + "."
+		f.More = "It is " + diskWorkWords(v, disk) + butUser(disk) + "."
 	}
 	return f
 }
@@ -208,27 +208,27 @@ func outdated(v replay.View, install replay.MachineView) string {
 }
 
 // replicationFinding describes how a leader sends entries to a peer.
-func replicationFinding(v replay.View, m replay.MachineView) finding {
+func replicationFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	from, to := endsOf(m)
 	if m.Abandoned() {
-		return found(wentDown(m) + " while it replicated its log to " + to)
+		return newHeadline(wentDown(m) + " while it replicated its log to " + to)
 	}
 	isActive := m.Open() && m.State() != catalog.ReplicationEnding && m.StateName() != catalog.Stuck
 	if why := cannotSend(v, from, to); isActive && why != "" {
-		return found(why)
+		return newHeadline(why)
 	}
 	switch m.StateName() {
 	case catalog.Pipelining, catalog.Sequential:
 		next := v.Progress(from, to).Next
 		if missing := v.MissingFor(from, to); missing > 0 {
-			return found(from + " needs entry " + itoa(missing) + " for its next request to " + to + ", but its log lacks it")
+			return newHeadline(from + " needs entry " + itoa(missing) + " for its next request to " + to + ", but its log lacks it")
 		}
 		if next > v.Node(from).Last {
-			return found(from + " has sent " + to + " all its entries")
+			return newHeadline(from + " has sent " + to + " all its entries")
 		}
-		return found(from + " will send " + to + " entry " + itoa(next) + " next")
+		return newHeadline(from + " will send " + to + " entry " + itoa(next) + " next")
 	case catalog.Backoff:
-		f := found(from+" is waiting before it tries "+to+" again", "The wait doubles with each failure, up to 10 s. A healed network does not shorten it.")
+		f := newHeadline(from+" is waiting before it tries "+to+" again", "The wait doubles with each failure, up to 10 s. A healed network does not shorten it.")
 		if w, ok := v.Waits(to); ok && w.Due > v.Now() {
 			f.Text = from + " tries " + to + " again in " + human.Duration(w.Due-v.Now()) + "."
 		}
@@ -236,24 +236,24 @@ func replicationFinding(v replay.View, m replay.MachineView) finding {
 	case catalog.SendingSnapshot:
 		why := human.Sentence(whySnapshotSent(v, from, to, inPresent))
 		if facts.IsReading(m) {
-			return found(from+" is reading its snapshot, to send it to "+to, why)
+			return newHeadline(from+" is reading its snapshot, to send it to "+to, why)
 		}
-		return found(from+" is sending "+to+" a snapshot", why)
+		return newHeadline(from+" is sending "+to+" a snapshot", why)
 	case catalog.Stuck:
-		return found(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
+		return newHeadline(from+" will send "+to+" no more entries", "This is a deadlock in hashicorp/raft. Transfer the leadership, or kill and restart "+from+".")
 	case catalog.Ending:
 		return endingFinding(v, m)
 	}
-	return found(from + " no longer sends entries to " + to)
+	return newHeadline(from + " no longer sends entries to " + to)
 }
 
 // endingFinding describes a replication that raft has yet to end.
-func endingFinding(v replay.View, m replay.MachineView) finding {
+func endingFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	from, to := endsOf(m)
 	if !isRemoved(v, m) {
-		return found(from+" is ending its replication to "+to, "Raft first waits for its request or its backoff. It may send one more request of the old term.")
+		return newHeadline(from+" is ending its replication to "+to, "Raft first waits for its request or its backoff. It may send one more request of the old term.")
 	}
-	f := found(from+" has removed "+to+", but may try to reach it once more",
+	f := newHeadline(from+" has removed "+to+", but may try to reach it once more",
 		"Raft tries to tell a removed node, up to three times. Each try waits for the backoff, and heartbeats continue until the last one.")
 	if wait := nextTry(v, m); wait > 0 {
 		f.Text = from + " has removed " + to + ", but tries it again in " + human.Duration(wait) + "."

@@ -8,57 +8,57 @@ import (
 )
 
 // nodeFinding describes a node in one of its lives.
-func nodeFinding(v replay.View, m replay.MachineView) finding {
+func nodeFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	node, n := m.Node(), v.Node(m.Node())
 	term := " of term " + itoa(m.Number(catalog.AttrTerm))
 	state := m.StateName()
 	switch {
 	case v.Timeline().Traced() && m.Open():
-		return found(node + " is " + roleWords(state) + termAfter(" in ", m))
+		return newHeadline(node + " is " + roleWords(state) + termAfter(" in ", m))
 	case m.IsRecovery():
 		return recoveryFinding(v, m)
 	case state == catalog.Unseen:
-		return found(unseenWords(m), "It was "+roleWords(m.Kind().StateName(m.StateBefore()))+term+", and may have run on.")
+		return newHeadline(unseenWords(m), "It was "+roleWords(m.Kind().StateName(m.StateBefore()))+term+", and may have run on.")
 	case PowerLoss(v, m) != "":
-		f := found(node + " lost power")
+		f := newHeadline(node + " lost power")
 		f.More = PowerLoss(v, m)
 		return f
 	case state == catalog.Crashed && facts.EndsByPowerCut(m):
-		return found(node + " lost power" + cacheAtEnd(v, m))
+		return newHeadline(node + " lost power" + cacheAtEnd(v, m))
 	case state == catalog.Crashed:
 		if cause, rule := whyNoStart(v, m); cause != "" {
-			return found(node+" cannot start: "+cause+facts.TamperingBeforePanic(v, m).Postscript(), rule)
+			return newHeadline(node+" cannot start: "+cause+facts.TamperingBeforePanic(v, m).Postscript(), rule)
 		}
 		if why := whyEnded(v, m); why != "" {
-			return found(node+" crashed", human.Sentence(human.Capital(why)))
+			return newHeadline(node+" crashed", human.Sentence(human.Capital(why)))
 		}
-		return found(node+" crashed"+cacheAtEnd(v, m), "What is on its disk survives. Everything in its memory is gone.")
+		return newHeadline(node+" crashed"+cacheAtEnd(v, m), "What is on its disk survives. Everything in its memory is gone.")
 	case state == catalog.Stopped, m.Abandoned():
-		return found(node + " was shut down")
+		return newHeadline(node + " was shut down")
 	case state == catalog.Alone:
-		return found(node+" runs without raft", "You use its disk directly.")
+		return newHeadline(node+" runs without raft", "You use its disk directly.")
 	case n.Stopping:
 		return shutdownFinding(v, n)
 	case n.Paused:
-		return found(node+" is frozen", "Not even raft's timers continue. To the others, it looks dead.")
-	case n.Frozen && n.Role == catalog.Leader && facts.BlockerOf(v, node).Root.Known():
-		return found(node+" is frozen", "Raft is waiting for its disk, so it cannot even step down. To the others, it looks dead.")
+		return newHeadline(node+" is frozen", "Not even raft's timers continue. To the others, it looks dead.")
+	case n.Frozen && n.Role == catalog.Leader && facts.MainBlockerOf(v, node).Root.Known():
+		return newHeadline(node+" is frozen", "Raft is waiting for its disk, so it cannot even step down. To the others, it looks dead.")
 	case n.Frozen:
-		return found(node+" is frozen", "Only raft's timers continue. To the others, it looks dead.")
+		return newHeadline(node+" is frozen", "Only raft's timers continue. To the others, it looks dead.")
 	case state == catalog.Candidate:
 		if e := v.Newest(catalog.Election, node); facts.IsOpen(e) {
 			return electionFinding(v, e)
 		}
-		return found(node + " wants to become leader")
+		return newHeadline(node + " wants to become leader")
 	}
-	f := found(node + " is the leader" + term)
+	f := newHeadline(node + " is the leader" + term)
 	if state != catalog.Leader {
-		f = found(node + " follows " + n.Leader + " in term " + itoa(n.Term))
+		f = newHeadline(node + " follows " + n.Leader + " in term " + itoa(n.Term))
 		if n.Leader == "" {
-			f = found(node+" is waiting for a leader", "If none contacts it within its HeartbeatTimeout, it starts an election.")
+			f = newHeadline(node+" is waiting for a leader", "If none contacts it within its HeartbeatTimeout, it starts an election.")
 			switch {
 			case v.Restoring(node).Known():
-				f = found(node+" is starting", "Until its snapshot is loaded, it answers no other node and starts no election.")
+				f = newHeadline(node+" is starting", "Until its snapshot is loaded, it answers no other node and starts no election.")
 			case !v.Quorum(node).HasVote():
 				f.Why = "It is not a voter, so it does not start an election."
 				f.More = unelectable(v)
@@ -67,7 +67,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	}
 	full, _ := facts.BadDisk(v, node)
 	lacks, wait := leftBehind(v, n)
-	switch disk, entry := facts.BlockerOf(v, node).Root, slowApply(v, node); {
+	switch disk, entry := facts.MainBlockerOf(v, node).Root, slowApply(v, node); {
 	case lacks > 0 && cannotSend(v, wait.Leader, node) != "":
 		f.More = "It is " + itoa(lacks) + " behind, and " + cannotSend(v, wait.Leader, node) + "."
 	case lacks > 0:
@@ -76,7 +76,7 @@ func nodeFinding(v replay.View, m replay.MachineView) finding {
 	case catchingUp(v, n) != "":
 		f.More = "It is " + catchingUp(v, n) + "."
 	case disk.Known():
-		f.More = "It is " + working(v, disk) + butUser(disk) + "."
+		f.More = "It is " + diskWorkWords(v, disk) + butUser(disk) + "."
 	case v.CutOff(node):
 		f.More = "It is cut off."
 	case state == catalog.Leader && full:

@@ -19,7 +19,7 @@ func QuoteProgram(text string) string {
 }
 
 // withPanic puts the panic of a real server into the headlines of its node, its entries and their writes.
-func withPanic(v replay.View, f finding, m replay.MachineView) finding {
+func withPanic(v replay.View, f explainedHeadline, m replay.MachineView) explainedHeadline {
 	if !v.Timeline().Joined() {
 		return f
 	}
@@ -29,10 +29,10 @@ func withPanic(v replay.View, f finding, m replay.MachineView) finding {
 		return f
 	}
 
-	if facts.Is(m, catalog.Exec) {
+	if facts.IsKind(m, catalog.Exec) {
 		m = v.Of(v.Outcome(m.Machine).Entry)
 	}
-	isEntry := facts.Is(m, catalog.Entry) || facts.Is(m, catalog.FSMApply)
+	isEntry := facts.IsKind(m, catalog.Entry) || facts.IsKind(m, catalog.FSMApply)
 	isItsEntry := isEntry && p.First <= facts.IndexOf(m.Machine) && facts.IndexOf(m.Machine) <= p.Last
 	if isItsEntry || m.Machine == life.Machine {
 		p.Text = QuoteProgram(p.Text)
@@ -44,9 +44,9 @@ func withPanic(v replay.View, f finding, m replay.MachineView) finding {
 }
 
 // withApplyError puts the error of a real server's state machine into the headline of its write.
-func withApplyError(v replay.View, f finding, write replay.MachineView) finding {
+func withApplyError(v replay.View, f explainedHeadline, write replay.MachineView) explainedHeadline {
 	if err := facts.ApplyError(v, write); err != "" {
-		f.Text = write.Node() + "'s FSM returned the error " + QuoteProgram(err) + " for " + called(write) + "."
+		f.Text = write.Node() + "'s FSM returned the error " + QuoteProgram(err) + " for " + callName(write) + "."
 		f.More = "Its entry is committed."
 		f.Why = "The future's Error is nil, and its Response has this error."
 		f.Value = "error in the response"

@@ -8,28 +8,28 @@ import (
 )
 
 // userRestoreFinding describes a call of Raft.Restore.
-func userRestoreFinding(v replay.View, m replay.MachineView) finding {
+func userRestoreFinding(v replay.View, m replay.MachineView) explainedHeadline {
 	node, told := m.Node(), m.Text(catalog.AttrTold)
 	switch m.StateName() {
 	case catalog.Done:
-		return found("Restoring the backup took "+timeOf(m), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, even the acknowledged ones.")
+		return newHeadline("Restoring the backup took "+timeOf(m), "All writes after entry "+itoa(m.Number(catalog.AttrBackup))+" were undone, even the acknowledged ones.")
 	case catalog.Failed:
-		f := found("Restoring the backup failed", JoinSentences(whyError(v, m, told)))
+		f := newHeadline("Restoring the backup failed", JoinSentences(whyError(v, m, told)))
 		if snapshot := newestEffect(v, m, catalog.Snapshot, ""); snapshot.Known() && (snapshot.StateName() == catalog.Done || snapshot.DoneAnyway()) {
 			f.More, f.Why = "But "+node+" has it on its disk.", "If another node leads next, it knows nothing of the backup, and "+node+"'s data can differ from then on."
 		}
 		return f
 	case catalog.Start:
-		if disk := facts.BlockerOf(v, node).Root; disk.Known() {
-			return found("Restoring the backup is waiting for "+node+"'s disk"+ByUser(disk), node+" is "+working(v, disk)+". Meanwhile, it takes no writes.")
+		if disk := facts.MainBlockerOf(v, node).Root; disk.Known() {
+			return newHeadline("Restoring the backup is waiting for "+node+"'s disk"+ByUser(disk), node+" is "+diskWorkWords(v, disk)+". Meanwhile, it takes no writes.")
 		}
-		return found(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")
+		return newHeadline(node+" is about to restore the backup", "It aborts all writes in flight. Then it stores the backup as a snapshot, and loads it.")
 	}
-	return found("Restoring the backup is waiting for a majority to install it", human.Sentence(setBack(v, m)))
+	return newHeadline("Restoring the backup is waiting for a majority to install it", human.Sentence(setBack(v, m)))
 }
 
 // withData adds to the finding of an entry or a node what follows from data on disk.
-func withData(v replay.View, f finding, m replay.MachineView) finding {
+func withData(v replay.View, f explainedHeadline, m replay.MachineView) explainedHeadline {
 	switch kind := m.Kind().Model(); {
 	case kind == catalog.Entry && m.Number(catalog.AttrAgain) > 0:
 		f.More = human.Sentence(appliedAgain(m))
@@ -51,21 +51,21 @@ func withData(v replay.View, f finding, m replay.MachineView) finding {
 }
 
 // recoveryFinding describes a life in which a node was recovered.
-func recoveryFinding(v replay.View, life replay.MachineView) finding {
+func recoveryFinding(v replay.View, life replay.MachineView) explainedHeadline {
 	r, ok := v.Timeline().RecoveryOf(life.Machine)
 	if !ok {
-		return found(life.Node() + " was recovered")
+		return newHeadline(life.Node() + " was recovered")
 	}
-	f := found(life.Node()+" was recovered with "+recoveredVoters(r), human.Sentence(human.Capital(recoveredLog(r)))+" RecoverCluster applies every entry, committed or not.")
+	f := newHeadline(life.Node()+" was recovered with "+recoveredVoters(r), human.Sentence(human.Capital(recoveredLog(r)))+" RecoverCluster applies every entry, committed or not.")
 	f.More = human.Sentence(recoveryCost(life.Node(), r))
 	return f
 }
 
 // lostInRecovery describes a committed write that no member has since a recovery.
-func lostInRecovery(what string, o replay.Outcome, nodes string) finding {
+func lostInRecovery(what string, o replay.Outcome, nodes string) explainedHeadline {
 	text := what + " is lost"
 	if o.Told == catalog.ToldOK {
 		text += ", although it was acknowledged"
 	}
-	return onlyFate(found(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+nodes+", no member of the cluster has it."))
+	return onlyFate(newHeadline(text, "Entry "+itoa(facts.IndexOf(o.Entry))+" was committed. But since the recovery of "+nodes+", no member of the cluster has it."))
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // callOutcome describes the call that an attempt belongs to. path is that of the attempt, or nil.
-func callOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+func callOutcome(v replay.View, m replay.MachineView, what string, path []latency.PathStretch) explainedHeadline {
 	if isOnly := !facts.IsRetried(m) && !v.RetryOf(m.Machine).Known(); isOnly {
 		return ownOutcome(v, m, what, path)
 	}
@@ -40,7 +40,7 @@ func callOutcome(v replay.View, m replay.MachineView, what string, path []latenc
 }
 
 // ownOutcome is attemptOutcome, but names the attempt if its loss is not that of the write.
-func ownOutcome(v replay.View, m replay.MachineView, what string, path []latency.Stretch) finding {
+func ownOutcome(v replay.View, m replay.MachineView, what string, path []latency.PathStretch) explainedHeadline {
 	if facts.ExtentOf(v, m) != facts.AttemptLost {
 		return attemptOutcome(v, m, what, path)
 	}
@@ -59,12 +59,12 @@ func attemptOf(m replay.MachineView, what string) string {
 }
 
 // finishedCall turns the finding of one attempt into that of a call that has ended after several.
-func finishedCall(v replay.View, c facts.Call, f finding, m replay.MachineView, what string) finding {
+func finishedCall(v replay.View, c facts.ClientCall, f explainedHeadline, m replay.MachineView, what string) explainedHeadline {
 	attempts := human.Plural(len(c.Attempts), "attempt")
 	took := human.Duration(c.Took)
 	last := v.Outcome(c.Last().Machine)
-	call := found(what + " " + callResult(v, c))
-	call.More, call.Side, call.Value = "The client waited "+took+", and made "+attempts+".", f.Side, told(c.Last(), last)
+	call := newHeadline(what + " " + callResult(v, c))
+	call.More, call.Side, call.Value = "The client waited "+took+", and made "+attempts+".", f.Side, clientStatus(c.Last(), last)
 	if s, ok := slowedBy(v, c); ok {
 		call.Text = human.Sentence(what + " took " + took + "; it " + s.Sentence())
 		call.More = "It " + callResult(v, c) + ". The client made " + attempts + "."
@@ -86,15 +86,15 @@ func finishedCall(v replay.View, c facts.Call, f finding, m replay.MachineView, 
 const slowCall = sm.Time(100e6)
 
 // slowedBy returns what a slow write waited for most in all its attempts. ok is false if its outcome matters more than its time.
-func slowedBy(v replay.View, c facts.Call) (_ latency.Total, ok bool) {
+func slowedBy(v replay.View, c facts.ClientCall) (_ latency.CauseTotal, ok bool) {
 	wentWell := c.Told == catalog.ToldOK && len(c.Applied) == 1
 	if !wentWell || c.Took < slowCall {
-		return latency.Total{}, false
+		return latency.CauseTotal{}, false
 	}
 	return blocker(latency.CallPath(v, c.Last().Machine))
 }
 
-func appliedBefore(c facts.Call) string {
+func appliedBefore(c facts.ClientCall) string {
 	if len(c.Applied) == 0 || c.Applied[0].Open() {
 		return ""
 	}
@@ -116,7 +116,7 @@ func prospect(v replay.View, attempt replay.MachineView) string {
 }
 
 // callResult says what all attempts of a finished call have done: "was applied once, by attempt 2".
-func callResult(v replay.View, c facts.Call) string {
+func callResult(v replay.View, c facts.ClientCall) string {
 	var by []string
 	for _, m := range c.Applied {
 		by = append(by, attemptNumber(m))
@@ -137,8 +137,8 @@ func callResult(v replay.View, c facts.Call) string {
 		return applied + ", although no attempt succeeded" + undecided
 	case ok && last.IsGone():
 		return "is lost, although " + retry + " succeeded"
-	case ok && facts.Is(c.Last(), catalog.Read):
-		return returned(last.Result) + ", in " + retry
+	case ok && facts.IsKind(c.Last(), catalog.Read):
+		return readResultWords(last.Result) + ", in " + retry
 	case ok:
 		return "succeeded in " + retry
 	case c.Told == "":

@@ -8,25 +8,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func derivedFinding(m replay.MachineView) finding {
+func derivedFinding(m replay.MachineView) explainedHeadline {
 	label := human.Clip(m.Label(), clauseMax)
 	switch m.Kind().Model() {
 	case catalog.LoggedServer:
-		return found(serverWords(m), Clock(m.Machine))
+		return newHeadline(serverWords(m), Clock(m.Machine))
 	case catalog.LoggedLine:
 		level, text := m.Logged()
-		return found(label, strings.TrimSpace(Source(m)+" "+level+" "+human.Clip(text, clauseMax)))
+		return newHeadline(label, strings.TrimSpace(Source(m)+" "+level+" "+human.Clip(text, clauseMax)))
 	case catalog.LoggedFinding:
-		return found(label, m.Now().Text(catalog.AttrDetail))
+		return newHeadline(label, m.Now().Text(catalog.AttrDetail))
 	case catalog.LoggedElection:
-		return found("The "+label+" "+electionEnds[min(int(m.State()), len(electionEnds)-1)], "")
+		return newHeadline("The "+label+" "+electionEnds[min(int(m.State()), len(electionEnds)-1)], "")
 	case catalog.LoggedSilence:
 		if !m.Open() {
-			return found(m.Node() + " logs no more failures to reach " + m.Subject())
+			return newHeadline(m.Node() + " logs no more failures to reach " + m.Subject())
 		}
-		return found(label)
+		return newHeadline(label)
 	}
-	return found(stateDoc(m))
+	return newHeadline(stateDoc(m))
 }
 
 var electionEnds = [...]string{
@@ -35,7 +35,7 @@ var electionEnds = [...]string{
 }
 
 // loggedLeaders says who leads, as far as the logs show.
-func loggedLeaders(v replay.View) finding {
+func loggedLeaders(v replay.View) explainedHeadline {
 	leaders := v.LoggedLeaders()
 	var names []string
 	aligned := true
@@ -46,21 +46,21 @@ func loggedLeaders(v replay.View) finding {
 	}
 	switch {
 	case len(leaders) == 1:
-		return found(serverWords(leaders[0]))
+		return newHeadline(serverWords(leaders[0]))
 	case len(leaders) > 1 && aligned:
-		return found(human.JoinAnd(names) + " each take themselves for the leader")
+		return newHeadline(human.JoinAnd(names) + " each take themselves for the leader")
 	case len(leaders) > 1:
-		return found(human.JoinAnd(names) + " may lead at the same time, or their clocks differ")
+		return newHeadline(human.JoinAnd(names) + " may lead at the same time, or their clocks differ")
 	case v.Events() > 0 && v.Count(catalog.LoggedServer, catalog.LoggedServer.StateName(catalog.ServerUnknown)) == 0:
-		return found("No server leads")
+		return newHeadline("No server leads")
 	}
-	return found("No leader is known at this moment")
+	return newHeadline("No leader is known at this moment")
 }
 
 // unseenLeader says who leads if no recorded node does, and some node is not recorded.
-func unseenLeader(v replay.View) (f finding, ok bool) {
+func unseenLeader(v replay.View) (f explainedHeadline, ok bool) {
 	if leader := v.UnseenLeader(); leader != "" {
-		return found(leader+" is the leader, but it is not recorded now", "Writes only show in the recording of the leader."), true
+		return newHeadline(leader+" is the leader, but it is not recorded now", "Writes only show in the recording of the leader."), true
 	}
 	unseen := false
 	for _, name := range v.Roster() {
@@ -70,12 +70,12 @@ func unseenLeader(v replay.View) (f finding, ok bool) {
 			unseen = true
 		}
 	}
-	return found("No server is recorded at this moment"), unseen
+	return newHeadline("No server is recorded at this moment"), unseen
 }
 
 // interruptedCall describes a write whose answer is not in the recording.
-func interruptedCall(m replay.MachineView, what string, o replay.Outcome) finding {
-	f := found(wentDown(m) + " before " + what + " was answered")
+func interruptedCall(m replay.MachineView, what string, o replay.Outcome) explainedHeadline {
+	f := newHeadline(wentDown(m) + " before " + what + " was answered")
 	switch {
 	case o.Fate == replay.FateApplied, o.Fate == replay.FateCommitted:
 		f.More = "Its entry is " + o.Fate + "."
@@ -86,12 +86,12 @@ func interruptedCall(m replay.MachineView, what string, o replay.Outcome) findin
 }
 
 // tracedCluster says who leads.
-func tracedCluster(v replay.View) finding {
+func tracedCluster(v replay.View) explainedHeadline {
 	if leader := v.NewestLeader(); leader != "" {
-		return found(leader + " is the leader")
+		return newHeadline(leader + " is the leader")
 	}
 	if leader := v.UnseenLeader(); leader != "" {
-		return found(leader + " is the leader, but the trace does not have its lines")
+		return newHeadline(leader + " is the leader, but the trace does not have its lines")
 	}
-	return found("The trace shows no leader at this moment")
+	return newHeadline("The trace shows no leader at this moment")
 }

@@ -12,13 +12,13 @@ import (
 )
 
 // withStuck puts the worst thing that is stuck first, or else a large snapshot, in the finding about the cluster or about a running node.
-func withStuck(v replay.View, f finding, m replay.MachineView) finding {
+func withStuck(v replay.View, f explainedHeadline, m replay.MachineView) explainedHeadline {
 	var node string
 	if m.Known() {
-		if facts.Is(m, catalog.Exec) && m.Open() {
+		if facts.IsKind(m, catalog.Exec) && m.Open() {
 			return withOversized(v, f, m)
 		}
-		if !facts.Is(m, catalog.Node) || !m.Open() {
+		if !facts.IsKind(m, catalog.Node) || !m.Open() {
 			return f
 		}
 		node = m.Node()
@@ -36,19 +36,19 @@ func withStuck(v replay.View, f finding, m replay.MachineView) finding {
 }
 
 // withOversized says that an open write will never get its majority, if that is so.
-func withOversized(v replay.View, f finding, write replay.MachineView) finding {
+func withOversized(v replay.View, f explainedHeadline, write replay.MachineView) explainedHeadline {
 	if batch, ok := facts.OversizedForMajority(v, write.Node()); ok {
-		f.Text, f.More = human.Sentence(called(write)+" is waiting for "+stuck.Oversized(batch)), ""
+		f.Text, f.More = human.Sentence(callName(write)+" is waiting for "+stuck.Oversized(batch)), ""
 	}
 	return f
 }
 
 // withPayload adds the bytes of a message or a disk operation to its finding, if they matter.
-func withPayload(v replay.View, f finding, m replay.MachineView) finding {
-	if facts.Is(m, catalog.Install) {
+func withPayload(v replay.View, f explainedHeadline, m replay.MachineView) explainedHeadline {
+	if facts.IsKind(m, catalog.Install) {
 		m = cmp.Or(facts.CauseAs(v, m, catalog.ArrivesAs), m)
 	}
-	if p := m.Payload(); p.Known() && !facts.Is(m, catalog.Entry) {
+	if p := m.Payload(); p.Known() && !facts.IsKind(m, catalog.Entry) {
 		f.Text = strings.TrimSuffix(f.Text, ".") + " (" + p.WithWire() + ")."
 	}
 	return f

@@ -10,10 +10,10 @@ import (
 )
 
 // transferSucceeded describes a transfer whose client was told ok. Raft says that whenever the node stops leading.
-func transferSucceeded(v replay.View, m replay.MachineView) finding {
-	f := found(m.Node() + " handed over its leadership in " + timeOf(m))
+func transferSucceeded(v replay.View, m replay.MachineView) explainedHeadline {
+	f := newHeadline(m.Node() + " handed over its leadership in " + timeOf(m))
 	if down, _ := facts.StepDownAfter(v, m.Node(), m.BornEvent()); down.Cause != 0 && down.PeerTerm == 0 {
-		f = found(m.Node()+" stepped down during the transfer"+becauseOf(down), "Raft reports that as a success.")
+		f = newHeadline(m.Node()+" stepped down during the transfer"+becauseOf(down), "Raft reports that as a success.")
 	}
 	if leader := v.NewestLeader(); leader != "" && leader != m.Node() {
 		f.More = leader + " is the leader now."
@@ -22,11 +22,11 @@ func transferSucceeded(v replay.View, m replay.MachineView) finding {
 }
 
 // transferFailed describes a transfer that raft began, and gave up.
-func transferFailed(v replay.View, m replay.MachineView, what, told string) finding {
+func transferFailed(v replay.View, m replay.MachineView, what, told string) explainedHeadline {
 	x := facts.TransferOf(v, m)
-	f, limit := found(what+" failed"), ""
+	f, limit := newHeadline(what+" failed"), ""
 	if facts.IsIn(x.Election, catalog.Won) {
-		f = found(what + " took effect, although the client got an error")
+		f = newHeadline(what + " took effect, although the client got an error")
 	}
 	if catalog.ParseFailure(told) == catalog.FailTransferTimeout {
 		limit = m.Node() + " was still the leader after " + timeoutSetting("ElectionTimeout", facts.TimeoutsOf(facts.AtEnd(v, m), m.Node()).Election) + "."
@@ -36,7 +36,7 @@ func transferFailed(v replay.View, m replay.MachineView, what, told string) find
 }
 
 // transferDelay names the step at which a transfer got stuck.
-func transferDelay(v replay.View, m replay.MachineView, x facts.Transfer) string {
+func transferDelay(v replay.View, m replay.MachineView, x facts.TransferProgress) string {
 	then, step := facts.AtEnd(v, m), x.Slowest
 	switch {
 	case x.Target == "":

@@ -10,11 +10,11 @@ import (
 	"raftscope/replay"
 )
 
-// quorum words how far an entry has got on the way to a majority.
-type quorum struct{ facts.Majority }
+// majorityWords words how far an entry has got on the way to a majority.
+type majorityWords struct{ facts.MajorityProgress }
 
 // waits says what a request is waiting for: "is waiting for n2's disk".
-func (q *quorum) waits(v replay.View) string {
+func (q *majorityWords) waits(v replay.View) string {
 	majority := "a majority"
 	if newest, _ := v.Members(q.Leader); newest != nil && newest.Index == q.Index { // this very entry changes what that is
 		majority = outOf(q.Needs, q.Voters) + " voters"
@@ -30,7 +30,7 @@ func (q *quorum) waits(v replay.View) string {
 	case facts.Answering:
 		return "is waiting for " + owned(names, needed, "response") + by
 	case facts.Storing:
-		if least := slices.MinFunc(group, func(a, b facts.Voter) int { return cmp.Compare(a.Busy, b.Busy) }).Busy; least > 0 {
+		if least := slices.MinFunc(group, func(a, b facts.PeerVoter) int { return cmp.Compare(a.Busy, b.Busy) }).Busy; least > 0 {
 			by = ", writing for " + human.Duration(least)
 		}
 		return "is waiting for " + owned(names, needed, "disk") + by
@@ -48,7 +48,7 @@ func (q *quorum) waits(v replay.View) string {
 }
 
 // copies counts the voters that have the entry. "Stored" would promise that a cached copy survives a power cut.
-func (q *quorum) copies() string {
+func (q *majorityWords) copies() string {
 	switch q.Cached {
 	case 0:
 		return q.have(q.Stored) + " stored it"
@@ -59,7 +59,7 @@ func (q *quorum) copies() string {
 }
 
 // have is "1 node has" or "2 nodes have".
-func (q *quorum) have(nodes int) string {
+func (q *majorityWords) have(nodes int) string {
 	one := q.noun() + " has"
 	switch nodes {
 	case 0:
@@ -71,9 +71,9 @@ func (q *quorum) have(nodes int) string {
 }
 
 // nouns is " nodes", or " voters" if a node has no vote. Its copy does not count.
-func (q *quorum) nouns() string { return q.noun() + "s" }
+func (q *majorityWords) nouns() string { return q.noun() + "s" }
 
-func (q *quorum) noun() string {
+func (q *majorityWords) noun() string {
 	if q.AllVote {
 		return " node"
 	}
@@ -81,11 +81,11 @@ func (q *quorum) noun() string {
 }
 
 // absent says why too few voters can answer: "n1 and n2 are down".
-func (q *quorum) absent() string { return q.absentFor(q.Leader) }
+func (q *majorityWords) absent() string { return q.absentFor(q.Leader) }
 
 // absentFor is absent with another word for the leader.
-func (q *quorum) absentFor(leader string) string {
-	hasOtherReason := func(x facts.Voter) bool { return x.Absence != facts.CutOff }
+func (q *majorityWords) absentFor(leader string) string {
+	hasOtherReason := func(x facts.PeerVoter) bool { return x.Absence != facts.CutOff }
 	if len(q.Away) >= q.Voters-1 && !slices.ContainsFunc(q.Away, hasOtherReason) {
 		return leader + " is cut off"
 	}
@@ -93,7 +93,7 @@ func (q *quorum) absentFor(leader string) string {
 }
 
 // next says what happens once enough voters have answered.
-func (q *quorum) next(v replay.View, entry *replay.Machine) string {
+func (q *majorityWords) next(v replay.View, entry *replay.Machine) string {
 	group, needed := q.Deciding()
 	index, majority := itoa(q.Index), outOf(q.Needs, q.Voters)+q.nouns()
 	switch {

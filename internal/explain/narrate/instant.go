@@ -46,28 +46,28 @@ func InstantParts(t *replay.Timeline, from, to int) iter.Seq[InstantPart] {
 }
 
 // TellInstant describes the events from (included) to (excluded) in one sentence. They should belong
-// to one step: see Bounds. The most important thing comes first. The result is empty if nothing
+// to one step: see StepBounds. The most important thing comes first. The result is empty if nothing
 // notable happened, and it is safe to print to a terminal.
 func TellInstant(t *replay.Timeline, from, to int) string {
-	return tellInstant(t, from, to, Focus{}, forTranscript)
+	return tellInstant(t, from, to, WriteFocus{}, forTranscript)
 }
 
 // ExplainInstant is TellInstant for a transcript, which leaves violations to BrokenLine.
 func ExplainInstant(t *replay.Timeline, from, to int) string {
-	return tellInstant(t, from, to, Focus{}, forRun)
+	return tellInstant(t, from, to, WriteFocus{}, forRun)
 }
 
 // ShowInstant is TellInstant for the screen. It has no names like exec#44, and spells out terms and indexes.
 func ShowInstant(t *replay.Timeline, from, to int) string {
-	return tellInstant(t, from, to, Focus{}, forScreen)
+	return tellInstant(t, from, to, WriteFocus{}, forScreen)
 }
 
 // TellAbout is ShowInstant for a user who follows one write.
-func TellAbout(t *replay.Timeline, from, to int, focus Focus) string {
+func TellAbout(t *replay.Timeline, from, to int, focus WriteFocus) string {
 	return tellInstant(t, from, to, focus, forScreen)
 }
 
-func tellInstant(t *replay.Timeline, from, to int, focus Focus, reader audience) string {
+func tellInstant(t *replay.Timeline, from, to int, focus WriteFocus, reader audience) string {
 	from, to = max(from, 0), min(to, t.Events())
 	if from >= to {
 		return ""
@@ -75,7 +75,7 @@ func tellInstant(t *replay.Timeline, from, to int, focus Focus, reader audience)
 	if t.Derived() {
 		return human.Clean(derivedInstant(t, from, min(to, from+eventsMax)))
 	}
-	s := newScene(t, from, min(to, from+eventsMax))
+	s := newStepEvents(t, from, min(to, from+eventsMax))
 	s.reader = reader
 	s.narrow(focus)
 	all := passes[:]
@@ -89,51 +89,51 @@ func tellInstant(t *replay.Timeline, from, to int, focus Focus, reader audience)
 }
 
 // passes run in order of importance. Each one skips the changes that earlier ones described.
-var passes = [...]func(*scene){
-	(*scene).describeCorruptions,
-	(*scene).describeBrokenRules,
-	(*scene).describeRunEvents,
-	(*scene).describeTestFailure,
-	(*scene).describeRecoveries,
-	(*scene).describeRetransmissions,
-	(*scene).describeInterventions,
-	(*scene).describeDiskFaults,
-	(*scene).describeCaches,
-	(*scene).describeLives,
-	(*scene).describeShutdowns,
-	(*scene).describeRoles,
-	(*scene).describeCatchUps,
-	(*scene).describeTruncations,
-	(*scene).describeRejections,
-	(*scene).describeRaftLast,
-	(*scene).describeTimeouts,
-	(*scene).describeAnswers,
-	(*scene).describeCommits,
-	(*scene).describeLoss,
-	(*scene).describeApplied,
-	(*scene).describeFSMApplies,
-	(*scene).describeVotes,
-	(*scene).describeAppendEntries,
-	(*scene).describeElections,
-	(*scene).describeSnapshots,
-	(*scene).describeDisk,
-	(*scene).describeBarriers,
-	(*scene).describeMessages,
-	(*scene).describeInstallRPCs,
-	(*scene).describeReplications,
-	(*scene).describeMembers,
-	(*scene).describeClients,
-	(*scene).describeOtherFaults,
-	(*scene).describeDetours,
-	(*scene).describeData,
-	(*scene).describeRest,
+var passes = [...]func(*stepEvents){
+	(*stepEvents).describeCorruptions,
+	(*stepEvents).describeBrokenRules,
+	(*stepEvents).describeRunEvents,
+	(*stepEvents).describeTestFailure,
+	(*stepEvents).describeRecoveries,
+	(*stepEvents).describeRetransmissions,
+	(*stepEvents).describeInterventions,
+	(*stepEvents).describeDiskFaults,
+	(*stepEvents).describeCaches,
+	(*stepEvents).describeLives,
+	(*stepEvents).describeShutdowns,
+	(*stepEvents).describeRoles,
+	(*stepEvents).describeCatchUps,
+	(*stepEvents).describeTruncations,
+	(*stepEvents).describeRejections,
+	(*stepEvents).describeRaftLast,
+	(*stepEvents).describeTimeouts,
+	(*stepEvents).describeAnswers,
+	(*stepEvents).describeCommits,
+	(*stepEvents).describeLoss,
+	(*stepEvents).describeApplied,
+	(*stepEvents).describeFSMApplies,
+	(*stepEvents).describeVotes,
+	(*stepEvents).describeAppendEntries,
+	(*stepEvents).describeElections,
+	(*stepEvents).describeSnapshots,
+	(*stepEvents).describeDisk,
+	(*stepEvents).describeBarriers,
+	(*stepEvents).describeMessages,
+	(*stepEvents).describeInstallRPCs,
+	(*stepEvents).describeReplications,
+	(*stepEvents).describeMembers,
+	(*stepEvents).describeClients,
+	(*stepEvents).describeOtherFaults,
+	(*stepEvents).describeDetours,
+	(*stepEvents).describeData,
+	(*stepEvents).describeRest,
 }
 
-// rank orders the clauses of a sentence.
-type rank uint8
+// clauseRank orders the clauses of a sentence.
+type clauseRank uint8
 
 const (
-	rankPowerCut rank = iota // it causes the violations of its instant
+	rankPowerCut clauseRank = iota // it causes the violations of its instant
 	rankViolation
 	rankLife
 	rankRole
@@ -155,20 +155,20 @@ const (
 	rankDetail // used only if there is nothing else
 )
 
-type clause struct {
-	rank      rank
+type rankedClause struct {
+	rank      clauseRank
 	text      string
 	important bool // see importantMax
 }
 
-func (s *scene) say(r rank, parts ...string) {
-	s.clauses = append(s.clauses, clause{r, strings.Join(parts, ""), s.important})
+func (s *stepEvents) say(r clauseRank, parts ...string) {
+	s.clauses = append(s.clauses, rankedClause{r, strings.Join(parts, ""), s.important})
 	s.important = false
 }
 
 // sentence joins the clauses that fit, the most important first.
-func (s *scene) sentence() string {
-	slices.SortStableFunc(s.clauses, func(a, b clause) int { return int(a.rank) - int(b.rank) })
+func (s *stepEvents) sentence() string {
+	slices.SortStableFunc(s.clauses, func(a, b rankedClause) int { return int(a.rank) - int(b.rank) })
 	var b strings.Builder
 	for i, c := range s.clauses {
 		switch n := b.Len() + 2 + len(c.text); {

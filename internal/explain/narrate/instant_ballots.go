@@ -12,9 +12,9 @@ import (
 
 // describeVoteRequests describes requests for votes as the candidate sees them. describeVotes
 // has covered those that the receiver handled.
-func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
-	var sent []*change
-	s.cover(kind, "", "", func(c *change) {
+func (s *stepEvents) describeVoteRequests(kind *sm.Kind, vote string) {
+	var sent []*machineChange
+	s.describeEach(kind, "", "", func(c *machineChange) {
 		switch {
 		case c.done:
 			s.say(rankVote, c.to, "'s ", vote, " reaches ", c.from, ballotProgress(s.after, c, kind))
@@ -38,7 +38,7 @@ func (s *scene) describeVoteRequests(kind *sm.Kind, vote string) {
 	}
 }
 
-func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
+func (s *stepEvents) describeVoteRequest(from, vote string, requests []*machineChange) {
 	peers, lost := receivers(s.after, requests...)
 	term := requests[len(requests)-1].num(catalog.AttrTerm)
 	text := from + " asks " + List(peers) + " for a " + vote + " in term " + itoa(term)
@@ -53,7 +53,7 @@ func (s *scene) describeVoteRequest(from, vote string, requests []*change) {
 }
 
 // receivers returns the peers that new messages of one node are for, and says which of the messages will be lost.
-func receivers(v replay.View, sent ...*change) (peers []string, loss string) {
+func receivers(v replay.View, sent ...*machineChange) (peers []string, loss string) {
 	var lost []string
 	for _, c := range sent {
 		peers = addName(peers, c.to)
@@ -69,12 +69,12 @@ func receivers(v replay.View, sent ...*change) (peers []string, loss string) {
 
 // willBeLost reports whether a new message meets a cut link. The simulated network gives such a
 // message no arrival time. A held or faulty message has none either, but is not lost yet.
-func willBeLost(v replay.View, c *change) bool {
+func willBeLost(v replay.View, c *machineChange) bool {
 	return c.moves[0].due == 0 && v.IsCut(c.from, c.to) && c.num(catalog.AttrHeld) == 0 && c.text(catalog.AttrFault) == ""
 }
 
 // ballotProgress says how many votes the candidate has after this answer.
-func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
+func ballotProgress(v replay.View, c *machineChange, kind *sm.Kind) string {
 	e := facts.CauseAs(v, c.m, catalog.Asks)
 	if !e.Known() {
 		return ""
@@ -96,7 +96,7 @@ func ballotProgress(v replay.View, c *change, kind *sm.Kind) string {
 }
 
 // meaningOfSilence says what a missing answer means for the election.
-func meaningOfSilence(v replay.View, c *change) string {
+func meaningOfSilence(v replay.View, c *machineChange) string {
 	switch e := facts.CauseAs(v, c.m, catalog.Asks); {
 	case !e.Known():
 		return ""

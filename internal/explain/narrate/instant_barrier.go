@@ -7,12 +7,12 @@ import (
 )
 
 // barrier returns the change of the barrier that a truncation or compaction set, or nil.
-func (s *scene) barrier(removal replay.MachineView) *change {
+func (s *stepEvents) barrier(removal replay.MachineView) *machineChange {
 	return s.changeOf(facts.EffectAs(s.after, removal, catalog.Sets))
 }
 
 // releasedBarrier says what continues when the removal's barrier is released.
-func (s *scene) releasedBarrier(removal replay.MachineView) string {
+func (s *stepEvents) releasedBarrier(removal replay.MachineView) string {
 	b := s.barrier(removal)
 	if b == nil || !b.entered(catalog.Released) {
 		return ""
@@ -27,13 +27,13 @@ func (s *scene) releasedBarrier(removal replay.MachineView) string {
 }
 
 // describeBarriers describes the barriers that no other clause covers.
-func (s *scene) describeBarriers() {
-	s.cover(catalog.DiskBarrier, "", "", func(c *change) {
+func (s *stepEvents) describeBarriers() {
+	s.describeEach(catalog.DiskBarrier, "", "", func(c *machineChange) {
 		removal := s.cause(c, catalog.Sets)
 		what := "the removal of " + spanWords(c.m)
 		passes := c.num(catalog.AttrBlocks) == 0
 		switch {
-		case facts.Is(removal, catalog.Compact) && s.changeOf(removal) != nil: // describeDisk covers it
+		case facts.IsKind(removal, catalog.Compact) && s.changeOf(removal) != nil: // describeDisk covers it
 		case c.born && c.entered(catalog.Draining) && passes:
 			s.say(rankDiskBegun, c.node, " puts ", what, " in its disk's queue; later writes do not wait for it")
 		case c.born && c.entered(catalog.Draining):

@@ -15,7 +15,7 @@ import (
 
 // describeBrokenRules names the first broken rule and counts the others. Violations of the
 // catalog have events of their own, see describeRunEvents.
-func (s *scene) describeBrokenRules() {
+func (s *stepEvents) describeBrokenRules() {
 	more, first := 0, ""
 	var postscript string
 	for i := s.from; i < s.to; i++ {
@@ -50,7 +50,7 @@ func isViolationEvent(t *replay.Timeline, i int, b rules.Violation) bool {
 }
 
 // describeRunEvents describes violations of the catalog, panics of raft, and notes.
-func (s *scene) describeRunEvents() {
+func (s *stepEvents) describeRunEvents() {
 	for i := range s.events {
 		e := &s.events[i]
 		switch {
@@ -73,13 +73,13 @@ func (s *scene) describeRunEvents() {
 }
 
 // repeatsLoss reports whether a violation of the catalog is only the removal of an entry whose loss has been told.
-func (s *scene) repeatsLoss(e *sm.Event) bool {
+func (s *stepEvents) repeatsLoss(e *sm.Event) bool {
 	entry := s.after.Machine(e.Machine)
-	isRemoved := facts.Is(entry, catalog.Entry) && facts.IsIn(entry, catalog.Truncated)
+	isRemoved := facts.IsKind(entry, catalog.Entry) && facts.IsIn(entry, catalog.Truncated)
 	return isRemoved && s.before.CountBroken(rules.AcknowledgedWrite) > 0
 }
 
-func (s *scene) describeTestFailure() {
+func (s *stepEvents) describeTestFailure() {
 	for _, c := range s.changes {
 		if c.kind == catalog.Join && slices.ContainsFunc(c.attrs, testfail.IsEvent) {
 			s.say(rankUser, "the test has failed")

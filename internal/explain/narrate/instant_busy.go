@@ -10,10 +10,10 @@ import (
 // writing entry 4". It is empty if there is none.
 func busyWith(v replay.View, node string) string {
 	if m := v.Restoring(node); m.Known() {
-		return "starting, and restoring its " + covering(m)
+		return "starting, and restoring its " + snapshotName(m)
 	}
-	b := facts.BlockerOf(v, node)
-	if m := b.Main; facts.Is(m, catalog.Install) {
+	b := facts.MainBlockerOf(v, node)
+	if m := b.Main; facts.IsKind(m, catalog.Install) {
 		return "installing " + messageWords(m)
 	}
 	if m := b.Disk; b.Main.Known() && m.Known() {

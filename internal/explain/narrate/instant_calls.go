@@ -10,7 +10,7 @@ import (
 
 // describeNewCalls describes new requests of clients. Those to the same node share a clause,
 // but each retry gets its own.
-func (s *scene) describeNewCalls() {
+func (s *stepEvents) describeNewCalls() {
 	for _, c := range s.changes {
 		if !c.isNewCall() {
 			continue
@@ -21,11 +21,11 @@ func (s *scene) describeNewCalls() {
 			if n := c.num(catalog.AttrAttempt); n > 0 {
 				attempt = "attempt " + itoa(n)
 			}
-			which := s.reader.either(c.m.Name()+Around(", ", attempt, ""), attempt)
+			which := s.reader.pickWords(c.m.Name()+Around(", ", attempt, ""), attempt)
 			s.say(rankClient, "the client", s.reader.tag(" of ", before, ""), " retries on ", c.node, ": ", clipLabel(c.m.Label()), Around(" (", which, ")"))
 			continue
 		}
-		var calls []*change
+		var calls []*machineChange
 		for _, o := range s.changes {
 			if o.isNewCall() && o.node == c.node && !s.after.RetryOf(o.m.Machine).Known() {
 				o.described = true
@@ -37,14 +37,14 @@ func (s *scene) describeNewCalls() {
 }
 
 // isNewCall reports whether a client just made the call and it has not moved on yet.
-func (c *change) isNewCall() bool {
+func (c *machineChange) isNewCall() bool {
 	return !c.described && catalog.IsCall(c.kind) && c.born && len(c.moves) == 1
 }
 
 // callerWords begins a clause: "client 2 asks ". Only background clients have a number.
-func callerWords(v replay.View, calls []*change) string {
+func callerWords(v replay.View, calls []*machineChange) string {
 	first := v.Client(calls[0].m.Machine)
-	isOfAnother := func(c *change) bool { return v.Client(c.m.Machine) != first }
+	isOfAnother := func(c *machineChange) bool { return v.Client(c.m.Machine) != first }
 	switch {
 	case first > 0 && !slices.ContainsFunc(calls, isOfAnother):
 		return "client " + strconv.Itoa(first) + " asks "
@@ -55,14 +55,14 @@ func callerWords(v replay.View, calls []*change) string {
 }
 
 // callNames lists a few calls and counts many.
-func callNames(calls []*change, reader audience) string {
+func callNames(calls []*machineChange, reader audience) string {
 	const listed = 3
 	same := true
 	for _, c := range calls {
 		same = same && c.m.Label() == calls[0].m.Label()
 	}
 	first, last := calls[0].m, calls[len(calls)-1].m
-	span := reader.either(" ("+first.Name()+" to "+last.Name()+")", "")
+	span := reader.pickWords(" ("+first.Name()+" to "+last.Name()+")", "")
 	switch {
 	case len(calls) > 1 && same:
 		return clipLabel(first.Label()) + span

@@ -12,17 +12,17 @@ import (
 )
 
 // describeAnswers describes what clients are told.
-func (s *scene) describeAnswers() {
-	s.cover(catalog.Exec, "", catalog.Done, s.describeWriteOK)
-	s.cover(catalog.Read, "", catalog.Done, func(c *change) { s.say(rankAnswer, s.readAnswer(c)) })
+func (s *stepEvents) describeAnswers() {
+	s.describeEach(catalog.Exec, "", catalog.Done, s.describeWriteOK)
+	s.describeEach(catalog.Read, "", catalog.Done, func(c *machineChange) { s.say(rankAnswer, s.readAnswer(c)) })
 	s.find(catalog.Exec, "", catalog.Failed, s.describeErrors)
 	s.find(catalog.Read, "", catalog.Failed, s.describeErrors)
 }
 
-func (s *scene) describeWriteOK(c *change) {
+func (s *stepEvents) describeWriteOK(c *machineChange) {
 	if facts.ProposesNothing(s.after, c.m) {
 		s.markApply(c, catalog.WaitsFor)
-		s.say(rankAnswer, c.node, "'s handler ", answerWords(c.m), " to ", called(c.m))
+		s.say(rankAnswer, c.node, "'s handler ", answerWords(c.m), " to ", callName(c.m))
 		return
 	}
 	o := s.after.Outcome(c.m.Machine)
@@ -41,19 +41,19 @@ func (s *scene) describeWriteOK(c *change) {
 		}
 	}
 	if err := facts.ApplyError(s.after, c.m); err != "" {
-		s.say(rankAnswer, "the client of ", called(c.m), " gets the FSM's error ", QuoteProgram(err))
+		s.say(rankAnswer, "the client of ", callName(c.m), " gets the FSM's error ", QuoteProgram(err))
 		return
 	}
 	unsafe, _ := whyUnsafe(s.after, o.Entry)
-	s.say(rankAnswer, "the client of ", called(c.m), " is told ok", result, why, Around(". ", unsafe, ""))
+	s.say(rankAnswer, "the client of ", callName(c.m), " is told ok", result, why, Around(". ", unsafe, ""))
 }
 
 // readAnswer gives the result of a read, and what the node checked before it answered.
-func (s *scene) readAnswer(c *change) string {
+func (s *stepEvents) readAnswer(c *machineChange) string {
 	value := clipLabel(c.text(catalog.AttrResult))
-	text := called(c.m) + " returns " + quoted(value)
+	text := callName(c.m) + " returns " + quoted(value)
 	if value == catalog.ResultNone {
-		text = called(c.m) + " finds no value"
+		text = callName(c.m) + " finds no value"
 	}
 	if d, ok := s.after.Diverged(c.node); ok { // no check of raft notices that
 		return text + ", but " + d.String()
@@ -64,7 +64,7 @@ func (s *scene) readAnswer(c *change) string {
 			return text + ": " + c.node + " is the only node, so it leads"
 		}
 		if write := facts.MissedBy(s.after, c.m).Earlier; write.Known() {
-			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the acknowledged write " + called(write)
+			return text + ", which is stale: VerifyLeader has succeeded, but " + c.node + " lacks the acknowledged write " + callName(write)
 		}
 		if facts.IsTampered(s.after) {
 			return text + ": VerifyLeader has succeeded"
@@ -82,7 +82,7 @@ func (s *scene) readAnswer(c *change) string {
 }
 
 // describeErrors describes all clients of c's node that get the same error as c.
-func (s *scene) describeErrors(c *change) {
+func (s *stepEvents) describeErrors(c *machineChange) {
 	told, stored := c.toldError(), c.text(catalog.AttrStored)
 	var names []string
 	var entries failedEntries
@@ -100,7 +100,7 @@ func (s *scene) describeErrors(c *change) {
 			continue
 		}
 		o.described = true
-		names = append(names, called(o.m))
+		names = append(names, callName(o.m))
 		if o.num(catalog.AttrRetry) > 0 {
 			again++
 		}
@@ -121,13 +121,13 @@ func (s *scene) describeErrors(c *change) {
 			entries.lost = append(entries.lost, index)
 		}
 	}
-	s.mark(catalog.Apply, c.node, catalog.Failed)
+	s.markDescribed(catalog.Apply, c.node, catalog.Failed)
 	s.say(rankAnswer, "the ", human.Pick(len(names), "client of ", "clients of "), listDoes(names, " is", " are"), " told ", strconv.Quote(told), s.consequence(c, stored, entries, never == len(names)),
 		retrying(again, len(names)))
 }
 
 // isRead reports whether a call has nothing to store.
-func (s *scene) isRead(c *change) bool {
+func (s *stepEvents) isRead(c *machineChange) bool {
 	return c.kind == catalog.Read || facts.ProposesNothing(s.after, c.m)
 }
 
@@ -145,19 +145,19 @@ func retrying(again, clients int) string {
 }
 
 // toldError is the error that the client gets.
-func (c *change) toldError() string {
+func (c *machineChange) toldError() string {
 	return clipReason(cmp.Or(c.text(catalog.AttrTold), c.failure()))
 }
 
-// meaning explains a raft error in parentheses. It is empty if the error is clear by itself.
-func meaning(err string) string {
+// errorMeaning explains a raft error in parentheses. It is empty if the error is clear by itself.
+func errorMeaning(err string) string {
 	return Around(" (", replay.Refusal(err), ")")
 }
 
 // failedEntries has the indexes of the writes that got an error. Those in safe, open and excluded are undecided.
 type failedEntries struct{ committed, safe, open, excluded, lost []uint64 }
 
-func (e *failedEntries) addUndecided(index uint64, p facts.Prospect) {
+func (e *failedEntries) addUndecided(index uint64, p facts.EntryProspect) {
 	switch p {
 	case facts.WillTakeEffect:
 		e.safe = append(e.safe, index)
@@ -184,8 +184,8 @@ func (e failedEntries) fates() (clauses []string) {
 }
 
 // consequence says what the error means for the write: whether it is stored, lost or open.
-func (s *scene) consequence(c *change, stored string, entries failedEntries, never bool) string {
-	refused := meaning(c.toldError())
+func (s *stepEvents) consequence(c *machineChange, stored string, entries failedEntries, never bool) string {
+	refused := errorMeaning(c.toldError())
 	if n := s.after.Node(c.node); n.Role != catalog.Leader && n.Leader != "" && catalog.ParseFailure(c.toldError()) == catalog.FailNotLeader {
 		refused = " (" + clipLabel(n.Leader) + " is, as far as " + c.node + " knows)"
 	}
@@ -207,13 +207,13 @@ func (s *scene) consequence(c *change, stored string, entries failedEntries, nev
 }
 
 // describeClients describes new requests of clients and their progress.
-func (s *scene) describeClients() {
+func (s *stepEvents) describeClients() {
 	s.describeNewCalls()
-	s.cover(catalog.Exec, "", catalog.Proposed, s.describeProposal)
+	s.describeEach(catalog.Exec, "", catalog.Proposed, s.describeProposal)
 	s.describeHandlers()
 	s.find(catalog.Apply, "", "", s.describeApply)
-	s.cover(catalog.Exec, "", "", func(c *change) {
-		call := called(c.m)
+	s.describeEach(catalog.Exec, "", "", func(c *machineChange) {
+		call := callName(c.m)
 		switch {
 		case c.entered(catalog.AwaitFSM):
 			s.say(rankClient, "the client's ", call, " reads before it writes, so it waits until ", c.node, "'s FSM has applied all of the log and no other write of its key is in flight")
@@ -223,8 +223,8 @@ func (s *scene) describeClients() {
 			s.say(rankClient, c.node, " has executed ", call)
 		}
 	})
-	s.cover(catalog.Read, "", "", func(c *change) {
-		call := called(c.m)
+	s.describeEach(catalog.Read, "", "", func(c *machineChange) {
+		call := callName(c.m)
 		switch {
 		case c.entered(catalog.AwaitFSM):
 			s.say(rankClient, c.node, " still leads, but may not have applied all that was committed: ", call, " waits for a barrier, an entry of its own")
@@ -239,8 +239,8 @@ func (s *scene) describeClients() {
 }
 
 // describeProposal describes a write that reaches raft.
-func (s *scene) describeProposal(c *change) {
-	call, waits := called(c.m), ""
+func (s *stepEvents) describeProposal(c *machineChange) {
+	call, waits := callName(c.m), ""
 	s.markApply(c, catalog.Proposes)
 	if facts.IsIn(facts.EffectAs(s.after, c.m, catalog.Proposes), catalog.Queued) {
 		waits = Around(". It has to wait, because raft is still ", busyWith(s.after, c.node), "")
@@ -262,33 +262,33 @@ func (s *scene) describeProposal(c *change) {
 }
 
 // describeApply describes the call of raft's Apply for a write. It only has a step to itself if other goroutines run in between.
-func (s *scene) describeApply(c *change) {
+func (s *stepEvents) describeApply(c *machineChange) {
 	write := s.cause(c, catalog.Proposes)
 	switch {
 	case !write.Known():
 	case c.done:
 		c.described = true
-		s.say(rankDetail, c.node, "'s raft returns the result of ", called(write))
+		s.say(rankDetail, c.node, "'s raft returns the result of ", callName(write))
 	case facts.IsIn(c.m, catalog.Queued):
 		c.described = true
-		s.say(rankDetail, c.node, " calls Apply for ", called(write))
+		s.say(rankDetail, c.node, " calls Apply for ", callName(write))
 	}
 }
 
 // describeHandlers describes what the handlers of an app do, besides Apply.
-func (s *scene) describeHandlers() {
+func (s *stepEvents) describeHandlers() {
 	for _, c := range s.changes {
 		switch {
 		case c.described || c.m.App() == "":
 		case c.kind == catalog.Exec:
 			if to := c.text(catalog.AttrForwarded); to != "" && to != s.before.Of(c.m.Machine).Text(catalog.AttrForwarded) {
 				c.described = true
-				s.say(rankClient, c.node, "'s handler forwards ", called(c.m), " to ", to)
+				s.say(rankClient, c.node, "'s handler forwards ", callName(c.m), " to ", to)
 			}
 		case c.kind == catalog.Apply && c.born:
 			if call := s.cause(c, catalog.WaitsFor); facts.IsServed(call) {
 				c.described = true
-				s.say(rankClient, c.node, "'s handler calls Barrier for ", called(call))
+				s.say(rankClient, c.node, "'s handler calls Barrier for ", callName(call))
 			}
 		}
 	}
@@ -296,8 +296,8 @@ func (s *scene) describeHandlers() {
 
 // markApply marks the apply that belongs to a client's request: its write (catalog.Proposes) or
 // its barrier (catalog.WaitsFor).
-func (s *scene) markApply(c *change, role string) {
-	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *change) {
+func (s *stepEvents) markApply(c *machineChange, role string) {
+	s.find(catalog.Apply, facts.Proposer(s.after, c.m.Machine), "", func(a *machineChange) {
 		if s.cause(a, role).Machine == c.m.Machine {
 			a.described = true
 		}
@@ -306,7 +306,7 @@ func (s *scene) markApply(c *change, role string) {
 
 // describeRest describes what no other clause covers. Known kinds are mentioned only if the
 // sentence would be empty otherwise. For unknown kinds, it quotes the doc of the new state.
-func (s *scene) describeRest() {
+func (s *stepEvents) describeRest() {
 	for _, c := range s.changes {
 		if c.described || len(c.moves) == 0 && !c.abandoned {
 			continue
@@ -319,7 +319,7 @@ func (s *scene) describeRest() {
 	}
 }
 
-func genericMove(c *change) string {
+func genericMove(c *machineChange) string {
 	name := nameWithLabel(c.m) + Around(" on ", c.node, "")
 	if len(c.moves) == 0 {
 		return name + " ends with its node"

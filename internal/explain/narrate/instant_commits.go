@@ -13,18 +13,18 @@ import (
 )
 
 // describeCommits describes new commits: why a leader commits, or how a follower learns of it.
-func (s *scene) describeCommits() {
-	s.find(catalog.Entry, "", catalog.Committed, func(c *change) {
+func (s *stepEvents) describeCommits() {
+	s.find(catalog.Entry, "", catalog.Committed, func(c *machineChange) {
 		node := c.node
 		indexes := s.markEntries(node, catalog.Committed)
-		s.find(catalog.Apply, node, catalog.Committed, func(a *change) { a.described = !a.done })
+		s.find(catalog.Apply, node, catalog.Committed, func(a *machineChange) { a.described = !a.done })
 		if len(indexes) == 0 {
 			return
 		}
 		indexes = s.withForgottenCommits(node, indexes)
 		if claim, ok := facts.ClaimOf(s.after, c.m); ok {
 			s.important = true
-			s.say(rankCommit, claims(claim, entryList(indexes)))
+			s.say(rankCommit, claimedEntriesWords(claim, entryList(indexes)))
 			return
 		}
 		applies := s.applies(node)
@@ -37,7 +37,7 @@ func (s *scene) describeCommits() {
 }
 
 // withForgottenCommits adds the entries that a window of a long run has no machines for. They are older, and commits leave no gaps.
-func (s *scene) withForgottenCommits(node string, known []uint64) []uint64 {
+func (s *stepEvents) withForgottenCommits(node string, known []uint64) []uint64 {
 	count, last := len(known), slices.Max(known)
 	for i := s.from; i < s.to && s.t.FirstEvent() > 0; i++ {
 		if e := s.t.Event(i); e.Type == sm.Moved && e.Node == node && e.State == catalog.EntryCommitted && !s.after.Machine(e.Machine).Known() {
@@ -55,7 +55,7 @@ func (s *scene) withForgottenCommits(node string, known []uint64) []uint64 {
 }
 
 // applies says which entry the state machine begins to apply. Raft may have handed it more, which follow one by one.
-func (s *scene) applies(node string) string {
+func (s *stepEvents) applies(node string) string {
 	if batch := s.batch(node); batch != "" {
 		return " starts applying " + batch
 	}
@@ -71,7 +71,7 @@ func (s *scene) applies(node string) string {
 	return ""
 }
 
-func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies string) {
+func (s *stepEvents) describeFollowerCommits(node string, indexes []uint64, applies string) {
 	news := listOn(s.after, node, indexes) + human.Pick(len(indexes), " is committed", " are committed")
 	f := s.first(catalog.AppendFollower, node, catalog.Done)
 	if f == nil || f.num(catalog.AttrCommit) < slices.Max(indexes) { // an earlier request has brought the news
@@ -81,7 +81,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 	f.described = true
 	call := s.markRequest(f)
 	if write := s.markStoring(f); facts.IsIn(write, catalog.Done) {
-		s.mark(catalog.Entry, node, catalog.Stored)
+		s.markDescribed(catalog.Entry, node, catalog.Stored)
 		stored := spanOn(s.after, write)
 		if facts.Truncation(s.after, f.m).Known() { // the removed entries had the same indexes
 			stored = f.from + "'s " + stored
@@ -98,7 +98,7 @@ func (s *scene) describeFollowerCommits(node string, indexes []uint64, applies s
 }
 
 // describeLeaderCommits says whose answers gave the leader a majority.
-func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies string) {
+func (s *stepEvents) describeLeaderCommits(node string, indexes []uint64, applies string) {
 	last, what, n := slices.Max(indexes), listOn(s.after, node, indexes), len(s.after.Voters(node))
 	it, older := pronoun(slices.Min(indexes), slices.Max(indexes)), s.olderEntries(node, indexes)
 	andApplies := Around(" and", applies, "")
@@ -126,7 +126,7 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 			quorumShare(s.after, node, confirmed(s.after, node, last)), " with ", it, byTerm, " on disk", older, s.afterCommit(node, applies))
 	case own != nil && n == 1:
 		own.described = true
-		s.mark(catalog.Entry, node, catalog.Stored)
+		s.markDescribed(catalog.Entry, node, catalog.Stored)
 		s.say(rankCommit, node, " has ", what, s.medium(own).inIts(), ", and is a majority by itself: it commits ", it, andApplies, older)
 	default:
 		s.say(rankCommit, node, " counts a majority for ", what, ": it commits ", it, andApplies, older)
@@ -134,8 +134,8 @@ func (s *scene) describeLeaderCommits(node string, indexes []uint64, applies str
 }
 
 // acks returns the peers whose answers have just confirmed the entry.
-func (s *scene) acks(leader string, index uint64) (peers []string) {
-	s.find(catalog.AppendRPC, leader, catalog.Done, func(c *change) {
+func (s *stepEvents) acks(leader string, index uint64) (peers []string) {
+	s.find(catalog.AppendRPC, leader, catalog.Done, func(c *machineChange) {
 		if facts.LastIndexOf(c.m) >= index {
 			c.described = true
 			peers = addName(peers, c.to)
@@ -154,7 +154,7 @@ func quorumShare(v replay.View, leader string, peers []string) string {
 }
 
 // whyLate says that the leader commits late because its main goroutine was busy writing.
-func (s *scene) whyLate(node string, index uint64) string {
+func (s *stepEvents) whyLate(node string, index uint64) string {
 	for m := range s.after.Recent(catalog.Append, node, 2) {
 		if m.BornEvent() >= s.from {
 			continue
@@ -172,7 +172,7 @@ func (s *scene) whyLate(node string, index uint64) string {
 
 // afterCommit is a sentence on what the leader applies, and on whether the followers know of the commit. Only the next
 // message tells them.
-func (s *scene) afterCommit(node, applies string) string {
+func (s *stepEvents) afterCommit(node, applies string) string {
 	switch told := isOnlyNode(s.after, node) || s.first(catalog.AppendRPC, node, catalog.Sent) != nil; {
 	case told && applies == "":
 		return ""
@@ -186,7 +186,7 @@ func (s *scene) afterCommit(node, applies string) string {
 
 // olderEntries names the entries of older terms. Raft commits them only together with one of the
 // leader's own term (Raft paper, section 5.4.2).
-func (s *scene) olderEntries(node string, indexes []uint64) string {
+func (s *stepEvents) olderEntries(node string, indexes []uint64) string {
 	term := s.after.Node(node).Term
 	var old []uint64
 	for _, c := range s.changes {
@@ -202,7 +202,7 @@ func (s *scene) olderEntries(node string, indexes []uint64) string {
 
 // wasCommitted reports whether any node had committed an entry before this instant. Then the entry has not waited:
 // only the new leader did not know.
-func (s *scene) wasCommitted(entry *change) bool {
+func (s *stepEvents) wasCommitted(entry *machineChange) bool {
 	fate := s.before.Fate(entry.m.Machine)
 	return fate == replay.FateCommitted || fate == replay.FateApplied
 }
@@ -231,11 +231,11 @@ func confirmed(v replay.View, leader string, index uint64) (peers []string) {
 	return peers
 }
 
-func (s *scene) describeApplied() {
-	s.find(catalog.Entry, "", catalog.Applied, func(c *change) {
+func (s *stepEvents) describeApplied() {
+	s.find(catalog.Entry, "", catalog.Applied, func(c *machineChange) {
 		s.describeAppliedOn(c.node)
 	})
-	s.find(catalog.Entry, "", catalog.Applying, func(c *change) {
+	s.find(catalog.Entry, "", catalog.Applying, func(c *machineChange) {
 		if batch := s.batch(c.node); batch != "" {
 			s.say(rankApplied, c.node, s.fsmTakes(c.node), batch)
 			return
@@ -246,17 +246,17 @@ func (s *scene) describeApplied() {
 }
 
 // fsmTakes is the verb for an FSM that gets entries. It only continues if it was applying another one until this step.
-func (s *scene) fsmTakes(node string) string {
-	if slices.ContainsFunc(s.changes, func(c *change) bool { return c.node == node && c.entered(catalog.Applied) }) {
+func (s *stepEvents) fsmTakes(node string) string {
+	if slices.ContainsFunc(s.changes, func(c *machineChange) bool { return c.node == node && c.entered(catalog.Applied) }) {
 		return "'s FSM continues with "
 	}
 	return "'s FSM starts applying "
 }
 
-func (s *scene) describeAppliedOn(node string) {
+func (s *stepEvents) describeAppliedOn(node string) {
 	var indexes []uint64
 	what, last := "", replay.MachineView{}
-	s.cover(catalog.Entry, node, catalog.Applied, func(c *change) {
+	s.describeEach(catalog.Entry, node, catalog.Applied, func(c *machineChange) {
 		if _, index, ok := c.m.Position(); ok {
 			indexes = append(indexes, index)
 			what, last = content(c.m), c.m
@@ -271,19 +271,19 @@ func (s *scene) describeAppliedOn(node string) {
 		text += ", because of " + why + ". Raft takes no notice"
 	}
 	text += Around(" and continues with ", s.batch(node), "")
-	s.cover(catalog.Entry, node, catalog.Applying, func(c *change) {
+	s.describeEach(catalog.Entry, node, catalog.Applying, func(c *machineChange) {
 		if _, index, ok := c.m.Position(); ok {
 			text += " and continues with entry " + itoa(index) + content(c.m) + s.withFault(c, false)
 		}
 	})
-	s.mark(catalog.Apply, node, catalog.Done)
+	s.markDescribed(catalog.Apply, node, catalog.Done)
 	s.say(rankApplied, text)
 }
 
 // batch describes the entries that a node's state machine begins to apply in one call. It returns ""
 // unless there are several.
-func (s *scene) batch(node string) string {
-	var all []*change
+func (s *stepEvents) batch(node string) string {
+	var all []*machineChange
 	var indexes []uint64
 	for _, c := range s.changes {
 		if c.kind == catalog.Entry && c.node == node && c.entered(catalog.Applying) && !c.entered(catalog.Applied) {

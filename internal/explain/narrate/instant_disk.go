@@ -13,28 +13,28 @@ import (
 )
 
 // describeDisk describes the disk operations that no earlier clause covers, such as a leader's own.
-func (s *scene) describeDisk() {
-	s.cover(catalog.Append, "", "", func(c *change) {
+func (s *stepEvents) describeDisk() {
+	s.describeEach(catalog.Append, "", "", func(c *machineChange) {
 		switch {
 		case c.done:
 			s.describeStored(c)
 		case c.failed:
-			s.mark(catalog.Entry, c.node, catalog.Failed)
+			s.markDescribed(catalog.Entry, c.node, catalog.Failed)
 			if c.m.DoneAnyway() {
-				s.mark(catalog.Entry, c.node, catalog.Stored)
+				s.markDescribed(catalog.Entry, c.node, catalog.Stored)
 			}
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", spanOn(s.after, c.m)+s.medium(c).toIts()), because(c), kept(s.after, c.m))
+			s.say(rankDiskDone, c.node, diskFailureWords(c, "write", "written", spanOn(s.after, c.m)+s.medium(c).toIts()), failureReason(c), storedAnywayWords(s.after, c.m))
 		case c.born:
 			s.describeDispatch(c)
 		case c.entered(catalog.Writing):
 			s.say(rankDiskBegun, s.diskBegins(c), "write ", spanOn(s.after, c.m))
 		}
 	})
-	s.cover(catalog.Compact, "", "", func(c *change) {
+	s.describeEach(catalog.Compact, "", "", func(c *machineChange) {
 		what := spanWords(c.m)
 		first, last, _ := c.m.Range()
 		why := " from the front of its log"
-		switch lost, ok := facts.Uncovered(s.after, c.m); {
+		switch lost, ok := facts.UncoveredEntries(s.after, c.m); {
 		case ok && lost.Last == 0:
 			why += ", since a snapshot covers " + pronoun(first, last)
 		case ok && facts.IsPartOfInstall(s.after, c.m):
@@ -44,18 +44,18 @@ func (s *scene) describeDisk() {
 		case c.done:
 			s.say(rankDiskDone, c.node, " has dropped ", what, withoutSync(s.after, c.m), why)
 		case c.failed:
-			s.say(rankDiskDone, c.node, cannot(c, "drop", "dropped", what+" from the front of its log"), because(c), s.harmOfKeeping(c))
+			s.say(rankDiskDone, c.node, diskFailureWords(c, "drop", "dropped", what+" from the front of its log"), failureReason(c), s.harmOfKeeping(c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, " begins to drop ", what, why, s.heldOrQueued(c))
 		default:
 			s.say(rankDiskBegun, s.diskBegins(c), "drop ", what, " from the front of the log")
 		}
 	})
-	s.cover(catalog.Meta, "", "", s.describeMeta)
+	s.describeEach(catalog.Meta, "", "", s.describeMeta)
 }
 
-// cannot says that a disk operation failed: " cannot write entry 4", or " has written entry 4, but gets an error".
-func cannot(c *change, do, done, what string) string {
+// diskFailureWords says that a disk operation failed: " cannot write entry 4", or " has written entry 4, but gets an error".
+func diskFailureWords(c *machineChange, do, done, what string) string {
 	if c.m.DoneAnyway() {
 		return " has " + done + " " + what + butError
 	}
@@ -68,9 +68,9 @@ func diskDoing(v replay.View, m replay.MachineView) string {
 }
 
 // describeStored describes a leader whose own disk has the entries.
-func (s *scene) describeStored(c *change) {
-	s.mark(catalog.Entry, c.node, catalog.Stored)
-	s.mark(catalog.Apply, c.node, catalog.Replicating)
+func (s *stepEvents) describeStored(c *machineChange) {
+	s.markDescribed(catalog.Entry, c.node, catalog.Stored)
+	s.markDescribed(catalog.Apply, c.node, catalog.Replicating)
 	first, last, _ := c.m.Range()
 	counts := ""
 	if n := len(s.after.Voters(c.node)); s.leads(c.node) {
@@ -98,11 +98,11 @@ func nodesOrVoters(v replay.View, leader string) string {
 }
 
 // sends names the peers that get the stored entries in the same step.
-func (s *scene) sends(c *change) string {
+func (s *stepEvents) sends(c *machineChange) string {
 	var peers []string
 	first, last, ok := c.m.Range()
-	s.find(catalog.AppendRPC, c.node, catalog.Sent, func(r *change) {
-		if a, b, carries := carried(r.m); ok && carries && a <= first && b >= last && !s.hasFault(r) && !willBeLost(s.after, r) {
+	s.find(catalog.AppendRPC, c.node, catalog.Sent, func(r *machineChange) {
+		if a, b, carries := requestEntries(r.m); ok && carries && a <= first && b >= last && !s.hasFault(r) && !willBeLost(s.after, r) {
 			r.described = true
 			peers = addName(peers, r.to)
 		}
@@ -114,7 +114,7 @@ func (s *scene) sends(c *change) string {
 }
 
 // describeDispatch describes a leader that appends requests to its log.
-func (s *scene) describeDispatch(c *change) {
+func (s *stepEvents) describeDispatch(c *machineChange) {
 	what := spanWords(c.m)
 	due, begins := s.heldOrQueued(c), "will write "
 	if c.entered(catalog.Writing) {
@@ -123,7 +123,7 @@ func (s *scene) describeDispatch(c *change) {
 	var labels []string
 	var indexes []uint64
 	term := uint64(0)
-	s.cover(catalog.Entry, c.node, catalog.Created, func(e *change) {
+	s.describeEach(catalog.Entry, c.node, catalog.Created, func(e *machineChange) {
 		if t, index, ok := e.m.Position(); ok {
 			term = t
 			indexes = append(indexes, index)
@@ -136,7 +136,7 @@ func (s *scene) describeDispatch(c *change) {
 			labels = append(labels, label)
 		}
 	})
-	s.find(catalog.Apply, c.node, catalog.Appending, func(a *change) { a.described = !a.entered(catalog.Replicating) })
+	s.find(catalog.Apply, c.node, catalog.Appending, func(a *machineChange) { a.described = !a.entered(catalog.Replicating) })
 	first, last, _ := c.m.Range()
 	isPartOfBatch := len(indexes) == 1 && first < last // the scene leaves out the other writes
 	switch leads := s.leads(c.node); {
@@ -171,8 +171,8 @@ func article(label string) string {
 	return label
 }
 
-// kept names the entries of a failed write that are on the disk anyway.
-func kept(v replay.View, append replay.MachineView) string {
+// storedAnywayWords names the entries of a failed write that are on the disk anyway.
+func storedAnywayWords(v replay.View, append replay.MachineView) string {
 	n := append.Number(catalog.AttrWrote)
 	first, last, ok := append.Range()
 	if n == 0 || !ok {
@@ -188,7 +188,7 @@ func kept(v replay.View, append replay.MachineView) string {
 }
 
 // hasOtherWork reports whether the disk of an operation has another one. A snapshot can also wait for its bytes.
-func hasOtherWork(v replay.View, c *change) bool {
+func hasOtherWork(v replay.View, c *machineChange) bool {
 	for _, kind := range catalog.DiskKinds() {
 		for _, m := range v.Unfinished(kind) {
 			if m.Node() == c.node && m.Machine != c.m.Machine {
@@ -200,7 +200,7 @@ func hasOtherWork(v replay.View, c *change) bool {
 }
 
 // heldOrQueued says why a new disk operation does not begin: a fault, or earlier operations.
-func (s *scene) heldOrQueued(c *change) string {
+func (s *stepEvents) heldOrQueued(c *machineChange) string {
 	if text := s.withFault(c, false); text != "" {
 		return text
 	}
@@ -212,7 +212,7 @@ func (s *scene) heldOrQueued(c *change) string {
 }
 
 // writesWords is the verb for a new write, which may have to wait.
-func writesWords(c *change) string {
+func writesWords(c *machineChange) string {
 	if !c.entered(catalog.Writing) {
 		return " will write "
 	}
@@ -220,7 +220,7 @@ func writesWords(c *change) string {
 }
 
 // diskBegins says why a disk operation begins only now.
-func (s *scene) diskBegins(c *change) string {
+func (s *stepEvents) diskBegins(c *machineChange) string {
 	releases := func(e sm.Event) bool { return e.Key == catalog.AttrHeld && e.Num == 0 }
 	if slices.ContainsFunc(c.attrs, releases) {
 		return c.node + "'s disk is released and begins to "

@@ -8,15 +8,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func (s *scene) describeLeader(c *change) {
+func (s *stepEvents) describeLeader(c *machineChange) {
 	e := s.first(catalog.Election, c.node, catalog.Won)
 	if e == nil {
 		s.say(rankRole, leaderWords(s.after, c.node))
 		return
 	}
 	e.described = true
-	s.mark(catalog.VoteRPC, c.node, catalog.Done)
-	s.mark(catalog.Meta, c.node, catalog.Done)
+	s.markDescribed(catalog.VoteRPC, c.node, catalog.Done)
+	s.markDescribed(catalog.Meta, c.node, catalog.Done)
 	b := facts.CountRound(s.after, e.m, catalog.VoteRPC)
 	why := voteShare(b) + " votes, " + grantedBy(b)
 	if len(b.Votes) == 1 {
@@ -26,11 +26,11 @@ func (s *scene) describeLeader(c *change) {
 		". It first stores a no-op, because older entries only commit together with a new one")
 }
 
-func (s *scene) describeCandidate(c *change, old replay.NodeState) {
+func (s *stepEvents) describeCandidate(c *machineChange, old replay.NodeState) {
 	text := becomesCandidate(s.after, c.node)
 	// A leadership transfer skips the pre-vote, so only the timer leads to one.
 	timedOut := s.logged(c.node, "heartbeat timeout reached") || s.first(catalog.Election, c.node, catalog.PreVoting) != nil
-	if c.got(catalog.AttrTimedOut) {
+	if c.hasSet(catalog.AttrTimedOut) {
 		text += ", since you made its heartbeat timer expire"
 	} else if timedOut && old.Leader != "" {
 		text += ", since it has heard nothing from its leader " + old.Leader + " for its HeartbeatTimeout"
@@ -49,8 +49,8 @@ func (s *scene) describeCandidate(c *change, old replay.NodeState) {
 }
 
 // asked names the leader that asked the node to start an election.
-func (s *scene) asked(node string) (because string) {
-	s.find(catalog.TimeoutNow, "", catalog.Delivered, func(c *change) {
+func (s *stepEvents) asked(node string) (because string) {
+	s.find(catalog.TimeoutNow, "", catalog.Delivered, func(c *machineChange) {
 		if c.to == node && !c.done {
 			c.described = true
 			because = " because " + c.from + " asked it to (TimeoutNow)"
@@ -60,7 +60,7 @@ func (s *scene) asked(node string) (because string) {
 }
 
 // firstStep says what the candidate does first.
-func (s *scene) firstStep(e *change, term uint64) string {
+func (s *stepEvents) firstStep(e *machineChange, term uint64) string {
 	switch {
 	case e.entered(catalog.PreVoting) && e.entered(catalog.Voting):
 		return "Its own vote is a majority, so it writes that term" + s.medium(e).toIts() + " immediately"
@@ -71,8 +71,8 @@ func (s *scene) firstStep(e *change, term uint64) string {
 }
 
 // markTermWrite marks the write of a candidate's new term. It returns the fault on that write.
-func (s *scene) markTermWrite(node string) (fault string) {
-	s.find(catalog.Meta, node, "", func(c *change) {
+func (s *stepEvents) markTermWrite(node string) (fault string) {
+	s.find(catalog.Meta, node, "", func(c *machineChange) {
 		if c.born && c.m.Subject() == catalog.KeyCurrentTerm {
 			c.described = true
 			fault = s.withFault(c, false)
@@ -82,16 +82,16 @@ func (s *scene) markTermWrite(node string) (fault string) {
 }
 
 // describeElections describes elections of nodes that stay candidates.
-func (s *scene) describeElections() {
-	s.cover(catalog.Election, "", catalog.TimedOut, func(c *change) {
+func (s *stepEvents) describeElections() {
+	s.describeEach(catalog.Election, "", catalog.TimedOut, func(c *machineChange) {
 		text := c.node + "'s election for " + c.m.Subject() + " has found no majority in time" + whyElection(s.after, c)
-		s.find(catalog.Node, c.node, "", func(life *change) {
-			if life.got(catalog.AttrTimedOut) {
+		s.find(catalog.Node, c.node, "", func(life *machineChange) {
+			if life.hasSet(catalog.AttrTimedOut) {
 				life.described = true
 				text = electionTimerExpires(c.node) + ", which ends its election for " + c.m.Subject()
 			}
 		})
-		s.find(catalog.Election, c.node, "", func(next *change) {
+		s.find(catalog.Election, c.node, "", func(next *machineChange) {
 			if next.born {
 				next.described = true
 				if text += "; it tries again"; next.m.Subject() != c.m.Subject() {
@@ -104,13 +104,13 @@ func (s *scene) describeElections() {
 		})
 		s.say(rankRole, text)
 	})
-	s.cover(catalog.Election, "", catalog.Voting, func(c *change) {
-		s.mark(catalog.PreVoteRPC, c.node, catalog.Done)
+	s.describeEach(catalog.Election, "", catalog.Voting, func(c *machineChange) {
+		s.markDescribed(catalog.PreVoteRPC, c.node, catalog.Done)
 		b := facts.CountRound(s.after, c.m, catalog.PreVoteRPC)
 		s.say(rankRole, c.node, " would get ", voteShare(b), " votes, ", grantedBy(b), ", so it raises its term to ",
 			itoa(catalog.ParseLabel(c.m.Subject()).Term), ". It writes that", s.medium(c).toIts(), " before it asks for real votes", s.markTermWrite(c.node))
 	})
-	s.cover(catalog.Election, "", catalog.Lost, func(c *change) {
+	s.describeEach(catalog.Election, "", catalog.Lost, func(c *machineChange) {
 		s.say(rankRole, c.node, " gives up its election for ", c.m.Subject())
 	})
 	s.describeVoteRequests(catalog.PreVoteRPC, "pre-vote")
@@ -119,7 +119,7 @@ func (s *scene) describeElections() {
 }
 
 // whyElection lists how the peers answered in an election that timed out.
-func whyElection(v replay.View, c *change) string {
+func whyElection(v replay.View, c *machineChange) string {
 	b := facts.CountRound(v, c.m, facts.RoundOf(c.m))
 	who := func(names []string, did string) string { return Around(", ", List(names), did) }
 	all := who(b.Peers(facts.Granted), " agreed") + who(b.Peers(facts.Denied), " denied it") + who(append(b.Peers(facts.Unanswered), b.Peers(facts.Awaited)...), " did not answer")
@@ -127,14 +127,14 @@ func whyElection(v replay.View, c *change) string {
 }
 
 // whyLost names the peers that denied their vote, and the first one's reason.
-func whyLost(v replay.View, c *change) string {
+func whyLost(v replay.View, c *machineChange) string {
 	b := facts.CountRound(v, c.m, facts.RoundOf(c.m))
 	return Around(". Before that, ", List(b.Peers(facts.Denied)), " had refused to vote for it") + whyDenied(v, b.FirstNo())
 }
 
 // describeNewLeaders describes nodes that learn of a leader or lose theirs.
-func (s *scene) describeNewLeaders() {
-	s.find(catalog.Node, "", "", func(c *change) {
+func (s *stepEvents) describeNewLeaders() {
+	s.find(catalog.Node, "", "", func(c *machineChange) {
 		e, ok := c.attr(catalog.AttrLeader)
 		if !ok || len(c.moves) > 0 || e.Text == s.before.Node(c.node).Leader {
 			return
@@ -142,7 +142,7 @@ func (s *scene) describeNewLeaders() {
 		c.described = true
 		switch e.Text {
 		case "":
-			if c.got(catalog.AttrTimedOut) {
+			if c.hasSet(catalog.AttrTimedOut) {
 				s.say(rankRole, timerExpires(c.node), ". It is not a voter, so it starts no election")
 				return
 			}

@@ -9,30 +9,30 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// faults is what a user, a rule or a freeze did to an operation.
-type faults struct {
-	injected []fault
+// operationFaults is what a user, a rule or a freeze did to an operation.
+type operationFaults struct {
+	injected []injectedFault
 	held     bool    // it is held from now on
 	released bool    // it was held until now
 	due      sm.Time // when it will end now, if that has changed
 	answer   bool    // all this concerns a message's answer
 }
 
-type fault struct {
+type injectedFault struct {
 	catalog.Fault
 	text string // quoted, if it is not a known fault
 }
 
 // faultsOn returns the faults on an operation, or on a message's answer.
-func (s *scene) faultsOn(c *change, answer bool) faults {
-	all := faults{answer: answer}
+func (s *stepEvents) faultsOn(c *machineChange, answer bool) operationFaults {
+	all := operationFaults{answer: answer}
 	for i, e := range c.attrs {
 		switch onAnswer := catalog.IsMessage(c.kind) && s.isOnAnswer(c, i); {
 		case onAnswer != answer:
 		case e.Key == catalog.AttrFault && e.IsText && e.Text != "":
-			f := fault{text: clipReason(e.Text)}
+			f := injectedFault{text: clipReason(e.Text)}
 			if known, ok := parseFault(s.after, e.Text); ok {
-				f = fault{Fault: known}
+				f = injectedFault{Fault: known}
 			}
 			all.injected = append(all.injected, f)
 		case e.IsText:
@@ -47,7 +47,7 @@ func (s *scene) faultsOn(c *change, answer bool) faults {
 
 // isOnAnswer reports whether the i-th attribute concerns a message's answer: it was in flight by
 // then.
-func (s *scene) isOnAnswer(c *change, i int) bool {
+func (s *stepEvents) isOnAnswer(c *machineChange, i int) bool {
 	if m := c.states[i]; m != "" {
 		return m == "answered"
 	}
@@ -57,7 +57,7 @@ func (s *scene) isOnAnswer(c *change, i int) bool {
 
 // withFault describes the faults on an operation that has just begun, or on a message's answer.
 // The text begins with "; " and belongs to the next clause, which it makes important.
-func (s *scene) withFault(c *change, answer bool) string {
+func (s *stepEvents) withFault(c *machineChange, answer bool) string {
 	text := s.faultText(c, answer)
 	if text == "" {
 		return ""
@@ -67,10 +67,10 @@ func (s *scene) withFault(c *change, answer bool) string {
 	return text
 }
 
-func (s *scene) hasFault(c *change) bool { return s.faultText(c, false) != "" }
+func (s *stepEvents) hasFault(c *machineChange) bool { return s.faultText(c, false) != "" }
 
 // faultText is withFault without marking the faults as described.
-func (s *scene) faultText(c *change, answer bool) string {
+func (s *stepEvents) faultText(c *machineChange, answer bool) string {
 	if c == nil || len(c.attrs) == 0 {
 		return ""
 	}
@@ -97,7 +97,7 @@ func (s *scene) faultText(c *change, answer bool) string {
 }
 
 // operationPronoun stands for an operation that the clause before has named.
-func operationPronoun(c *change, answer bool) string {
+func operationPronoun(c *machineChange, answer bool) string {
 	switch {
 	case answer:
 		return "the response"
@@ -110,7 +110,7 @@ func operationPronoun(c *change, answer bool) string {
 }
 
 // faultWords says what a fault does to a new or a running operation, and what follows. it names the operation.
-func (s *scene) faultWords(c *change, f fault, answer bool, it string) string {
+func (s *stepEvents) faultWords(c *machineChange, f injectedFault, answer bool, it string) string {
 	by := orUser(f.By)
 	//raftscope:covers recordedFault
 	//raftscope:except FaultLost: the default quotes it
@@ -149,7 +149,7 @@ func (s *scene) faultWords(c *change, f fault, answer bool, it string) string {
 const laterOnesWait = ", and later requests on the pipeline wait too"
 
 // onPipeline returns the text for a request on a pipeline, and else "".
-func onPipeline(c *change, answer bool, text string) string {
+func onPipeline(c *machineChange, answer bool, text string) string {
 	if answer || c.num(catalog.AttrPipelined) == 0 {
 		return ""
 	}
@@ -157,7 +157,7 @@ func onPipeline(c *change, answer bool, text string) string {
 }
 
 // heldUp says what waits for an operation that is held.
-func (s *scene) heldUp(c *change, answer bool) string {
+func (s *stepEvents) heldUp(c *machineChange, answer bool) string {
 	if catalog.IsDisk(c.kind) {
 		return ": " + workOf(c.m).Undone + ", and " + s.whoWaits(c) + " waits for it" + s.after.HungLeader(c.m.Machine)
 	}
@@ -168,7 +168,7 @@ func (s *scene) heldUp(c *change, answer bool) string {
 }
 
 // whoWaits is what a disk operation blocks.
-func (s *scene) whoWaits(c *change) string {
+func (s *stepEvents) whoWaits(c *machineChange) string {
 	cause := s.cause(c, catalog.Persists)
 	switch {
 	case s.isStandalone(c.node), facts.EffectAs(s.after, c.m, catalog.Sets).Known():

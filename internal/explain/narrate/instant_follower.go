@@ -11,8 +11,8 @@ import (
 
 // describeAppendEntries describes requests that followers receive, handle or accept.
 // describeCommits has covered those that brought a commit.
-func (s *scene) describeAppendEntries() {
-	s.cover(catalog.AppendFollower, "", "", func(c *change) {
+func (s *stepEvents) describeAppendEntries() {
+	s.describeEach(catalog.AppendFollower, "", "", func(c *machineChange) {
 		to := c.to
 		call := s.markRequest(c)
 		request := messageWords(c.m)
@@ -20,7 +20,7 @@ func (s *scene) describeAppendEntries() {
 		case c.done:
 			s.describeAccepted(c, s.answerLost(c, call))
 		case c.failed:
-			s.say(rankArrived, to, " does not answer ", request, because(c))
+			s.say(rankArrived, to, " does not answer ", request, failureReason(c))
 		case c.entered(catalog.Appending):
 			s.describeStores(c)
 		case c.entered(catalog.Processing):
@@ -34,11 +34,11 @@ func (s *scene) describeAppendEntries() {
 	})
 }
 
-func (s *scene) describeAccepted(c *change, back string) {
+func (s *stepEvents) describeAccepted(c *machineChange, back string) {
 	from, to := c.from, c.to
 	follows := s.follows(to, from)
 	write := s.markStoring(c)
-	switch first, last, ok := carried(c.m); {
+	switch first, last, ok := requestEntries(c.m); {
 	case facts.IsIn(write, catalog.Done):
 		s.say(rankDiskDone, onDisk(s.after, write), ", so ", to, " answers ", from, " that their logs match up to entry ", itoa(last), byTerm(s.after, from, 1, last, to), back)
 	case ok && c.num(catalog.AttrNewEntries) > 0:
@@ -52,16 +52,16 @@ func (s *scene) describeAccepted(c *change, back string) {
 	case c.m.Label() == catalog.LabelHeartbeat && isCopy(c.m):
 		s.say(rankArrived, to, " answers a second copy of ", messageWords(c.m), back)
 	case c.m.Label() == catalog.LabelHeartbeat:
-		s.mark(catalog.Meta, to, catalog.Done)
+		s.markDescribed(catalog.Meta, to, catalog.Done)
 		s.say(rankArrived, to, " answers ", from, "'s heartbeat", cmp.Or(follows, ", and accepts "+from+" as its leader"), back)
 	default:
-		s.mark(catalog.Meta, to, catalog.Done)
+		s.markDescribed(catalog.Meta, to, catalog.Done)
 		s.say(rankArrived, to, " answers ", from, " that their logs are equal up to ", previousEntry(s.after, c.m), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to), follows, back)
 	}
 }
 
 // follows says that the node has a new leader.
-func (s *scene) follows(node, leader string) string {
+func (s *stepEvents) follows(node, leader string) string {
 	c := s.first(catalog.Node, node, "")
 	if c == nil {
 		return ""
@@ -75,14 +75,14 @@ func (s *scene) follows(node, leader string) string {
 }
 
 // describeStores describes a follower that writes the entries of a request.
-func (s *scene) describeStores(c *change) {
+func (s *stepEvents) describeStores(c *machineChange) {
 	from, to := c.from, c.to
 	a := s.changeOf(s.markStoring(c))
 	if a == nil {
 		s.say(rankDiskBegun, to, " begins to store ", messageWords(c.m))
 		return
 	}
-	s.mark(catalog.Entry, to, catalog.Created)
+	s.markDescribed(catalog.Entry, to, catalog.Created)
 	what := spanOn(s.after, a.m)
 	begins := " will write "
 	if a.entered(catalog.Writing) {
@@ -98,7 +98,7 @@ func (s *scene) describeStores(c *change) {
 }
 
 // matchWords says that the logs are equal up to the new entries.
-func matchWords(v replay.View, c *change, from string) string {
+func matchWords(v replay.View, c *machineChange, from string) string {
 	prev := c.num(catalog.AttrPrevIndex)
 	if prev == 0 {
 		return " takes " + messageWords(c.m) + ", which begins with the first entry"
@@ -107,16 +107,16 @@ func matchWords(v replay.View, c *change, from string) string {
 }
 
 // partlyWords says which entries of a request the follower lacks, and so writes.
-func partlyWords(v replay.View, c *change, what, begins string) string {
+func partlyWords(v replay.View, c *machineChange, what, begins string) string {
 	if fresh, all := c.num(catalog.AttrNewEntries), c.num(catalog.AttrEntries); fresh > 0 && fresh < all {
-		first, _, _ := carried(c.m)
+		first, _, _ := requestEntries(c.m)
 		return " and has " + Entries(first, first+all-fresh-1) + " too" + byTerm(v, c.from, first, first+all-fresh-1, c.to) + ", so it writes only " + what + nodeMedium(v, c.node).toShort()
 	}
 	return ", so " + c.node + begins + what + nodeMedium(v, c.node).toShort()
 }
 
 // describeNewTerm describes a request with a newer term. The follower writes the term first.
-func (s *scene) describeNewTerm(c *change) {
+func (s *stepEvents) describeNewTerm(c *machineChange) {
 	from, to := c.from, c.to
 	meta := s.first(catalog.Meta, to, "")
 	if meta == nil || !meta.born {
@@ -133,7 +133,7 @@ func (s *scene) describeNewTerm(c *change) {
 }
 
 // markNoLeader marks that a node has no leader for a moment, because it has just moved to a newer term.
-func (s *scene) markNoLeader(node string) {
+func (s *stepEvents) markNoLeader(node string) {
 	if c := s.first(catalog.Node, node, ""); c != nil && len(c.moves) == 0 {
 		if e, ok := c.attr(catalog.AttrLeader); ok && e.Text == "" {
 			c.described = true

@@ -9,14 +9,14 @@ import (
 
 // describeFreezes describes nodes that are frozen or thawed. It returns the interventions that
 // have another cause.
-func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
+func (s *stepEvents) describeFreezes(all []userIntervention) (rest []userIntervention) {
 	rest = all
 	for _, c := range s.changes {
 		e, ok := c.attr(catalog.AttrFrozen)
 		if c.kind != catalog.Node || !ok || e.IsText {
 			continue
 		}
-		var own []intervention
+		var own []userIntervention
 		own, rest = splitByFreeze(rest, c.node, e.Num != 0)
 		switch {
 		case c.ends() != "":
@@ -25,14 +25,14 @@ func (s *scene) describeFreezes(all []intervention) (rest []intervention) {
 		case len(own) == 0:
 			s.say(rankUser, freezes(c.node, false))
 		default:
-			s.say(rankUser, freezes(c.node, false), ": ", tally(own), human.Pick(len(own), " continues", " continue"), givenUp(own))
+			s.say(rankUser, freezes(c.node, false), ": ", countOperations(own), human.Pick(len(own), " continues", " continue"), givenUp(own))
 		}
 	}
 	return rest
 }
 
 // describePauses describes real servers whose process stops or continues. A simulated pause is a part of a freeze.
-func (s *scene) describePauses() {
+func (s *stepEvents) describePauses() {
 	if !s.after.Records().ProcessPauses {
 		return
 	}
@@ -44,7 +44,7 @@ func (s *scene) describePauses() {
 }
 
 // splitByFreeze separates the interventions that follow from freezing or thawing the node.
-func splitByFreeze(all []intervention, node string, held bool) (own, rest []intervention) {
+func splitByFreeze(all []userIntervention, node string, held bool) (own, rest []userIntervention) {
 	for _, iv := range all {
 		sameEffect := iv.released
 		if held {
@@ -62,15 +62,15 @@ func splitByFreeze(all []intervention, node string, held bool) (own, rest []inte
 	return own, rest
 }
 
-func stopped(all []intervention) string {
-	return Around(" (", tally(all), human.Pick(len(all), " is stopped)", " are stopped)"))
+func stopped(all []userIntervention) string {
+	return Around(" (", countOperations(all), human.Pick(len(all), " is stopped)", " are stopped)"))
 }
 
 // ifItLasts says what happens if the node stays frozen. The goroutine that reacts to raft's timers
 // also waits for the disk.
 func ifItLasts(v replay.View, node string) string {
 	const goesOn = ", but its timers continue"
-	role, waits := v.Node(node).Role, facts.BlockerOf(v, node).Disk.Known()
+	role, waits := v.Node(node).Role, facts.MainBlockerOf(v, node).Disk.Known()
 	switch {
 	case v.Node(node).Paused && role == catalog.Leader:
 		return "; its timers stop too, so it still believes that it leads when you thaw it"
@@ -92,7 +92,7 @@ func ifItLasts(v replay.View, node string) string {
 }
 
 // frozenWords names the frozen node that holds an operation, or returns "". it names a message or its answer.
-func frozenWords(v replay.View, c *change, answer bool, it string) string {
+func frozenWords(v replay.View, c *machineChange, answer bool, it string) string {
 	from, to := c.from, c.to
 	if answer {
 		from, to = to, from

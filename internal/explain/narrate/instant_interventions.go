@@ -9,20 +9,20 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// intervention is what a user did to an operation that had already begun.
-type intervention struct {
-	*change
-	faults
+// userIntervention is what a user did to an operation that had already begun.
+type userIntervention struct {
+	*machineChange
+	operationFaults
 	name string // of the operation or its answer
 }
 
 // describeInterventions describes what a user did to operations that had already begun. Faults on
 // new operations are part of the clause that describes the operation.
-func (s *scene) describeInterventions() {
+func (s *stepEvents) describeInterventions() {
 	all := s.interventions()
 	all = s.describeFreezes(all)
 	s.describePauses()
-	var released []intervention
+	var released []userIntervention
 	for _, iv := range all {
 		switch {
 		case len(iv.injected) > 0:
@@ -30,18 +30,18 @@ func (s *scene) describeInterventions() {
 		case iv.released:
 			released = append(released, iv)
 		case iv.held:
-			s.say(rankUser, iv.name, " is held until it is released", s.heldUp(iv.change, iv.answer))
+			s.say(rankUser, iv.name, " is held until it is released", s.heldUp(iv.machineChange, iv.answer))
 		}
 	}
 	switch {
 	case len(released) == 1:
 		s.describeRelease(released[0])
 	case len(released) > 1:
-		s.say(rankUser, tally(released), " that were held continue", givenUp(released))
+		s.say(rankUser, countOperations(released), " that were held continue", givenUp(released))
 	}
 }
 
-func (s *scene) interventions() (found []intervention) {
+func (s *stepEvents) interventions() (found []userIntervention) {
 	for _, c := range s.changes {
 		if len(c.attrs) == 0 || c.kind == catalog.Node {
 			continue
@@ -50,7 +50,7 @@ func (s *scene) interventions() (found []intervention) {
 			if c.began(answer) || slices.Contains(c.faultsDescribed, answer) {
 				continue
 			}
-			iv := intervention{change: c, faults: s.faultsOn(c, answer)}
+			iv := userIntervention{machineChange: c, operationFaults: s.faultsOn(c, answer)}
 			c.faultsDescribed = append(c.faultsDescribed, answer)
 			if iv.held || iv.released || len(iv.injected) > 0 {
 				iv.name = OperationWords(s.after, c.m, answer)
@@ -62,7 +62,7 @@ func (s *scene) interventions() (found []intervention) {
 }
 
 // began reports whether the operation, or the message's answer, began in this instant.
-func (c *change) began(answer bool) bool {
+func (c *machineChange) began(answer bool) bool {
 	switch {
 	case answer:
 		return c.entered(catalog.Answered)
@@ -71,15 +71,15 @@ func (c *change) began(answer bool) bool {
 	case c.kind == catalog.Replication: // its only operation is the read of a snapshot
 		return c.born || c.num(catalog.AttrReading) > 0
 	case c.kind == catalog.Snapshot: // a requested snapshot begins when raft takes it
-		began := c.got(catalog.AttrIndex)
+		began := c.hasSet(catalog.AttrIndex)
 		return c.born || began
 	}
 	return c.born
 }
 
-func (s *scene) describeFaults(iv intervention) {
+func (s *stepEvents) describeFaults(iv userIntervention) {
 	for _, f := range iv.injected {
-		text := s.faultWords(iv.change, f, iv.answer, iv.name)
+		text := s.faultWords(iv.machineChange, f, iv.answer, iv.name)
 		switch f.Verb {
 		case catalog.FaultFails, catalog.FaultFailed, catalog.FaultCrashes, catalog.FaultCrashed:
 			if iv.failed || iv.abandoned {
@@ -92,7 +92,7 @@ func (s *scene) describeFaults(iv intervention) {
 	}
 }
 
-func (s *scene) describeRelease(iv intervention) {
+func (s *stepEvents) describeRelease(iv userIntervention) {
 	if iv.entered(catalog.Writing) || iv.entered(catalog.Deleting) {
 		return // describeDisk covers it
 	}
@@ -110,11 +110,11 @@ func (s *scene) describeRelease(iv intervention) {
 		s.say(rankUser, text, ", but the link is cut")
 		return
 	}
-	s.say(rankUser, text, dueIn(s.after, iv), givenUp([]intervention{iv}))
+	s.say(rankUser, text, dueIn(s.after, iv), givenUp([]userIntervention{iv}))
 }
 
 // dueIn is " (done in 3.141ms)", or "" if the time is not known.
-func dueIn(v replay.View, iv intervention) string {
+func dueIn(v replay.View, iv userIntervention) string {
 	if iv.due <= v.Now() {
 		return ""
 	}
@@ -126,9 +126,9 @@ func dueIn(v replay.View, iv intervention) string {
 }
 
 // overtaken says why a reordered message continues.
-func (s *scene) overtaken(iv intervention, text string) string {
+func (s *stepEvents) overtaken(iv userIntervention, text string) string {
 	for _, c := range s.changes {
-		if c != iv.change && catalog.IsMessage(c.kind) && c.m.Subject() == iv.m.Subject() && c.entered(catalog.Delivered) {
+		if c != iv.machineChange && catalog.IsMessage(c.kind) && c.m.Subject() == iv.m.Subject() && c.entered(catalog.Delivered) {
 			return text + " has been overtaken by a later one and continues"
 		}
 	}
@@ -136,7 +136,7 @@ func (s *scene) overtaken(iv intervention, text string) string {
 }
 
 // describeOtherFaults describes faults on new operations that no other clause mentions.
-func (s *scene) describeOtherFaults() {
+func (s *stepEvents) describeOtherFaults() {
 	for _, c := range s.changes {
 		for _, answer := range []bool{false, true} {
 			if slices.Contains(c.faultsDescribed, answer) {

@@ -11,9 +11,9 @@ import (
 )
 
 // describeLives describes nodes that start, stop or crash.
-func (s *scene) describeLives() {
+func (s *stepEvents) describeLives() {
 	var first []string
-	s.find(catalog.Node, "", "", func(c *change) {
+	s.find(catalog.Node, "", "", func(c *machineChange) {
 		if c.born && c.m.Resumed() {
 			c.described = true
 			s.describeResume(c)
@@ -54,7 +54,7 @@ func (s *scene) describeLives() {
 }
 
 // ends says how the node's life ended, or "" if it goes on.
-func (c *change) ends() string {
+func (c *machineChange) ends() string {
 	for _, m := range c.moves {
 		if end := EndOf(m.state); end != "" {
 			return endWords(c.m, m.state)
@@ -64,11 +64,11 @@ func (c *change) ends() string {
 }
 
 // describeEnd adds one clause. ofCache continues it with what becomes of the disk's cache.
-func (s *scene) describeEnd(c *change, how, ofCache string) {
+func (s *stepEvents) describeEnd(c *machineChange, how, ofCache string) {
 	c.described = true
 	if cause, rule := whyNoStart(s.after, c.m); cause != "" {
-		s.mark(catalog.Restore, c.node, catalog.Failed)
-		s.mark(catalog.Meta, c.node, catalog.Done)
+		s.markDescribed(catalog.Restore, c.node, catalog.Failed)
+		s.markDescribed(catalog.Meta, c.node, catalog.Done)
 		s.say(rankLife, c.node, " cannot start: ", cause, ". ", strings.TrimSuffix(rule, "."), facts.TamperingBeforePanic(s.after, c.m).Postscript())
 		return
 	}
@@ -101,7 +101,7 @@ func (s *scene) describeEnd(c *change, how, ofCache string) {
 	text := c.node + ", " + was + ", " + how
 	if m := s.failed(catalog.Meta, c.node); m != nil && m.m.Subject() == catalog.KeyCurrentTerm && c.entered(catalog.Crashed) {
 		m.described = true
-		text += ": it" + cannot(m, "write", "written", metaWords(s.after, m.m)+s.medium(c).toIts()) + inBrackets(because(m)) +
+		text += ": it" + diskFailureWords(m, "write", "written", metaWords(s.after, m.m)+s.medium(c).toIts()) + inBrackets(failureReason(m)) +
 			", so raft panics: a node that forgets its term could vote twice in it"
 	} else if at := s.crashAt(c); at != "" {
 		text += at
@@ -138,7 +138,7 @@ func (s *scene) describeEnd(c *change, how, ofCache string) {
 }
 
 // holdsEnd says what becomes of the held messages of a life that has ended.
-func (s *scene) holdsEnd(node string) (text string) {
+func (s *stepEvents) holdsEnd(node string) (text string) {
 	var kept, answers, released []replay.MachineView
 	for _, h := range s.before.Held() {
 		switch m := s.before.Of(h.Machine); {
@@ -171,15 +171,15 @@ func (s *scene) holdsEnd(node string) (text string) {
 }
 
 // loaded names the entries that a node found on its disk when it started.
-func (s *scene) loaded(node string, life uint32) string {
+func (s *stepEvents) loaded(node string, life uint32) string {
 	entries, _ := s.loadedEntries(node, life)
 	return entries
 }
 
 // loadedEntries is loaded, and also says whether that is a single entry.
-func (s *scene) loadedEntries(node string, life uint32) (entries string, single bool) {
+func (s *stepEvents) loadedEntries(node string, life uint32) (entries string, single bool) {
 	var indexes []uint64
-	s.find(catalog.Entry, node, catalog.Stored, func(c *change) {
+	s.find(catalog.Entry, node, catalog.Stored, func(c *machineChange) {
 		if c.born && c.m.Life() == life {
 			c.described = true
 			if _, index, ok := c.m.Position(); ok {
@@ -198,7 +198,7 @@ func (s *scene) loadedEntries(node string, life uint32) (entries string, single 
 	return entryList(indexes), len(indexes) == 1
 }
 
-func (s *scene) describeStart(c *change) {
+func (s *stepEvents) describeStart(c *machineChange) {
 	text := startsAgain(c.m)
 	for _, o := range s.ofLife(c) { // an earlier call of loaded has marked them
 		if o.kind == catalog.Entry && o.born {
@@ -225,8 +225,8 @@ func (s *scene) describeStart(c *change) {
 }
 
 // describeLoaded describes what nodes find on their disks after their start.
-func (s *scene) describeLoaded() {
-	s.find(catalog.Entry, "", catalog.Stored, func(c *change) {
+func (s *stepEvents) describeLoaded() {
+	s.find(catalog.Entry, "", catalog.Stored, func(c *machineChange) {
 		if !c.born {
 			return
 		}
@@ -243,8 +243,8 @@ func (s *scene) describeLoaded() {
 }
 
 // firstTerm describes the write of the term that raft does at every start.
-func (s *scene) firstTerm(node string) (and string) {
-	s.find(catalog.Meta, node, "", func(c *change) {
+func (s *stepEvents) firstTerm(node string) (and string) {
+	s.find(catalog.Meta, node, "", func(c *machineChange) {
 		if c.born && c.m.Subject() == catalog.KeyCurrentTerm && !s.cause(c, catalog.Persists).Known() {
 			c.described = true
 			and = ". It writes its " + c.m.Label() + " there again, as raft does at every start"
@@ -254,7 +254,7 @@ func (s *scene) firstTerm(node string) (and string) {
 }
 
 // crashAt says at which disk operation a user made the node crash, or "".
-func (s *scene) crashAt(c *change) string {
+func (s *stepEvents) crashAt(c *machineChange) string {
 	for _, o := range s.ofLife(c) {
 		if !o.abandoned || !catalog.IsDisk(o.kind) || !o.m.CrashedAt() {
 			continue
@@ -269,7 +269,7 @@ func (s *scene) crashAt(c *change) string {
 }
 
 // afterRestart says what a node will find of the disk operation at which it crashed.
-func afterRestart(op *change) string {
+func afterRestart(op *machineChange) string {
 	done := op.m.DoneAnyway()
 	first, last, _ := op.m.Range()
 	switch removes := catalog.IsRemoval(op.kind); {
@@ -286,16 +286,16 @@ func afterRestart(op *change) string {
 }
 
 // describeShutdowns describes calls of Raft.Shutdown, and the calls that raft has left without an answer.
-func (s *scene) describeShutdowns() {
+func (s *stepEvents) describeShutdowns() {
 	var names []string
 	for _, c := range s.changes {
-		if c.got(catalog.AttrStopping) && c.kind == catalog.Node && c.ends() == "" {
+		if c.hasSet(catalog.AttrStopping) && c.kind == catalog.Node && c.ends() == "" {
 			c.described = true
 			s.say(rankLife, beginsShutdown(s.after, c.node))
 		}
 		if c.abandoned && catalog.IsUserRequest(c.kind) && s.after.Outcome(c.m.Machine).Never {
 			c.described = true
-			names = append(names, called(c.m))
+			names = append(names, callName(c.m))
 		}
 	}
 	if len(names) > 0 {

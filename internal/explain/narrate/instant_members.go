@@ -9,7 +9,7 @@ import (
 )
 
 // describeMembers describes membership changes and leadership transfers.
-func (s *scene) describeMembers() {
+func (s *stepEvents) describeMembers() {
 	for _, c := range s.changes {
 		if c.described || len(c.moves) == 0 {
 			continue
@@ -27,14 +27,14 @@ func (s *scene) describeMembers() {
 		}
 		c.described = true
 	}
-	s.find(catalog.Node, "", "", func(c *change) {
+	s.find(catalog.Node, "", "", func(c *machineChange) {
 		newest, _ := s.after.Members(c.node)
 		before, _ := s.before.Members(c.node)
-		ok := c.got(catalog.AttrConfig)
+		ok := c.hasSet(catalog.AttrConfig)
 		if !ok || newest == nil || before == nil || c.born || s.after.Node(c.node).Life != s.before.Node(c.node).Life || before.Index == newest.Index {
 			return
 		}
-		rollsBack := func(o *change) bool { return o.node == c.node && o.got(catalog.AttrRollsBack) }
+		rollsBack := func(o *machineChange) bool { return o.node == c.node && o.hasSet(catalog.AttrRollsBack) }
 		if newest.Index < before.Index && (s.t.Records().InferredState || slices.ContainsFunc(s.changes, rollsBack)) {
 			s.say(rankTruncation, c.node, " goes back from configuration ", itoa(before.Index), " to ", members(newest), ": what was truncated no longer counts")
 			return
@@ -51,13 +51,13 @@ func members(m *replay.Members) string {
 	return clipReason(m.String())
 }
 
-func (s *scene) describeConfigChange(c *change) {
+func (s *stepEvents) describeConfigChange(c *machineChange) {
 	what := clipLabel(c.m.Label())
 	switch {
 	case c.done:
 		s.say(rankAnswer, c.node, " answers the request to ", what, ": ok")
 	case c.failed:
-		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", clipReason(c.text(catalog.AttrTold)), "\"", meaning(c.text(catalog.AttrTold)), storedWords(s.after, c))
+		s.say(rankAnswer, c.node, " answers the request to ", what, ": \"", clipReason(c.text(catalog.AttrTold)), "\"", errorMeaning(c.text(catalog.AttrTold)), storedWords(s.after, c))
 	case c.entered(catalog.Committed):
 		s.say(rankCommit, "the change to ", what, " is committed: it cannot be rolled back now")
 	case c.born: // other clauses cover the steps in between
@@ -66,7 +66,7 @@ func (s *scene) describeConfigChange(c *change) {
 }
 
 // storedWords says what became of a change that failed.
-func storedWords(v replay.View, c *change) string {
+func storedWords(v replay.View, c *machineChange) string {
 	if c.text(catalog.AttrStored) == catalog.StoredNever {
 		return ": nothing was stored"
 	}
@@ -83,7 +83,7 @@ func storedWords(v replay.View, c *change) string {
 	return ": no log holds it"
 }
 
-func (s *scene) describeTransfer(c *change) {
+func (s *stepEvents) describeTransfer(c *machineChange) {
 	to := clipLabel(c.m.Label())
 	if to == catalog.LabelAnyPeer {
 		to = "to the voter that has most of its log"
@@ -104,12 +104,12 @@ func (s *scene) describeTransfer(c *change) {
 
 // whyNotTransferred explains a failed transfer. Raft reports the same error whether the other node
 // lacked entries or won no election (raft.go, leaderLoop).
-func (s *scene) whyNotTransferred(c *change) string {
+func (s *stepEvents) whyNotTransferred(c *machineChange) string {
 	told := c.text(catalog.AttrTold)
 	before := s.before.Of(c.m.Machine)
 	switch {
 	case catalog.ParseFailure(told) != catalog.FailTransferTimeout || !before.Known():
-		return meaning(told)
+		return errorMeaning(told)
 	case before.StateName() == catalog.Sent:
 		return " (the other node was sent TimeoutNow, but did not take over within ElectionTimeout)"
 	}

@@ -13,14 +13,14 @@ import (
 )
 
 // describeMessages describes AppendEntries and heartbeats as their sender sees them.
-func (s *scene) describeMessages() {
+func (s *stepEvents) describeMessages() {
 	s.describeUnread()
 	s.find(catalog.AppendRPC, "", "", s.describeMessage)
 	s.find(catalog.Heartbeat, "", "", s.describeMessage)
 }
 
 // describeUnread describes the end of requests that have outlived their sender.
-func (s *scene) describeUnread() {
+func (s *stepEvents) describeUnread() {
 	for _, c := range s.changes {
 		if !c.abandoned || c.described || !c.m.Outlives() {
 			continue
@@ -34,7 +34,7 @@ func (s *scene) describeUnread() {
 	}
 }
 
-func (s *scene) describeMessage(c *change) {
+func (s *stepEvents) describeMessage(c *machineChange) {
 	switch {
 	case c.done:
 		c.described = true
@@ -52,7 +52,7 @@ func (s *scene) describeMessage(c *change) {
 }
 
 // describeUnderway describes a request that has reached its receiver, or whose answer is in flight.
-func (s *scene) describeUnderway(c *change) {
+func (s *stepEvents) describeUnderway(c *machineChange) {
 	c.described = true
 	if c.entered(catalog.Delivered) {
 		s.say(rankDetail, messageWords(c.m), " has reached ", c.to)
@@ -62,7 +62,7 @@ func (s *scene) describeUnderway(c *change) {
 }
 
 // sayUnderway says where a message is. That is a detail, unless something stops it there.
-func (s *scene) sayUnderway(where, obstacle string) {
+func (s *stepEvents) sayUnderway(where, obstacle string) {
 	if obstacle == "" {
 		s.say(rankDetail, where)
 		return
@@ -71,7 +71,7 @@ func (s *scene) sayUnderway(where, obstacle string) {
 }
 
 // describeConfirmed describes an accepted request that does not lead to a commit.
-func (s *scene) describeConfirmed(c *change) {
+func (s *stepEvents) describeConfirmed(c *machineChange) {
 	from, to := c.from, c.to
 	if c.kind == catalog.Heartbeat {
 		follows := ""
@@ -81,7 +81,7 @@ func (s *scene) describeConfirmed(c *change) {
 		s.say(rankArrived, from, " gets ", to, "'s response to its heartbeat", follows)
 		return
 	}
-	first, last, ok := carried(c.m)
+	first, last, ok := requestEntries(c.m)
 	if !ok {
 		s.say(rankArrived, from, " hears from ", to, " that their logs are equal up to ", previousEntry(s.after, c.m), byTerm(s.after, from, 1, c.num(catalog.AttrPrevIndex), to))
 		return
@@ -128,19 +128,19 @@ func whyNoCommit(v replay.View, leader string, index uint64) string {
 	return Around("; "+leader+" cannot commit while its main goroutine is ", busy, "")
 }
 
-func (c *change) failure() string { return c.moves[len(c.moves)-1].reason }
+func (c *machineChange) failure() string { return c.moves[len(c.moves)-1].reason }
 
 // describeFailed describes messages without an answer. All requests on a pipeline fail together,
 // because of the first.
-func (s *scene) describeFailed(c *change) {
+func (s *stepEvents) describeFailed(c *machineChange) {
 	from := c.from
 	if c.kind == catalog.Heartbeat {
 		c.described = true
 		s.say(rankArrived, s.unanswered(c, "a heartbeat"))
 		return
 	}
-	all := []*change{}
-	s.find(c.kind, c.node, catalog.Failed, func(o *change) {
+	all := []*machineChange{}
+	s.find(c.kind, c.node, catalog.Failed, func(o *machineChange) {
 		if o.m.Subject() != c.m.Subject() {
 			return
 		}
@@ -170,7 +170,7 @@ func (s *scene) describeFailed(c *change) {
 const transportErrorMax = 48
 
 // unanswered says how far a message got before its sender gave up.
-func (s *scene) unanswered(c *change, what string) string {
+func (s *stepEvents) unanswered(c *machineChange, what string) string {
 	from, to := c.from, c.to
 	reason := clipReason(c.failure())
 	if s.before.Records().AppTransport && len(reason) > transportErrorMax {
@@ -206,10 +206,10 @@ func (s *scene) unanswered(c *change, what string) string {
 }
 
 // describeSent describes new messages. Those with the same content share a clause.
-func (s *scene) describeSent(c *change) {
+func (s *stepEvents) describeSent(c *machineChange) {
 	from := c.node
-	var sent []*change
-	s.find(c.kind, from, catalog.Sent, func(o *change) {
+	var sent []*machineChange
+	s.find(c.kind, from, catalog.Sent, func(o *machineChange) {
 		if o.born && len(o.moves) == 1 && (o == c || s.areSentAlike(c, o)) {
 			o.described = true
 			sent = append(sent, o)
@@ -222,7 +222,7 @@ func (s *scene) describeSent(c *change) {
 
 	peers, lost := receivers(s.after, sent...)
 	cut := lost + s.blockedOnPipeline(c) + s.withFault(c, false)
-	_, _, ok := carried(c.m)
+	_, _, ok := requestEntries(c.m)
 	switch {
 	case c.kind == catalog.Heartbeat:
 		s.say(rankSent, from, Around(", ", s.title(c), ","), " sends ", List(peers), " a heartbeat", cut)
@@ -230,7 +230,7 @@ func (s *scene) describeSent(c *change) {
 		s.describeEmptyAppend(c, peers, cut)
 	default:
 		how := s.howSent(c)
-		if slices.ContainsFunc(sent, func(o *change) bool { return s.howSent(o) != how }) {
+		if slices.ContainsFunc(sent, func(o *machineChange) bool { return s.howSent(o) != how }) {
 			how = ""
 		}
 		prev := ""
@@ -242,11 +242,11 @@ func (s *scene) describeSent(c *change) {
 }
 
 // areSentAlike reports whether the words for one new message are true of another one from the same node.
-func (s *scene) areSentAlike(a, b *change) bool {
+func (s *stepEvents) areSentAlike(a, b *machineChange) bool {
 	if a.m.Label() != b.m.Label() || s.hasFault(a) || s.hasFault(b) || s.blockedOnPipeline(a) != s.blockedOnPipeline(b) {
 		return false
 	}
-	if _, _, hasEntries := carried(a.m); hasEntries || a.kind == catalog.Heartbeat {
+	if _, _, hasEntries := requestEntries(a.m); hasEntries || a.kind == catalog.Heartbeat {
 		return true
 	}
 	if s.isProbe(a) != s.isProbe(b) {
@@ -256,7 +256,7 @@ func (s *scene) areSentAlike(a, b *change) bool {
 }
 
 // howSent relates a new request with entries to the earlier ones to its peer. It may be empty.
-func (s *scene) howSent(c *change) string {
+func (s *stepEvents) howSent(c *machineChange) string {
 	switch {
 	case earlierFailures(s.after, c):
 		return " again"
@@ -267,7 +267,7 @@ func (s *scene) howSent(c *change) string {
 }
 
 // title returns "leader of term 2" for the sender of a message. It is empty after a step-down, which raft's senders can outlast.
-func (s *scene) title(c *change) string {
+func (s *stepEvents) title(c *machineChange) string {
 	if !s.leads(c.node) || s.after.Node(c.node).Term != c.num(catalog.AttrTerm) {
 		return ""
 	}
@@ -275,12 +275,12 @@ func (s *scene) title(c *change) string {
 }
 
 // isProbe reports whether a request without entries serves to compare the logs, and not to announce a commit.
-func (s *scene) isProbe(c *change) bool {
+func (s *stepEvents) isProbe(c *machineChange) bool {
 	before := previousRequest(s.after, c.m)
 	return c.num(catalog.AttrCommit) == 0 || !before.Known() || before.Number(catalog.AttrTerm) != c.num(catalog.AttrTerm)
 }
 
-func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
+func (s *stepEvents) describeEmptyAppend(c *machineChange, peers []string, cut string) {
 	commit := c.num(catalog.AttrCommit)
 	news := false
 	for _, p := range peers {
@@ -298,7 +298,7 @@ func (s *scene) describeEmptyAppend(c *change, peers []string, cut string) {
 }
 
 // blockedOnPipeline says that a message cannot arrive, because an earlier one on its pipeline does not.
-func (s *scene) blockedOnPipeline(c *change) string {
+func (s *stepEvents) blockedOnPipeline(c *machineChange) string {
 	before := previousRequest(s.after, c.m)
 	if c.num(catalog.AttrPipelined) == 0 || !facts.IsOpen(before) || before.StateName() != catalog.Sent || before.Number(catalog.AttrPipelined) == 0 {
 		return ""
@@ -314,7 +314,7 @@ func (s *scene) blockedOnPipeline(c *change) string {
 }
 
 // whyMissing says why a message or its answer did not arrive.
-func (s *scene) whyMissing(c *change, what string, answer bool) string {
+func (s *stepEvents) whyMissing(c *machineChange, what string, answer bool) string {
 	before := s.before.Of(c.m.Machine)
 	var d catalog.Fault
 	if answeredBefore(before, facts.SetAt(before, catalog.AttrFault)) == answer {
@@ -348,12 +348,12 @@ func orUser(by string) string {
 }
 
 // earlierFailures reports whether the previous request had some of the same entries and failed.
-func earlierFailures(v replay.View, c *change) bool {
+func earlierFailures(v replay.View, c *machineChange) bool {
 	m := previousRequest(v, c.m)
 	if !facts.IsIn(m, catalog.Failed) {
 		return false
 	}
-	first, last, ok := carried(c.m)
-	a, b, before := carried(m)
+	first, last, ok := requestEntries(c.m)
+	a, b, before := requestEntries(m)
 	return ok && before && a <= last && first <= b
 }

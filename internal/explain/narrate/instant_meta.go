@@ -7,12 +7,12 @@ import (
 )
 
 // describeMeta describes writes of the term and the vote.
-func (s *scene) describeMeta(c *change) {
+func (s *stepEvents) describeMeta(c *machineChange) {
 	what := metaWords(s.after, c.m)
 	if !c.done {
 		switch {
 		case c.failed:
-			s.say(rankDiskDone, c.node, cannot(c, "write", "written", what+s.medium(c).toIts()), because(c), withoutVote(s.after, c))
+			s.say(rankDiskDone, c.node, diskFailureWords(c, "write", "written", what+s.medium(c).toIts()), failureReason(c), withoutVote(s.after, c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, writesWords(c), what, s.medium(c).toIts(), s.withFault(c, false))
 		default:
@@ -25,14 +25,14 @@ func (s *scene) describeMeta(c *change) {
 	if next := s.first(catalog.Meta, c.node, ""); next != nil && next.born {
 		next.described = true
 		why := ""
-		if facts.Is(cause, catalog.Vote) {
+		if facts.IsKind(cause, catalog.Vote) {
 			from, _ := endsOf(cause)
 			why = ". Its response to " + from + " must wait"
 		}
 		s.say(rankDiskDone, text, " and", writesWords(next), metaWords(s.after, next.m), s.withFault(next, false), why)
 		return
 	}
-	isOwnVote := facts.Is(cause, catalog.Election) && formOf(c.m) == catalog.LabelVoteFor
+	isOwnVote := facts.IsKind(cause, catalog.Election) && formOf(c.m) == catalog.LabelVoteFor
 	switch {
 	case !cause.Known() && formOf(c.m) == catalog.LabelTerm && !s.before.HasStarted(c.node) && s.changeOf(s.after.Newest(catalog.Restore, c.node)) == nil:
 		if !s.after.Node(c.node).Up {
@@ -50,8 +50,8 @@ func (s *scene) describeMeta(c *change) {
 }
 
 // withoutVote says what a candidate does if it cannot write its own vote.
-func withoutVote(v replay.View, c *change) string {
-	if cause := facts.CauseAs(v, c.m, catalog.Persists); !facts.Is(cause, catalog.Election) || c.m.Subject() == catalog.KeyCurrentTerm {
+func withoutVote(v replay.View, c *machineChange) string {
+	if cause := facts.CauseAs(v, c.m, catalog.Persists); !facts.IsKind(cause, catalog.Election) || c.m.Subject() == catalog.KeyCurrentTerm {
 		return ""
 	}
 	if c.m.DoneAnyway() {

@@ -11,7 +11,7 @@ import (
 
 // describeDetours says where the messages of the instant really went. The other clauses name the
 // node that raft means.
-func (s *scene) describeDetours() {
+func (s *stepEvents) describeDetours() {
 	var said []replay.Detour
 	for _, c := range s.changes {
 		m := c.m
@@ -28,7 +28,7 @@ func (s *scene) describeDetours() {
 }
 
 // describeDiskFaults describes disks that become full or unreadable, or recover.
-func (s *scene) describeDiskFaults() {
+func (s *stepEvents) describeDiskFaults() {
 	for _, c := range s.changes {
 		if c.kind != catalog.Node || c.ends() != "" || c.born {
 			continue
@@ -47,7 +47,7 @@ func (s *scene) describeDiskFaults() {
 }
 
 // describeTimeouts describes nodes whose timeouts differ from the cluster's.
-func (s *scene) describeTimeouts() {
+func (s *stepEvents) describeTimeouts() {
 	for _, c := range s.changes {
 		if e, ok := c.attr(catalog.AttrTimeouts); c.kind == catalog.Node && ok && e.IsText && c.ends() == "" {
 			s.important = true

@@ -8,8 +8,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// tally counts operations: "14 messages and 1 disk operation".
-func tally(all []intervention) string {
+// countOperations counts operations: "14 messages and 1 disk operation".
+func countOperations(all []userIntervention) string {
 	var messages, disks, applies int
 	for _, iv := range all {
 		switch {
@@ -35,7 +35,7 @@ func tally(all []intervention) string {
 
 // givenUp counts the messages whose senders no longer wait. A late request is still handled, but a
 // late answer has no effect.
-func givenUp(all []intervention) (text string) {
+func givenUp(all []userIntervention) (text string) {
 	var requests, late, orphans, answers, void int
 	for _, iv := range all {
 		switch m := iv.m; {
@@ -91,7 +91,7 @@ func messageOrCopy(m replay.MachineView) string {
 
 // payload names the entries of an AppendEntries.
 func payload(v replay.View, m replay.MachineView) string {
-	if _, _, ok := carried(m); ok {
+	if _, _, ok := requestEntries(m); ok {
 		return spanOn(v, m)
 	}
 	return "a message without entries"

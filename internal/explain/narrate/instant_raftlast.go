@@ -7,10 +7,10 @@ import (
 
 // describeRaftLast describes when raft's cached last log entry differs from its store, and when
 // they agree again.
-func (s *scene) describeRaftLast() {
+func (s *stepEvents) describeRaftLast() {
 	for _, c := range s.changes {
 		e, ok := c.attr(catalog.AttrRaftLastIndex)
-		if c.kind != catalog.Node || !ok || e.IsText || c.ends() != "" || c.got(catalog.AttrCorrupted) {
+		if c.kind != catalog.Node || !ok || e.IsText || c.ends() != "" || c.hasSet(catalog.AttrCorrupted) {
 			continue
 		}
 		if n := s.after.Node(c.node); n.RaftLast != 0 {

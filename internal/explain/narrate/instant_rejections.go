@@ -12,7 +12,7 @@ import (
 // After it has restored a snapshot, raft empties a monotonic store instead of compacting it (snapshot.go, removeOldLogs).
 
 // harmOfKeeping says what follows from a failed compaction.
-func (s *scene) harmOfKeeping(compact *change) string {
+func (s *stepEvents) harmOfKeeping(compact *machineChange) string {
 	if !compact.m.DoneAnyway() && (s.logged(compact.node, "failed to reset logs") || s.logged(compact.node, "failed to remove old logs")) {
 		return "; its monotonic store will refuse entries that do not follow them directly"
 	}
@@ -20,18 +20,18 @@ func (s *scene) harmOfKeeping(compact *change) string {
 }
 
 // describeRejections describes rejected AppendEntries, and what their sender does next.
-func (s *scene) describeRejections() {
-	s.cover(catalog.AppendFollower, "", catalog.Rejected, func(c *change) {
+func (s *stepEvents) describeRejections() {
+	s.describeEach(catalog.AppendFollower, "", catalog.Rejected, func(c *machineChange) {
 		call := s.markRequest(c)
-		s.mark(catalog.Append, c.node, catalog.Failed)
+		s.markDescribed(catalog.Append, c.node, catalog.Failed)
 		s.say(rankRejection, c.to, " rejects ", messageOrCopy(c.m), ": ", s.refusal(c, call), s.answerLost(c, call))
 	})
-	s.cover(catalog.AppendRPC, "", catalog.Rejected, s.describeRejectionReceived)
-	s.cover(catalog.Heartbeat, "", catalog.Rejected, s.describeRejectionReceived)
+	s.describeEach(catalog.AppendRPC, "", catalog.Rejected, s.describeRejectionReceived)
+	s.describeEach(catalog.Heartbeat, "", catalog.Rejected, s.describeRejectionReceived)
 }
 
 // refusal explains a rejection and says what the sender will do.
-func (s *scene) refusal(c *change, call replay.MachineView) string {
+func (s *stepEvents) refusal(c *machineChange, call replay.MachineView) string {
 	from, to := c.from, c.to
 	switch why, r := whyRejected(s.after, c.m, inPresent), facts.RejectionOf(c.m); r.Cause {
 	case catalog.RejectOlderTerm:
@@ -55,7 +55,7 @@ func (s *scene) refusal(c *change, call replay.MachineView) string {
 }
 
 // steppingDown says what a leader of an older term does after the rejection.
-func steppingDown(v replay.View, c *change, call replay.MachineView) string {
+func steppingDown(v replay.View, c *machineChange, call replay.MachineView) string {
 	from := c.from
 	leader := v.Node(from)
 	switch {
@@ -77,26 +77,26 @@ func endsOrDiffers(last uint64) string {
 	return endsWith(last, inPresent) + " or differs before"
 }
 
-func isSenderWaiting(c *change, call replay.MachineView) bool {
+func isSenderWaiting(c *machineChange, call replay.MachineView) bool {
 	return !isCopy(c.m) && (!call.Known() || call.Open() && !call.Abandoned() && !call.Outlives())
 }
 
 // whyNotStored adds which operation failed, and what is on the disk anyway.
-func (s *scene) whyNotStored(c *change, why string) string {
+func (s *stepEvents) whyNotStored(c *machineChange, why string) string {
 	if t := s.failed(catalog.Truncate, c.node); t != nil {
 		if t.m.DoneAnyway() {
-			return "it has truncated its " + spanWords(t.m) + butError + inBrackets(because(t))
+			return "it has truncated its " + spanWords(t.m) + butError + inBrackets(failureReason(t))
 		}
-		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(because(t)) + ", which must go before it can store " + c.from + "'s"
+		return "its disk failed to truncate its " + spanWords(t.m) + inBrackets(failureReason(t)) + ", which must go before it can store " + c.from + "'s"
 	}
 	if a := s.failed(catalog.Append, c.node); a != nil {
-		why += kept(s.after, a.m)
+		why += storedAnywayWords(s.after, a.m)
 	}
 	return why
 }
 
 // failed returns the first operation of a kind that failed on the node, or nil.
-func (s *scene) failed(kind *sm.Kind, node string) *change {
+func (s *stepEvents) failed(kind *sm.Kind, node string) *machineChange {
 	for _, c := range s.changes {
 		if c.kind == kind && c.node == node && c.failed {
 			return c
@@ -105,7 +105,7 @@ func (s *scene) failed(kind *sm.Kind, node string) *change {
 	return nil
 }
 
-func willRetry(c *change, call replay.MachineView) string {
+func willRetry(c *machineChange, call replay.MachineView) string {
 	switch {
 	case !call.Known() || !isSenderWaiting(c, call):
 		return ""
@@ -117,7 +117,7 @@ func willRetry(c *change, call replay.MachineView) string {
 
 // retriesFrom says from which entry the leader retries. A rejection on a pipeline ends the
 // pipeline instead.
-func retriesFrom(v replay.View, c *change, call replay.MachineView) string {
+func retriesFrom(v replay.View, c *machineChange, call replay.MachineView) string {
 	if !call.Known() || !isSenderWaiting(c, call) {
 		return ""
 	}
@@ -130,12 +130,12 @@ func retriesFrom(v replay.View, c *change, call replay.MachineView) string {
 
 // nextIndex is the entry from which the leader retries: the previous entry, or the one after the
 // follower's last (replicateTo in hashicorp/raft).
-func nextIndex(c *change, last uint64) string {
+func nextIndex(c *machineChange, last uint64) string {
 	return itoa(max(min(c.num(catalog.AttrPrevIndex), last+1), 1))
 }
 
 // nextTry is nextIndex once the leader has the answer. The events have the index of a changed raft.
-func (s *scene) nextTry(c *change, last uint64) string {
+func (s *stepEvents) nextTry(c *machineChange, last uint64) string {
 	for _, m := range s.after.Unfinished(catalog.Replication) {
 		if m.Subject() == c.m.Subject() && m.Number(catalog.AttrIndex) > 0 {
 			return itoa(m.Number(catalog.AttrIndex))
@@ -152,7 +152,7 @@ func leadsIn(v replay.View, node string, term uint64) bool {
 }
 
 // describeRejectionReceived describes what the sender does when it learns of a rejection.
-func (s *scene) describeRejectionReceived(c *change) {
+func (s *stepEvents) describeRejectionReceived(c *machineChange) {
 	from, to := c.from, c.to
 	refusal := catalog.ParseRefusal(c.text(catalog.AttrReason))
 	term, isNewer := itoa(refusal.Term), refusal.Cause == catalog.RefuseNewerTerm

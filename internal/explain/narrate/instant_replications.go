@@ -13,11 +13,11 @@ import (
 const backoffMin = sm.Time(100 * time.Millisecond)
 
 // describeReplications describes how a leader replicates to its peers, and when it retries.
-func (s *scene) describeReplications() {
-	s.cover(catalog.Replication, "", "", func(c *change) {
+func (s *stepEvents) describeReplications() {
+	s.describeEach(catalog.Replication, "", "", func(c *machineChange) {
 		leader, peer := c.from, c.to
 		wait, backs := c.moveTo(catalog.Backoff)
-		reads := c.got(catalog.AttrReading)
+		reads := c.hasSet(catalog.AttrReading)
 		switch {
 		case reads && facts.IsReading(c.m):
 			s.say(rankOther, leader, " begins to read its snapshot, to send it to ", peer, s.withFault(c, false))
@@ -29,7 +29,7 @@ func (s *scene) describeReplications() {
 		case facts.IsReading(c.m): // describeInterventions covers a fault of the read
 		case c.entered(catalog.Stuck):
 			s.important = true
-			s.say(rankRole, deadlocked(c.m, s.reader))
+			s.say(rankRole, deadlockWords(c.m, s.reader))
 		case backs && wait.due-s.at >= backoffMin && c.m.StateName() == catalog.Backoff:
 			s.say(rankOther, leader, " waits at most ", time.Duration(wait.due-s.at).Round(time.Millisecond).String(), " before it sends to ", peer, " again", failedBefore(c.num(catalog.AttrFailures)))
 		case backs:

@@ -7,7 +7,7 @@ import (
 )
 
 // describeRetransmissions says what TCP does about messages that a cut has lost.
-func (s *scene) describeRetransmissions() {
+func (s *stepEvents) describeRetransmissions() {
 	if !facts.OptionsOf(s.after).Retransmits() {
 		return
 	}
@@ -20,9 +20,9 @@ func (s *scene) describeRetransmissions() {
 	}
 }
 
-func (s *scene) describeRetransmission(c *change) {
+func (s *stepEvents) describeRetransmission(c *machineChange) {
 	answer := IsAnswerInFlight(c.m)
-	isRecordedLate := c.got(catalog.AttrSentBefore) && !answer // a quiet message, which has only now met the cut
+	isRecordedLate := c.hasSet(catalog.AttrSentBefore) && !answer // a quiet message, which has only now met the cut
 	if c.began(answer) && !isRecordedLate {
 		return // the clause on the new message names the cut
 	}
@@ -32,11 +32,11 @@ func (s *scene) describeRetransmission(c *change) {
 	switch {
 	case isGivenUp(c):
 		s.say(rankOther, name, " is dropped on a cut link, and TCP stops retransmitting it")
-	case c.got(catalog.AttrFault) || c.got(catalog.AttrHeld): // describeInterventions covers these
+	case c.hasSet(catalog.AttrFault) || c.hasSet(catalog.AttrHeld): // describeInterventions covers these
 		return
-	case !c.got(catalog.AttrRetransmit) && c.got(catalog.AttrDue): // a bandwidth has kept the retransmission
+	case !c.hasSet(catalog.AttrRetransmit) && c.hasSet(catalog.AttrDue): // a bandwidth has kept the retransmission
 		s.say(rankDetail, name, " has left ", c.node)
-	case !c.got(catalog.AttrRetransmit):
+	case !c.hasSet(catalog.AttrRetransmit):
 		return
 	case waits:
 		s.say(rankOther, name, " is dropped on a cut link, and TCP tries again in ", human.Exact(next-s.at))
@@ -49,7 +49,7 @@ func (s *scene) describeRetransmission(c *change) {
 }
 
 // isGivenUp reports whether a cut has lost a message's last try in this instant.
-func isGivenUp(c *change) bool {
+func isGivenUp(c *machineChange) bool {
 	f, _ := catalog.ParseFault(c.text(catalog.AttrFault))
 	return f == catalog.Fault{Verb: catalog.FaultLost, Error: catalog.LinkIsCut}
 }

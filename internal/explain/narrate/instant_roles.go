@@ -11,8 +11,8 @@ import (
 )
 
 // describeRoles describes nodes that become leader, candidate or follower.
-func (s *scene) describeRoles() {
-	s.find(catalog.Node, "", "", func(c *change) {
+func (s *stepEvents) describeRoles() {
+	s.find(catalog.Node, "", "", func(c *machineChange) {
 		old := s.before.Node(c.node)
 		switch {
 		case c.entered(catalog.Leader):
@@ -31,16 +31,16 @@ func (s *scene) describeRoles() {
 }
 
 // describeLostElection describes a candidate that becomes follower.
-func (s *scene) describeLostElection(c *change) {
+func (s *stepEvents) describeLostElection(c *machineChange) {
 	lost := ""
-	s.cover(catalog.Election, c.node, catalog.Lost, func(e *change) {
+	s.describeEach(catalog.Election, c.node, catalog.Lost, func(e *machineChange) {
 		lost = whyLost(s.after, e)
 	})
 	s.say(rankRole, stepsDown(s.before, c.node), s.whyFollows(c.node), lost)
 }
 
 // whyFollows says why a leader or a candidate becomes follower, or "" if the events do not say.
-func (s *scene) whyFollows(node string) string {
+func (s *stepEvents) whyFollows(node string) string {
 	down, _ := facts.StepDownAfter(s.after, node, s.from)
 	if down.PeerTerm > 0 {
 		s.stepped = append(s.stepped, node)
@@ -55,7 +55,7 @@ func (s *scene) whyFollows(node string) string {
 }
 
 // describeSilence names the voters that let a lease expire.
-func (s *scene) describeSilence(leader string, all []facts.Silence) {
+func (s *stepEvents) describeSilence(leader string, all []facts.PeerSilence) {
 	var silent []string
 	var longest time.Duration
 	failed := ""
@@ -110,7 +110,7 @@ func isEndOfPipeline(v replay.View, leader, peer string, silence time.Duration) 
 
 // notDue says that the leader had no heartbeat to send while its lease ran. Its lease is then too
 // short for its HeartbeatTimeout.
-func (s *scene) notDue(leader string, silence time.Duration) string {
+func (s *stepEvents) notDue(leader string, silence time.Duration) string {
 	every := time.Duration(facts.HeartbeatInterval(s.before, leader))
 	if every <= silence {
 		return ""
@@ -128,6 +128,6 @@ func awaitsLeader(v replay.View, node string) string {
 }
 
 // writesMeta reports whether a node writes its term or its vote.
-func (s *scene) writesMeta(node string) bool {
-	return slices.ContainsFunc(s.changes, func(c *change) bool { return c.node == node && c.kind == catalog.Meta })
+func (s *stepEvents) writesMeta(node string) bool {
+	return slices.ContainsFunc(s.changes, func(c *machineChange) bool { return c.node == node && c.kind == catalog.Meta })
 }

@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// scene is what happened in one step, grouped by machine.
-type scene struct {
+// stepEvents has the events of one step, grouped by machine.
+type stepEvents struct {
 	reader audience
 
 	t         *replay.Timeline
@@ -20,18 +20,18 @@ type scene struct {
 	to        int
 	before    replay.View
 	after     replay.View
-	changes   []*change // ordered by their first event
+	changes   []*machineChange // ordered by their first event
 	events    []sm.Event
-	clauses   []clause
+	clauses   []rankedClause
 	stepped   []string // nodes whose clause already says which newer term they follow
-	important bool     // the next clause is important, see clause
+	important bool     // the next clause is important, see rankedClause
 
-	focus      Focus
+	focus      WriteFocus
 	cacheNotes []cacheNote // they are not among the events
 }
 
-// change is what happened to one machine.
-type change struct {
+// machineChange is what happened to one machine.
+type machineChange struct {
 	m        replay.MachineView // after the instant
 	kind     *sm.Kind           // nil if package catalog does not know it
 	node     string
@@ -39,7 +39,7 @@ type change struct {
 
 	born, done, failed bool // in this instant
 
-	moves []move
+	moves []stateMove
 	attrs []sm.Event
 	// states holds the machine's state at each attribute in attrs. It is "" before the first move.
 	states []string
@@ -50,17 +50,17 @@ type change struct {
 	described       bool // a clause covers it
 }
 
-// move is a new state of a machine, including its first.
-type move struct {
+// stateMove is a new state of a machine, including its first.
+type stateMove struct {
 	state  string
 	due    sm.Time
 	reason string
 }
 
-func newScene(t *replay.Timeline, from, to int) *scene {
-	s := &scene{t: t, from: from, to: to, before: t.At(from), after: t.At(to), events: make([]sm.Event, 0, 8)}
+func newStepEvents(t *replay.Timeline, from, to int) *stepEvents {
+	s := &stepEvents{t: t, from: from, to: to, before: t.At(from), after: t.At(to), events: make([]sm.Event, 0, 8)}
 	s.at = s.after.Now()
-	known := make(map[sm.ID]*change, 8)
+	known := make(map[sm.ID]*machineChange, 8)
 	for i := from; i < to; i++ {
 		e := t.Event(i)
 		switch e.Type {
@@ -81,7 +81,7 @@ func newScene(t *replay.Timeline, from, to int) *scene {
 			if !m.Known() {
 				continue
 			}
-			c = &change{m: m, kind: m.Kind().Model(), node: m.Node()}
+			c = &machineChange{m: m, kind: m.Kind().Model(), node: m.Node()}
 			c.from, c.to = endsOf(m)
 			known[e.Machine] = c
 			s.changes = append(s.changes, c)
@@ -91,13 +91,13 @@ func newScene(t *replay.Timeline, from, to int) *scene {
 	return s
 }
 
-func (c *change) add(e *sm.Event) {
+func (c *machineChange) add(e *sm.Event) {
 	switch e.Type {
 	case sm.Born, sm.Moved:
 		c.born = c.born || e.Type == sm.Born
-		c.enter(move{c.m.Kind().StateName(e.State), e.Due, ""})
+		c.enter(stateMove{c.m.Kind().StateName(e.State), e.Due, ""})
 	case sm.Failed:
-		c.enter(move{c.m.Kind().StateName(e.State), 0, e.Text})
+		c.enter(stateMove{c.m.Kind().StateName(e.State), 0, e.Text})
 	case sm.Attributed:
 		c.attrs = append(c.attrs, *e)
 		state := ""
@@ -110,28 +110,28 @@ func (c *change) add(e *sm.Event) {
 	}
 }
 
-func (c *change) enter(m move) {
+func (c *machineChange) enter(m stateMove) {
 	c.moves = append(c.moves, m)
 	c.done, c.failed = c.done || m.state == catalog.Done, c.failed || m.state == catalog.Failed
 }
 
 // moveTo returns the last move to a state.
-func (c *change) moveTo(state string) (m move, ok bool) {
+func (c *machineChange) moveTo(state string) (m stateMove, ok bool) {
 	for _, m := range slices.Backward(c.moves) {
 		if m.state == state {
 			return m, true
 		}
 	}
-	return move{}, false
+	return stateMove{}, false
 }
 
-func (c *change) entered(state string) bool {
+func (c *machineChange) entered(state string) bool {
 	_, ok := c.moveTo(state)
 	return ok
 }
 
 // attr returns the last value that an attribute got in this instant.
-func (c *change) attr(key string) (e sm.Event, ok bool) {
+func (c *machineChange) attr(key string) (e sm.Event, ok bool) {
 	for _, e := range slices.Backward(c.attrs) {
 		if e.Key == key {
 			return e, true
@@ -140,23 +140,23 @@ func (c *change) attr(key string) (e sm.Event, ok bool) {
 	return sm.Event{}, false
 }
 
-// got reports whether an attribute was set in this instant.
-func (c *change) got(key string) bool {
+// hasSet reports whether an attribute was set in this instant.
+func (c *machineChange) hasSet(key string) bool {
 	_, ok := c.attr(key)
 	return ok
 }
 
 // digits returns a numeric attribute for a sentence.
-func (c *change) digits(key string) string { return itoa(c.num(key)) }
+func (c *machineChange) digits(key string) string { return itoa(c.num(key)) }
 
 // num returns a numeric attribute, or 0.
-func (c *change) num(key string) uint64 { return c.m.Number(key) }
+func (c *machineChange) num(key string) uint64 { return c.m.Number(key) }
 
-func (c *change) text(key string) string { return c.m.Text(key) }
+func (c *machineChange) text(key string) string { return c.m.Text(key) }
 
 // find calls yield for the changes of a kind that no clause covers yet. An empty node or state
 // matches all. Changes without a new state match only for nodes.
-func (s *scene) find(kind *sm.Kind, node, state string, yield func(*change)) {
+func (s *stepEvents) find(kind *sm.Kind, node, state string, yield func(*machineChange)) {
 	for _, c := range s.changes {
 		if len(c.moves) == 0 && kind != catalog.Node {
 			continue
@@ -167,16 +167,16 @@ func (s *scene) find(kind *sm.Kind, node, state string, yield func(*change)) {
 	}
 }
 
-// cover is find for a clause that covers each change. It marks the change before it calls describe.
-func (s *scene) cover(kind *sm.Kind, node, state string, describe func(*change)) {
-	s.find(kind, node, state, func(c *change) {
+// describeEach is find for a clause that covers each change. It marks the change before it calls describe.
+func (s *stepEvents) describeEach(kind *sm.Kind, node, state string, describe func(*machineChange)) {
+	s.find(kind, node, state, func(c *machineChange) {
 		c.described = true
 		describe(c)
 	})
 }
 
 // groupBy groups the changes that have the same words, in the order in which those first occur.
-func groupBy(all []*change, words func(*change) string) (groups [][]*change) {
+func groupBy(all []*machineChange, words func(*machineChange) string) (groups [][]*machineChange) {
 	places := map[string]int{}
 	for _, c := range all {
 		text := words(c)
@@ -190,8 +190,8 @@ func groupBy(all []*change, words func(*change) string) (groups [][]*change) {
 }
 
 // first returns the first change that find finds, or nil.
-func (s *scene) first(kind *sm.Kind, node, state string) (found *change) {
-	s.find(kind, node, state, func(c *change) {
+func (s *stepEvents) first(kind *sm.Kind, node, state string) (found *machineChange) {
+	s.find(kind, node, state, func(c *machineChange) {
 		if found == nil {
 			found = c
 		}
@@ -199,14 +199,14 @@ func (s *scene) first(kind *sm.Kind, node, state string) (found *change) {
 	return found
 }
 
-// mark marks the changes that find finds as described.
-func (s *scene) mark(kind *sm.Kind, node, state string) {
-	s.find(kind, node, state, func(c *change) { c.described = true })
+// markDescribed marks the changes that find finds as described.
+func (s *stepEvents) markDescribed(kind *sm.Kind, node, state string) {
+	s.find(kind, node, state, func(c *machineChange) { c.described = true })
 }
 
 // markEntries is mark for log entries. It returns their indexes.
-func (s *scene) markEntries(node, state string) (indexes []uint64) {
-	s.cover(catalog.Entry, node, state, func(c *change) {
+func (s *stepEvents) markEntries(node, state string) (indexes []uint64) {
+	s.describeEach(catalog.Entry, node, state, func(c *machineChange) {
 		if _, index, ok := c.m.Position(); ok {
 			indexes = append(indexes, index)
 		}
@@ -215,7 +215,7 @@ func (s *scene) markEntries(node, state string) (indexes []uint64) {
 }
 
 // changeOf returns the change of a machine, or nil.
-func (s *scene) changeOf(m replay.MachineView) *change {
+func (s *stepEvents) changeOf(m replay.MachineView) *machineChange {
 	for _, c := range s.changes {
 		if c.m.Machine == m.Machine {
 			return c
@@ -225,13 +225,13 @@ func (s *scene) changeOf(m replay.MachineView) *change {
 }
 
 // cause returns the machine that has caused that of a change in a role, or the zero view.
-func (s *scene) cause(c *change, role string) replay.MachineView {
+func (s *stepEvents) cause(c *machineChange, role string) replay.MachineView {
 	return facts.CauseAs(s.after, c.m, role)
 }
 
 // markStoring returns the disk write with which a follower stores the entries of a request, or the zero view. It marks its change,
 // if that is in this step.
-func (s *scene) markStoring(request *change) replay.MachineView {
+func (s *stepEvents) markStoring(request *machineChange) replay.MachineView {
 	write := facts.EffectAs(s.after, request.m, catalog.StoresBy)
 	if c := s.changeOf(write); c != nil {
 		c.described = true
@@ -240,10 +240,10 @@ func (s *scene) markStoring(request *change) replay.MachineView {
 }
 
 // leads reports whether a node is a leader after the instant.
-func (s *scene) leads(node string) bool { return s.after.Node(node).Role == catalog.Leader }
+func (s *stepEvents) leads(node string) bool { return s.after.Node(node).Role == catalog.Leader }
 
 // logged reports whether the node's log has a line with the prefix in this instant.
-func (s *scene) logged(node, begins string) bool {
+func (s *stepEvents) logged(node, begins string) bool {
 	return slices.ContainsFunc(s.events, func(e sm.Event) bool { return e.Type == sm.Log && e.Node == node && strings.HasPrefix(e.Text, begins) })
 }
 
@@ -264,7 +264,7 @@ func simulatedDisks(v replay.View) bool {
 }
 
 // markRequest returns the sender's side of a request that a node handles. It marks its change, unless it is done or failed.
-func (s *scene) markRequest(handling *change) replay.MachineView {
+func (s *stepEvents) markRequest(handling *machineChange) replay.MachineView {
 	request := s.cause(handling, catalog.ArrivesAs)
 	if c := s.changeOf(request); c != nil && !c.done && !c.failed {
 		c.described = true
@@ -273,6 +273,6 @@ func (s *scene) markRequest(handling *change) replay.MachineView {
 }
 
 // ofLife returns the changes of the machines that belong to a life of a node.
-func (s *scene) ofLife(life *change) []*change {
-	return slices.DeleteFunc(slices.Clone(s.changes), func(c *change) bool { return c.node != life.node || c.m.Life() != life.m.Life() })
+func (s *stepEvents) ofLife(life *machineChange) []*machineChange {
+	return slices.DeleteFunc(slices.Clone(s.changes), func(c *machineChange) bool { return c.node != life.node || c.m.Life() != life.m.Life() })
 }

@@ -19,7 +19,7 @@ func derivedInstant(t *replay.Timeline, from, to int) string {
 		switch m := t.View().Machine(e.Machine); {
 		case e.Type == sm.Note:
 			all = append(all, strings.TrimSuffix(e.Text, "."))
-		case e.Type == sm.Born && facts.Is(m, catalog.LoggedLine):
+		case e.Type == sm.Born && facts.IsKind(m, catalog.LoggedLine):
 			all = append(all, derivedLine(m, &e))
 		}
 	}
@@ -27,12 +27,12 @@ func derivedInstant(t *replay.Timeline, from, to int) string {
 }
 
 // describeResume describes what a running server knows when its recording begins.
-func (s *scene) describeResume(c *change) {
+func (s *stepEvents) describeResume(c *machineChange) {
 	for _, o := range s.changes {
 		o.described = o.described || o.node == c.node && o.born && o.num(catalog.AttrLoaded) > 0
 	}
 	n := s.after.Node(c.node)
-	text := resumes(s.after, c.m) + ": it is " + roleWords(n.Role) + " in term " + itoa(n.Term)
+	text := resumeWords(s.after, c.m) + ": it is " + roleWords(n.Role) + " in term " + itoa(n.Term)
 	if n.Last > 0 {
 		text += ", and its log ends with entry " + itoa(n.Last)
 	}
@@ -40,7 +40,7 @@ func (s *scene) describeResume(c *change) {
 }
 
 // describeServerStart describes a real server that starts. Most of its log has no machines.
-func (s *scene) describeServerStart(c *change) {
+func (s *stepEvents) describeServerStart(c *machineChange) {
 	s.loaded(c.node, c.m.Life())
 	text := c.node + " starts"
 	if c.m.Life() > 1 {
@@ -52,14 +52,14 @@ func (s *scene) describeServerStart(c *change) {
 	s.say(rankLife, text)
 }
 
-func (s *scene) markAbandoned(node string) {
+func (s *stepEvents) markAbandoned(node string) {
 	for _, o := range s.changes {
 		o.described = o.described || o.node == node && o.abandoned
 	}
 }
 
-func (s *scene) describeCatchUps() {
-	s.find(catalog.AppendFollower, "", catalog.Done, func(c *change) {
+func (s *stepEvents) describeCatchUps() {
+	s.find(catalog.AppendFollower, "", catalog.Done, func(c *machineChange) {
 		if text := caughtUp(s.after, c.m); text != "" {
 			s.say(rankRole, text)
 		}
@@ -70,12 +70,12 @@ func callsSnapshot(node string) string {
 	return node + " calls FSM.Snapshot, and applies no entries until that returns"
 }
 
-func (s *scene) describeCaptures() {
+func (s *stepEvents) describeCaptures() {
 	for _, c := range s.changes {
-		if c.got(catalog.AttrCaptured) && c.kind == catalog.Snapshot && !c.born {
+		if c.hasSet(catalog.AttrCaptured) && c.kind == catalog.Snapshot && !c.born {
 			c.described = len(c.moves) == 0
-			s.say(rankApplied, captured(c.m))
-		} else if c.got(catalog.AttrCaptureDue) {
+			s.say(rankApplied, captureTimeWords(c.m))
+		} else if c.hasSet(catalog.AttrCaptureDue) {
 			c.described = true
 			s.say(rankDiskBegun, callsSnapshot(c.node))
 		}
@@ -86,9 +86,9 @@ func (s *scene) describeCaptures() {
 // These only say what happened.
 
 // tracedPasses replace the passes.
-var tracedPasses = []func(*scene){(*scene).describeBrokenRules, (*scene).describeRunEvents, (*scene).describeTraced, (*scene).describeRest}
+var tracedPasses = []func(*stepEvents){(*stepEvents).describeBrokenRules, (*stepEvents).describeRunEvents, (*stepEvents).describeTraced, (*stepEvents).describeRest}
 
-func (s *scene) describeTraced() {
+func (s *stepEvents) describeTraced() {
 	for _, c := range s.changes {
 		if facts.IsFixtureCopy(s.t, c.m.ID()) {
 			c.described = true
@@ -98,7 +98,7 @@ func (s *scene) describeTraced() {
 		text := ""
 		if len(c.moves) > 0 || c.abandoned {
 			text = tracedMove(c.m)
-		} else if c.got(catalog.AttrTerm) && c.kind == catalog.Node && termAfter(" in ", c.m) != "" {
+		} else if c.hasSet(catalog.AttrTerm) && c.kind == catalog.Node && termAfter(" in ", c.m) != "" {
 			text = c.node + " is" + termAfter(" in ", c.m)
 		}
 		if c.described = text != ""; c.described {

@@ -9,11 +9,11 @@ import (
 )
 
 // describeSnapshots describes snapshots that are written, installed or restored.
-func (s *scene) describeSnapshots() {
+func (s *stepEvents) describeSnapshots() {
 	s.describeCaptures()
-	s.cover(catalog.Install, "", "", s.describeInstall)
-	s.cover(catalog.Snapshot, "", "", func(c *change) {
-		snapshot := covering(c.m)
+	s.describeEach(catalog.Install, "", "", s.describeInstall)
+	s.describeEach(catalog.Snapshot, "", "", func(c *machineChange) {
+		snapshot := snapshotName(c.m)
 		switch {
 		case c.done:
 			s.say(rankDiskDone, c.node, " has its ", snapshot, " on its disk", Around(". ", nothingToCompact(s.after, c.m), ""))
@@ -31,13 +31,13 @@ func (s *scene) describeSnapshots() {
 			s.say(rankDiskBegun, s.diskBegins(c), "write its ", snapshot)
 		}
 	})
-	s.cover(catalog.Restore, "", "", func(c *change) {
-		snapshot := covering(c.m)
+	s.describeEach(catalog.Restore, "", "", func(c *machineChange) {
+		snapshot := snapshotName(c.m)
 		switch {
 		case c.done:
 			s.say(rankApplied, c.node, " has restored its ", snapshot, s.replacedEntries(c), waitsForLeader(s.after, c))
 		case c.failed:
-			s.say(rankDiskDone, c.node, cannot(c, "restore", "restored", "its "+snapshot), because(c))
+			s.say(rankDiskDone, c.node, diskFailureWords(c, "restore", "restored", "its "+snapshot), failureReason(c))
 		case c.born:
 			s.say(rankDiskBegun, c.node, " begins to restore its ", snapshot, s.heldOrQueued(c))
 		default:
@@ -56,26 +56,26 @@ func nothingToCompact(v replay.View, snapshot replay.MachineView) string {
 }
 
 // waitsForLeader says what a node does after it has restored its own snapshot.
-func waitsForLeader(v replay.View, c *change) string {
+func waitsForLeader(v replay.View, c *machineChange) string {
 	if facts.IsPartOfInstall(v, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup || !v.Node(c.node).Up {
 		return ""
 	}
 	return "; it " + awaitsLeader(v, c.node)
 }
 
-func whySnapshot(v replay.View, c *change) string {
+func whySnapshot(v replay.View, c *machineChange) string {
 	why := ""
 	switch c.text(catalog.AttrWhy) {
 	case catalog.WhyBackup:
-		return c.node + " writes the backup to its disk, as its " + covering(c.m)
+		return c.node + " writes the backup to its disk, as its " + snapshotName(c.m)
 	case catalog.WhyInstall:
-		return c.node + " writes " + senderOf(facts.CauseAs(v, c.m, catalog.Writes)) + covering(c.m) + " to its own disk"
+		return c.node + " writes " + senderOf(facts.CauseAs(v, c.m, catalog.Writes)) + snapshotName(c.m) + " to its own disk"
 	case catalog.WhyAsked:
 		why = " takes the snapshot that it was asked for: it"
 	case catalog.WhyThreshold:
 		why = " has reached SnapshotThreshold, so it"
 	}
-	return c.node + why + " writes its " + covering(c.m) + " to its disk"
+	return c.node + why + " writes its " + snapshotName(c.m) + " to its disk"
 }
 
 // senderOf is "n1's ", or "the " if the sender is not known.
@@ -86,9 +86,9 @@ func senderOf(m replay.MachineView) string {
 	return "the "
 }
 
-func (s *scene) describeNoSnapshot(c *change) {
+func (s *stepEvents) describeNoSnapshot(c *machineChange) {
 	if !isWritten(c) {
-		why, next := cmp.Or(Colon(replay.Refusal(c.failure())), because(c)), ""
+		why, next := cmp.Or(Colon(replay.Refusal(c.failure())), failureReason(c)), ""
 		if c.text(catalog.AttrWhy) == catalog.WhyThreshold {
 			next = ". Raft tries again after SnapshotInterval"
 		}
@@ -99,14 +99,14 @@ func (s *scene) describeNoSnapshot(c *change) {
 	if facts.IsPartOfInstall(s.after, c.m) || c.text(catalog.AttrWhy) == catalog.WhyBackup {
 		what = ""
 	}
-	s.say(rankDiskDone, c.node, cannot(c, "write", "written", "its "+covering(c.m)+" to its disk"), because(c), what)
+	s.say(rankDiskDone, c.node, diskFailureWords(c, "write", "written", "its "+snapshotName(c.m)+" to its disk"), failureReason(c), what)
 }
 
 // isWritten reports whether raft began to write the snapshot.
-func isWritten(c *change) bool { return c.num(catalog.AttrIndex) > 0 }
+func isWritten(c *machineChange) bool { return c.num(catalog.AttrIndex) > 0 }
 
 // replacedEntries names the log entries that an installed snapshot replaces.
-func (s *scene) replacedEntries(c *change) string {
+func (s *stepEvents) replacedEntries(c *machineChange) string {
 	indexes := s.markEntries(c.node, catalog.Replaced)
 	if len(indexes) == 0 {
 		return ""
@@ -115,7 +115,7 @@ func (s *scene) replacedEntries(c *change) string {
 }
 
 // describeInstall describes a leader's snapshot on its receiver.
-func (s *scene) describeInstall(c *change) {
+func (s *stepEvents) describeInstall(c *machineChange) {
 	from, to := c.from, c.to
 	call := s.markRequest(c)
 	what := messageWords(c.m)
@@ -124,14 +124,14 @@ func (s *scene) describeInstall(c *change) {
 	}
 	switch {
 	case c.done:
-		s.mark(catalog.Compact, to, catalog.Done)
+		s.markDescribed(catalog.Compact, to, catalog.Done)
 		s.say(rankCommit, to, " has installed ", what, ": its log continues after that", keptEntries(c), s.answerLost(c, call))
 	case c.entered(catalog.Rejected):
 		s.say(rankRejection, to, " refuses ", what, ": ", s.refusal(c, call), s.answerLost(c, call))
 	case c.failed:
-		s.mark(catalog.Snapshot, to, catalog.Failed)
-		s.mark(catalog.Restore, to, catalog.Failed)
-		s.say(rankRejection, to, " answers ", from, " that it could not install ", what, because(c), s.answerLost(c, call))
+		s.markDescribed(catalog.Snapshot, to, catalog.Failed)
+		s.markDescribed(catalog.Restore, to, catalog.Failed)
+		s.say(rankRejection, to, " answers ", from, " that it could not install ", what, failureReason(c), s.answerLost(c, call))
 	case c.entered(catalog.Processing):
 		s.describeInstallBegins(c, what)
 	default:
@@ -140,7 +140,7 @@ func (s *scene) describeInstall(c *change) {
 }
 
 // keptEntries names the entries that stay on disk after a snapshot is installed.
-func keptEntries(c *change) string {
+func keptEntries(c *machineChange) string {
 	r, ok := catalog.ParseRange(c.text(catalog.AttrKept))
 	if !ok {
 		return ""
@@ -148,7 +148,7 @@ func keptEntries(c *change) string {
 	return " (" + EntriesAre(r.First, r.Last, "stays", "stay") + " on its disk because of TrailingLogs, and it may still send " + pronoun(r.First, r.Last) + " if it becomes leader)"
 }
 
-func (s *scene) describeInstallBegins(c *change, what string) {
+func (s *stepEvents) describeInstallBegins(c *machineChange, what string) {
 	f := s.first(catalog.Snapshot, c.to, "")
 	if f == nil || !f.born || !facts.IsPartOfInstall(s.after, f.m) {
 		s.describeNewTerm(c)
@@ -159,8 +159,8 @@ func (s *scene) describeInstallBegins(c *change, what string) {
 }
 
 // describeInstallRPCs describes snapshots and TimeoutNow requests as their sender sees them.
-func (s *scene) describeInstallRPCs() {
-	s.cover(catalog.InstallRPC, "", "", func(c *change) {
+func (s *stepEvents) describeInstallRPCs() {
+	s.describeEach(catalog.InstallRPC, "", "", func(c *machineChange) {
 		from, to := c.from, c.to
 		switch {
 		case c.done:
@@ -169,19 +169,19 @@ func (s *scene) describeInstallRPCs() {
 			if lacks := lacksFor(s.after, from, next, inPresent); lacks != "" {
 				then = ", but that is not enough anymore: " + to + " needs entry " + itoa(next) + " next, and " + lacks
 			}
-			s.say(rankArrived, from, " hears that ", to, " has installed its ", covering(c.m), then)
+			s.say(rankArrived, from, " hears that ", to, " has installed its ", snapshotName(c.m), then)
 		case c.entered(catalog.Rejected):
 			s.describeRejectionReceived(c)
 		case c.failed:
 			s.describeNotInstalled(c)
 		case c.born:
 			_, lost := receivers(s.after, c)
-			s.say(rankSent, from, " sends its ", covering(c.m), " to ", to, ": ", whySnapshotSent(s.after, from, to, inPresent), lost, s.withFault(c, false))
+			s.say(rankSent, from, " sends its ", snapshotName(c.m), " to ", to, ": ", whySnapshotSent(s.after, from, to, inPresent), lost, s.withFault(c, false))
 		default:
 			s.describeUnderway(c)
 		}
 	})
-	s.cover(catalog.TimeoutNow, "", "", func(c *change) {
+	s.describeEach(catalog.TimeoutNow, "", "", func(c *machineChange) {
 		from, to := c.from, c.to
 		switch {
 		case c.done:
@@ -200,10 +200,10 @@ func (s *scene) describeInstallRPCs() {
 	})
 }
 
-func (s *scene) describeNotInstalled(c *change) {
+func (s *stepEvents) describeNotInstalled(c *machineChange) {
 	if r := facts.EffectAs(s.after, c.m, catalog.ArrivesAs); facts.IsIn(r, catalog.Failed) && s.before.Of(c.m.Machine).StateName() == catalog.Answered {
-		s.say(rankRejection, c.from, " hears that ", c.to, " could not install its ", covering(c.m), because(c))
+		s.say(rankRejection, c.from, " hears that ", c.to, " could not install its ", snapshotName(c.m), failureReason(c))
 		return
 	}
-	s.say(rankArrived, s.unanswered(c, "its "+covering(c.m)))
+	s.say(rankArrived, s.unanswered(c, "its "+snapshotName(c.m)))
 }

@@ -6,8 +6,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func (s *scene) describeTruncations() {
-	s.cover(catalog.Truncate, "", "", func(c *change) {
+func (s *stepEvents) describeTruncations() {
+	s.describeEach(catalog.Truncate, "", "", func(c *machineChange) {
 		if s.isStandalone(c.node) {
 			s.describeStandaloneTruncation(c)
 			return
@@ -23,9 +23,9 @@ func (s *scene) describeTruncations() {
 			s.say(rankTruncation, c.node, " has truncated ", spanOn(s.after, c.m), " from its log", withoutSync(s.after, c.m), ", to make room for ", leader, "'s", describeLoss(s.after, c.m), s.releasedBarrier(c.m))
 		case c.failed && s.first(catalog.AppendFollower, c.node, catalog.Rejected) != nil: // describeRejections covers it
 		case c.failed:
-			s.say(rankTruncation, c.node, cannot(c, "truncate", "truncated", spanOn(s.after, c.m)+" from its log"), because(c))
+			s.say(rankTruncation, c.node, diskFailureWords(c, "truncate", "truncated", spanOn(s.after, c.m)+" from its log"), failureReason(c))
 		case c.born:
-			s.cover(catalog.AppendFollower, c.node, catalog.Truncating, func(f *change) {
+			s.describeEach(catalog.AppendFollower, c.node, catalog.Truncating, func(f *machineChange) {
 				s.markRequest(f)
 			})
 			why := conflict(s.after, c.m, request, leader)
@@ -52,18 +52,18 @@ func describeLoss(v replay.View, truncate replay.MachineView) string {
 }
 
 // acceptsAtOnce describes the write that follows a truncation in the background. It waits at a barrier.
-func (s *scene) acceptsAtOnce(node, leader string) string {
+func (s *stepEvents) acceptsAtOnce(node, leader string) string {
 	w := s.first(catalog.Append, node, catalog.Pending)
 	if w == nil || !w.born {
 		return ""
 	}
 	w.described = true
-	s.mark(catalog.Entry, node, catalog.Created)
+	s.markDescribed(catalog.Entry, node, catalog.Created)
 	return ", and accepts " + leader + "'s immediately: their write waits at a barrier until the truncation is done" + s.withFault(w, false)
 }
 
 // describeStandaloneTruncation describes a truncation on a disk that is in use without raft.
-func (s *scene) describeStandaloneTruncation(c *change) {
+func (s *stepEvents) describeStandaloneTruncation(c *machineChange) {
 	what := spanWords(c.m)
 	b := s.barrier(c.m)
 	if b != nil {
@@ -73,9 +73,9 @@ func (s *scene) describeStandaloneTruncation(c *change) {
 	case c.done:
 		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", s.releasedBarrier(c.m))
 	case c.failed && c.m.DoneAnyway():
-		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", butError, because(c), s.releasedBarrier(c.m))
+		s.say(rankTruncation, c.node, " has truncated ", what, " from its log", butError, failureReason(c), s.releasedBarrier(c.m))
 	case c.failed:
-		s.say(rankTruncation, c.node, " does not truncate ", what, " from its log", because(c), s.releasedBarrier(c.m))
+		s.say(rankTruncation, c.node, " does not truncate ", what, " from its log", failureReason(c), s.releasedBarrier(c.m))
 	case c.born && c.entered(catalog.Deleting):
 		s.say(rankTruncation, c.node, " begins to truncate ", what, " from its log; new writes wait at a barrier", s.withFault(c, false))
 	case c.born && b != nil && b.entered(catalog.Draining):
@@ -88,6 +88,6 @@ func (s *scene) describeStandaloneTruncation(c *change) {
 }
 
 // isStandalone reports whether the node's disk is, or just was, in use without raft.
-func (s *scene) isStandalone(node string) bool {
+func (s *stepEvents) isStandalone(node string) bool {
 	return s.before.Node(node).Role == catalog.Alone || s.after.Node(node).Role == catalog.Alone
 }

@@ -10,8 +10,8 @@ import (
 )
 
 // describeVotes describes how nodes handle requests for their vote.
-func (s *scene) describeVotes() {
-	s.cover(catalog.Vote, "", "", func(c *change) {
+func (s *stepEvents) describeVotes() {
+	s.describeEach(catalog.Vote, "", "", func(c *machineChange) {
 		from, to := c.from, c.to
 		call := s.markRequest(c)
 		vote := "vote"
@@ -20,14 +20,14 @@ func (s *scene) describeVotes() {
 		}
 		switch {
 		case c.done:
-			s.mark(catalog.Meta, to, catalog.Done)
+			s.markDescribed(catalog.Meta, to, catalog.Done)
 			s.say(rankVote, s.whyGranted(c), s.answerLost(c, call))
 		case c.entered(catalog.Rejected):
-			s.mark(catalog.Meta, to, catalog.Done)
+			s.markDescribed(catalog.Meta, to, catalog.Done)
 			s.say(rankVote, to, " denies ", from, " the ", vote, " for term ", c.digits(catalog.AttrTerm), ": ", denialOf(s.after, c.m, byName(to), inPresent),
 				unlikePaper(s.after, c.m), s.answerLost(c, call))
 		case c.failed:
-			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", because(c))
+			s.say(rankVote, to, " does not answer ", from, "'s ", vote, " request", failureReason(c))
 		case c.entered(catalog.Processing):
 			s.describeVoteWrite(c, vote)
 		default:
@@ -37,7 +37,7 @@ func (s *scene) describeVotes() {
 }
 
 // answerLost says why the answer does not reach its sender, or that the sender no longer waits.
-func (s *scene) answerLost(request *change, call replay.MachineView) string {
+func (s *stepEvents) answerLost(request *machineChange, call replay.MachineView) string {
 	c := s.changeOf(call)
 	switch {
 	case isCopy(request.m):
@@ -70,7 +70,7 @@ func (s *scene) answerLost(request *change, call replay.MachineView) string {
 
 // whyGranted lists raft's conditions for a vote: no other leader (or a leadership transfer), no
 // other vote in the term, and a candidate's log that is at least as up to date.
-func (s *scene) whyGranted(c *change) string {
+func (s *stepEvents) whyGranted(c *machineChange) string {
 	from, to := c.from, c.to
 	term := c.digits(catalog.AttrTerm)
 	_, twice := diskVote(c.m)
@@ -79,7 +79,7 @@ func (s *scene) whyGranted(c *change) string {
 	}
 	logs := ", and " + from + "'s log is at least as up to date as its own"
 	n := s.before.Node(to)
-	if index, of := Remembered(n); index > 0 {
+	if index, of := CachedLastEntry(n); index > 0 {
 		last, lastTerm := c.num(catalog.AttrLastIndex), c.num(catalog.AttrLastTerm)
 		theirs := entryOf(lastTerm, last)
 		if index == last && of == lastTerm {
@@ -99,7 +99,7 @@ func (s *scene) whyGranted(c *change) string {
 
 // noLeader says why the voter may vote although it may know a leader, and continues with otherVote.
 // Raft marks the request as a transfer after any TimeoutNow, also after one that the command elect sent.
-func noLeader(c *change, otherVote string) string {
+func noLeader(c *machineChange, otherVote string) string {
 	if c.num(catalog.AttrTransfer) != 0 {
 		return c.from + " was told to campaign (TimeoutNow), so " + c.to + " may vote even if it knows a leader. " + human.Capital(otherVote)
 	}
@@ -126,7 +126,7 @@ func otherVote(v replay.View, node, candidate string, term uint64) string {
 	return "it has given no other vote in that term"
 }
 
-func (s *scene) describeVoteWrite(c *change, vote string) {
+func (s *stepEvents) describeVoteWrite(c *machineChange, vote string) {
 	from, to := c.from, c.to
 	meta := s.first(catalog.Meta, to, "")
 	if meta == nil || !meta.born {

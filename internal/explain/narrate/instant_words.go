@@ -75,8 +75,8 @@ func configuration(label string) string {
 	return "the cluster's configuration"
 }
 
-// because is the recorded reason of a failure.
-func because(c *change) string {
+// failureReason is the recorded reason of a failure.
+func failureReason(c *machineChange) string {
 	return colonReason(c.failure())
 }
 

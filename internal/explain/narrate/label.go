@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/diskwork"
 )
 
-// Label says what a machine does, as the tree shows it. Both parts are safe to print to a terminal.
-type Label struct {
+// MachineLabel says what a machine does, as the tree shows it. Both parts are safe to print to a terminal.
+type MachineLabel struct {
 	What   string // "set x 10", "proposal", "entry 6", "disk write", "AppendEntries to n2"
 	Detail string // what it is about, less important: "x=10"; may be empty
 }
@@ -28,16 +28,16 @@ const wordsMax = 200
 
 // LabelOf says in plain words what a machine does. The words leave out its node and its cause,
 // which a tree shows by its nesting. The result is empty if the machine was not born yet.
-func LabelOf(v replay.View, m *replay.Machine) Label {
+func LabelOf(v replay.View, m *replay.Machine) MachineLabel {
 	w := v.Of(m)
 	if !w.Known() {
-		return Label{}
+		return MachineLabel{}
 	}
 	l := PlainLabel(w)
-	if facts.Is(w, catalog.Compact) {
+	if facts.IsKind(w, catalog.Compact) {
 		l.Detail = coverage(v, w)
 	}
-	if p := w.Payload(); p.Known() && facts.Is(w, catalog.Entry) {
+	if p := w.Payload(); p.Known() && facts.IsKind(w, catalog.Entry) {
 		l.Detail = strings.TrimSuffix(p.Amount()+", "+l.Detail, ", ")
 	} else if p.Known() { // the entry above it says which ones
 		l.Detail = p.String()
@@ -45,11 +45,11 @@ func LabelOf(v replay.View, m *replay.Machine) Label {
 	if writeMedium(v, w) == cacheMedium {
 		l = unsyncedLabel(l, w)
 	}
-	return Label{human.Clean(human.Clip(l.What, wordsMax)), human.Clean(human.Clip(l.Detail, wordsMax))}
+	return MachineLabel{human.Clean(human.Clip(l.What, wordsMax)), human.Clean(human.Clip(l.Detail, wordsMax))}
 }
 
 // RowLabel is LabelOf for a row of a tree. Its detail also says where a copy comes from, if the rows above it do not.
-func RowLabel(v replay.View, r *replay.TreeRow) Label {
+func RowLabel(v replay.View, r *replay.TreeRow) MachineLabel {
 	l := LabelOf(v, r.Machine)
 	if _, source := r.Source(); source != "" {
 		l.Detail = strings.TrimPrefix(l.Detail+", "+source, ", ")
@@ -57,7 +57,7 @@ func RowLabel(v replay.View, r *replay.TreeRow) Label {
 	return l
 }
 
-func PlainLabel(m replay.MachineView) Label {
+func PlainLabel(m replay.MachineView) MachineLabel {
 	if l := dqliteLabel(m); l.What != "" {
 		return l
 	}
@@ -69,39 +69,39 @@ func PlainLabel(m replay.MachineView) Label {
 	//raftscope:except Join JoinedServer: their names are their labels
 	switch m.Kind().Ordinary() {
 	case catalog.Exec, catalog.Read, catalog.ConfigChange:
-		return Label{requestWords(m), attempt(m)}
+		return MachineLabel{requestWords(m), attempt(m)}
 	case catalog.Transfer, catalog.UserRestore:
-		return Label{What: requestWords(m)}
+		return MachineLabel{What: requestWords(m)}
 	case catalog.Apply:
 		if m.Label() == catalog.TypeBarrier {
-			return Label{What: "barrier"}
+			return MachineLabel{What: "barrier"}
 		}
-		return Label{What: "proposal"}
+		return MachineLabel{What: "proposal"}
 	case catalog.Entry:
 		return entryLabel(m)
 	case catalog.FSMApply:
-		return Label{"apply of entry " + indexOf(m), m.Label()}
+		return MachineLabel{"apply of entry " + indexOf(m), m.Label()}
 	case catalog.DiskBarrier:
 		return diskBarrierLabel(m)
 	case catalog.AppendFollower:
-		return Label{What: appendWords(m, inPresent)}
+		return MachineLabel{What: appendWords(m, inPresent)}
 	case catalog.Vote:
-		return Label{voteWords(m, inPresent), "term " + itoa(m.Number(catalog.AttrTerm))}
+		return MachineLabel{voteWords(m, inPresent), "term " + itoa(m.Number(catalog.AttrTerm))}
 	case catalog.Install:
-		return Label{installWords(m), upTo(m)}
+		return MachineLabel{installWords(m), upTo(m)}
 	case catalog.Election:
-		return Label{What: "election of " + m.Subject()}
+		return MachineLabel{What: "election of " + m.Subject()}
 	case catalog.Replication:
 		_, to := endsOf(m)
-		return Label{"replication to " + to, sendingWords(m)}
+		return MachineLabel{"replication to " + to, sendingWords(m)}
 	case catalog.Node:
 		if m.IsRecovery() {
-			return Label{What: "recovery"}
+			return MachineLabel{What: "recovery"}
 		}
 		if m.StateName() == catalog.Unseen {
-			return Label{NotRecorded, termOfLife(m)}
+			return MachineLabel{NotRecorded, termOfLife(m)}
 		}
-		return Label{strings.ToLower(m.StateName()), termOfLife(m)}
+		return MachineLabel{strings.ToLower(m.StateName()), termOfLife(m)}
 	}
 	if facts.IsMessage(m) {
 		return messageLabel(m)
@@ -109,7 +109,7 @@ func PlainLabel(m replay.MachineView) Label {
 	if catalog.IsDerived(m.Kind().Model()) {
 		return derivedLabel(m)
 	}
-	return Label{m.Kind().Name(), m.About()} // a kind of a later version
+	return MachineLabel{m.Kind().Name(), m.About()} // a kind of a later version
 }
 
 // termOfLife is empty until raft has reported its term, which it does some time after a start.
@@ -123,11 +123,11 @@ func termOfLife(m replay.MachineView) string {
 // requestWords is what a client or a user asked for.
 func requestWords(m replay.MachineView) string {
 	switch label := m.Command(); {
-	case facts.Is(m, catalog.Transfer) && (label == "" || label == catalog.LabelAnyPeer):
+	case facts.IsKind(m, catalog.Transfer) && (label == "" || label == catalog.LabelAnyPeer):
 		return "leadership transfer"
-	case facts.Is(m, catalog.Transfer):
+	case facts.IsKind(m, catalog.Transfer):
 		return "leadership transfer " + label
-	case label == "" && facts.Is(m, catalog.Read):
+	case label == "" && facts.IsKind(m, catalog.Read):
 		return "read"
 	case label == "":
 		return "write"
@@ -144,12 +144,12 @@ func attempt(m replay.MachineView) string {
 	return ""
 }
 
-func entryLabel(m replay.MachineView) Label {
+func entryLabel(m replay.MachineView) MachineLabel {
 	_, index, ok := m.Position()
 	if !ok {
-		return Label{"entry", m.Label()}
+		return MachineLabel{"entry", m.Label()}
 	}
-	return Label{"entry " + itoa(index), Contents(m.Machine)}
+	return MachineLabel{"entry " + itoa(index), Contents(m.Machine)}
 }
 
 // Contents returns what an entry holds: "x=10", "no-op". It is empty for forged entries like "index5=term2", which only
@@ -175,32 +175,32 @@ func ComingContents(write replay.MachineView) string {
 	return words[0] + "=" + words[1]
 }
 
-func diskLabel(m replay.MachineView) Label {
+func diskLabel(m replay.MachineView) MachineLabel {
 	work := workOf(m)
 	switch work.Object {
 	case diskwork.NewEntries:
-		return Label{"disk " + work.Noun, spanWords(m)}
+		return MachineLabel{"disk " + work.Noun, spanWords(m)}
 	case diskwork.TermOrVote:
-		return Label{"disk " + work.Noun, savedNoun(m)}
+		return MachineLabel{"disk " + work.Noun, savedNoun(m)}
 	case diskwork.OldEntries:
-		return Label{What: work.Does + " " + spanWords(m)}
+		return MachineLabel{What: work.Does + " " + spanWords(m)}
 	case diskwork.NewSnapshot, diskwork.OldSnapshot:
-		return Label{work.Does + " a snapshot", upTo(m)}
+		return MachineLabel{work.Does + " a snapshot", upTo(m)}
 	}
-	return Label{"disk " + work.Noun, m.Label()}
+	return MachineLabel{"disk " + work.Noun, m.Label()}
 }
 
 // unsyncedLabel changes the label of a disk operation that only goes to the cache.
-func unsyncedLabel(l Label, m replay.MachineView) Label {
+func unsyncedLabel(l MachineLabel, m replay.MachineView) MachineLabel {
 	if work := workOf(m); work.Object != diskwork.OldEntries {
-		return Label{"cached " + work.Noun, l.Detail}
+		return MachineLabel{"cached " + work.Noun, l.Detail}
 	}
-	return Label{l.What, "no sync" + Around(", ", l.Detail, "")}
+	return MachineLabel{l.What, "no sync" + Around(", ", l.Detail, "")}
 }
 
 // coverage says whether the snapshot has the entries of a compaction. It is empty if that is not known.
 func coverage(v replay.View, compaction replay.MachineView) string {
-	lost, ok := facts.Uncovered(v, compaction)
+	lost, ok := facts.UncoveredEntries(v, compaction)
 	switch {
 	case !ok:
 		return ""
@@ -210,11 +210,11 @@ func coverage(v replay.View, compaction replay.MachineView) string {
 	return "covered by the snapshot"
 }
 
-func diskBarrierLabel(m replay.MachineView) Label {
+func diskBarrierLabel(m replay.MachineView) MachineLabel {
 	if m.Number(catalog.AttrBlocks) == 0 {
-		return Label{What: "keeps the order on the disk"}
+		return MachineLabel{What: "keeps the order on the disk"}
 	}
-	return Label{What: "holds back later writes"}
+	return MachineLabel{What: "holds back later writes"}
 }
 
 // spanWords is "entry 4" or "entries 4–6" for what a disk operation or a message is about.
@@ -229,7 +229,7 @@ func spanWords(m replay.MachineView) string {
 func indexesOf(m replay.MachineView) (r catalog.Range, ok bool) {
 	r.First, r.Last, ok = m.Range()
 	if !ok {
-		r.First, r.Last, ok = carried(m)
+		r.First, r.Last, ok = requestEntries(m)
 	}
 	return r, ok
 }
@@ -242,35 +242,35 @@ func upTo(m replay.MachineView) string {
 	return ""
 }
 
-func messageLabel(m replay.MachineView) Label {
+func messageLabel(m replay.MachineView) MachineLabel {
 	_, to := endsOf(m)
 	term := "term " + itoa(m.Number(catalog.AttrTerm))
 	//raftscope:covers messageKind
 	//raftscope:except Heartbeat: it is the default
 	switch m.Kind().Model() {
 	case catalog.AppendRPC:
-		if _, _, ok := carried(m); ok {
-			return Label{"AppendEntries to " + to, spanWords(m)}
+		if _, _, ok := requestEntries(m); ok {
+			return MachineLabel{"AppendEntries to " + to, spanWords(m)}
 		}
 		if _, known := m.Attr(catalog.AttrCommit); !known {
-			return Label{"AppendEntries to " + to, "no entries"}
+			return MachineLabel{"AppendEntries to " + to, "no entries"}
 		}
-		return Label{"AppendEntries to " + to, "committed up to " + itoa(m.Number(catalog.AttrCommit))}
+		return MachineLabel{"AppendEntries to " + to, "committed up to " + itoa(m.Number(catalog.AttrCommit))}
 	case catalog.VoteRPC:
-		return Label{"vote request to " + to, term}
+		return MachineLabel{"vote request to " + to, term}
 	case catalog.PreVoteRPC:
-		return Label{"pre-vote request to " + to, term}
+		return MachineLabel{"pre-vote request to " + to, term}
 	case catalog.InstallRPC:
-		return Label{"snapshot to " + to, upTo(m)}
+		return MachineLabel{"snapshot to " + to, upTo(m)}
 	case catalog.TimeoutNow:
-		return Label{"TimeoutNow to " + to, "start an election"}
+		return MachineLabel{"TimeoutNow to " + to, "start an election"}
 	}
-	return Label{What: "heartbeat to " + to}
+	return MachineLabel{What: "heartbeat to " + to}
 }
 
 // appendWords is what a node does with an AppendEntries request.
 func appendWords(m replay.MachineView, tense tense) string {
-	_, _, brings := carried(m)
+	_, _, brings := requestEntries(m)
 	state := m.StateName()
 	switch {
 	case state == catalog.Rejected && brings:

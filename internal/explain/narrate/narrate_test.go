@@ -195,7 +195,7 @@ func TestBounds(t *testing.T) {
 	s.add(sm.Event{Type: sm.Note, Text: "three"})
 	tl := s.timeline()
 	for i, want := range map[int][2]int{-1: {0, 0}, 0: {0, 3}, 2: {0, 3}, 3: {3, 6}, 5: {3, 6}, 6: {6, 7}, 7: {7, 7}, 99: {7, 7}} {
-		if from, to := narrate.Bounds(tl, i); from != want[0] || to != want[1] {
+		if from, to := narrate.StepBounds(tl, i); from != want[0] || to != want[1] {
 			t.Errorf("Bounds(%d) = %d, %d, want %v", i, from, to, want)
 		}
 	}

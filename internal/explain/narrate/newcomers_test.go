@@ -14,7 +14,7 @@ import (
 func TestEverydayFactsFitTheBand(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster\n"+settled+"advance 200ms ; write n2 set x 1 wait ; advance 200ms")
 	for from, to := 0, 0; to < run.Events(); {
-		from, to = narrate.Bounds(run, to)
+		from, to = narrate.StepBounds(run, to)
 		fact, _, _ := strings.Cut(narrate.TellInstant(run, from, to), ". ")
 		if fact, _, _ = strings.Cut(fact, "; "); utf8.RuneCountInString(fact) > 100 {
 			t.Errorf("too long: %s", fact)
@@ -36,7 +36,7 @@ func TestForcedElectionIsNoTransfer(t *testing.T) {
 func TestNobodyCanVote(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster nodes=4 voters=3 nonvoters=1\n"+settled+"crash n1 ; crash n2 ; crash n3 ; advance 30s")
 	wantSentence(t, run, "n4 is ready, in term 1, and waits for a leader: it is not a voter, so it starts no election")
-	if next := narrate.Coming(run.View(), 3); len(next) != 1 || next[0].Text != "No election: no running node has a vote." {
+	if next := narrate.Forecast(run.View(), 3); len(next) != 1 || next[0].Text != "No election: no running node has a vote." {
 		t.Errorf("next comes %v", next)
 	}
 }

@@ -32,7 +32,7 @@ func wantFinding(t *testing.T, v replay.View, kind *sm.Kind, node, want string) 
 func wantSentence(t *testing.T, run *replay.Timeline, want string) {
 	t.Helper()
 	for from, to := 0, 0; to < run.Events(); {
-		if from, to = narrate.Bounds(run, to); strings.Contains(narrate.TellInstant(run, from, to), want) {
+		if from, to = narrate.StepBounds(run, to); strings.Contains(narrate.TellInstant(run, from, to), want) {
 			return
 		}
 	}
@@ -41,7 +41,7 @@ func wantSentence(t *testing.T, run *replay.Timeline, want string) {
 
 func wantDoing(t *testing.T, v replay.View, node, want string) {
 	t.Helper()
-	if got := narrate.Doing(v, node).Text; got != want {
+	if got := narrate.ActivityOf(v, node).Text; got != want {
 		t.Errorf("%s is %q, want %q", node, got, want)
 	}
 }
@@ -68,7 +68,7 @@ write n4 set x 1 wait
 	wantFinding(t, v, catalog.Exec, "", "set x 1 failed. Nothing was stored. n1, n2 and n3 crashed. n4 was not the leader, "+
 		"and only the leader accepts requests. No leader can be elected: no voter is running.")
 	wantFinding(t, v, catalog.Node, "n4", "n4 is waiting for a leader. No leader can be elected: no voter is running. It is not a voter, so it does not start an election.")
-	if got := v.Saw(cond.Leader{}); !strings.HasPrefix(got, "no voter is running: ") {
+	if got := v.DescribeActual(cond.Leader{}); !strings.HasPrefix(got, "no voter is running: ") {
 		t.Errorf("instead of a leader, it saw %q", got)
 	}
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // prospectWords continue a sentence about a request whose entry is undecided.
-var prospectWords = map[facts.Prospect]string{
+var prospectWords = map[facts.EntryProspect]string{
 	facts.MayTakeEffect:    "may still take effect",
 	facts.WillTakeEffect:   "is " + election.Undecided(facts.Safe),
 	facts.CannotTakeEffect: "can no longer take effect",

@@ -19,7 +19,7 @@ import (
 func allWords(t *replay.Timeline, kinds []*sm.Kind) string {
 	var b strings.Builder
 	for i := 0; i < t.Events(); {
-		from, to := narrate.Bounds(t, i)
+		from, to := narrate.StepBounds(t, i)
 		b.WriteString(narrate.TellInstant(t, from, to) + "\n")
 		v, subjects := t.At(to), []*replay.Machine{nil}
 		for _, kind := range kinds {
@@ -29,7 +29,7 @@ func allWords(t *replay.Timeline, kinds []*sm.Kind) string {
 			h := narrate.HeadlineOf(v, m)
 			b.WriteString(h.Text + " | " + h.More + " | " + narrate.Explain(v, m) + "\n")
 		}
-		for _, next := range narrate.Coming(v, 3) {
+		for _, next := range narrate.Forecast(v, 3) {
 			b.WriteString(next.Text + "\n")
 		}
 		i = to

@@ -22,8 +22,8 @@ import (
 //
 // Package blame has chosen the faults. This file only words them.
 
-// Reason says why a write has failed, is lost, waits or was slow. Its forms are safe to print, and each one names all faults.
-type Reason struct {
+// ReasonText says why a write has failed, is lost, waits or was slow. Its forms are safe to print, and each one names all faults.
+type ReasonText struct {
 	Full  string
 	Plain string // without raft's rules
 	Brief string // also without the steps that follow from the others
@@ -31,21 +31,21 @@ type Reason struct {
 	First string // no form, but only one clause, for a row of a list: what has failed the write, or else the first one
 }
 
-// teller collects the statements of a reason.
-type teller struct {
+// reasonBuilder collects the statements of a reason.
+type reasonBuilder struct {
 	*blame.Reason
 	v          replay.View
 	entry      string // "entry 3"
-	statements []statement
+	statements []nodeStatement
 }
 
 // ReasonOf words a reason.
-func ReasonOf(v replay.View, r *blame.Reason) Reason {
+func ReasonOf(v replay.View, r *blame.Reason) ReasonText {
 	if r.IsZero() {
-		return Reason{}
+		return ReasonText{}
 	}
 
-	t := teller{Reason: r, v: v}
+	t := reasonBuilder{Reason: r, v: v}
 	if r.Entry != nil {
 		t.entry = "entry " + itoa(facts.IndexOf(r.Entry))
 	}
@@ -60,10 +60,10 @@ func ReasonOf(v replay.View, r *blame.Reason) Reason {
 	return t.withAdvice(formsOf(t.statements))
 }
 
-func (t *teller) add(c ...statement) { t.statements = append(t.statements, c...) }
+func (t *reasonBuilder) add(c ...nodeStatement) { t.statements = append(t.statements, c...) }
 
 // tellCauses tells the faults, the step-downs and the crashes.
-func (t *teller) tellCauses() {
+func (t *reasonBuilder) tellCauses() {
 	run := t.v.Timeline()
 	told := t.tellError()
 	for _, position := range t.Faults() {
@@ -71,14 +71,14 @@ func (t *teller) tellCauses() {
 			continue
 		}
 
-		var c statement
+		var c nodeStatement
 		if command := run.CommandAt(position).Done(); command == nil {
 			c = t.endStatement(position)
 		} else if !isToldByEffect(run.At(position), command) {
 			c = faultStatement(run.At(position), command, inPast)
 			c.isLatent = grammar.StopsSyncs(command)
 		}
-		if c.words != (words{}) {
+		if c.statementWords != (statementWords{}) {
 			c = t.withEffect(c)
 			c.event = t.FirstHit(t.v, position)
 			c.isCause = true
@@ -89,7 +89,7 @@ func (t *teller) tellCauses() {
 }
 
 // tellError tells why a write has failed, unless the end of its entry's leadership says that. It returns the causes that it has told.
-func (t *teller) tellError() (told blame.Causes) {
+func (t *reasonBuilder) tellError() (told blame.Causes) {
 	m := t.Attempt
 	if !facts.IsIn(m, catalog.Failed) {
 		return nil
@@ -110,7 +110,7 @@ func (t *teller) tellError() (told blame.Causes) {
 	if cause == "" {
 		return nil
 	}
-	c := says(facts.LastMove(m), cause)
+	c := plainStatement(facts.LastMove(m), cause)
 	c.failsWrite = true
 	told = blame.Causes{e.StepDown.Event}
 	if e.Cause == facts.NodeDown && e.By.Known() {
@@ -122,12 +122,12 @@ func (t *teller) tellError() (told blame.Causes) {
 }
 
 // endStatement tells a step-down, or an end of a node's life for which no command has asked.
-func (t *teller) endStatement(position int) statement {
+func (t *reasonBuilder) endStatement(position int) nodeStatement {
 	e := t.v.Timeline().Event(position)
 	life := t.v.Machine(e.Machine)
 	switch then := t.v.Timeline().At(position + 1).Of(life.Machine); {
-	case !facts.Is(then, catalog.Node):
-		return statement{}
+	case !facts.IsKind(then, catalog.Node):
+		return nodeStatement{}
 	case facts.IsIn(then, catalog.Crashed):
 		how := " crashed"
 		if crash := catalog.ParseCrash(life.Text(catalog.AttrReason)); crash.Cause == catalog.CrashInjected {
@@ -135,20 +135,20 @@ func (t *teller) endStatement(position int) statement {
 		} else if crash.IsPanic() {
 			how += " in a panic"
 		}
-		return does(position, e.Node, how, how)
+		return nodeDoes(position, e.Node, how, how)
 	case facts.IsIn(then, catalog.Stopped):
-		return does(position, e.Node, " shut down", " shut down")
+		return nodeDoes(position, e.Node, " shut down", " shut down")
 	}
 
 	down, _ := facts.StepDownAfter(t.v, e.Node, position)
-	c := says(position, e.Node+" stepped down")
+	c := plainStatement(position, e.Node+" stepped down")
 	if down.Cause == facts.ToldToCampaign {
 		c.before = e.Node + " gave up its leadership"
 	}
 	c.rule = becauseOf(down)
 	c.isMinor = true
 	if isOnlyCause := len(t.Causes) == 1; isOnlyCause {
-		c = says(position, c.before+c.rule)
+		c = plainStatement(position, c.before+c.rule)
 	}
 	return c
 }
@@ -170,10 +170,10 @@ func crashPoint(v replay.View, life replay.MachineView) string {
 }
 
 // withEffect adds what a cut or a crash has done to the copies. The words for the other faults name the operations themselves.
-func (t *teller) withEffect(c statement) statement {
+func (t *reasonBuilder) withEffect(c nodeStatement) nodeStatement {
 	stopped := func(kind facts.SetbackKind) []string {
-		return t.Nodes.Where(func(row *facts.Copy) bool {
-			return slices.ContainsFunc(t.Stops, func(s blame.Stop) bool {
+		return t.Nodes.Where(func(row *facts.EntryCopy) bool {
+			return slices.ContainsFunc(t.Stops, func(s blame.BlamedSetback) bool {
 				return s.Node == row.Node && s.Kind == kind && s.Causes.Has(c.event)
 			})
 		})
@@ -186,7 +186,7 @@ func (t *teller) withEffect(c statement) statement {
 		}
 
 		run := t.v.Timeline()
-		isByThisCrash := func(s facts.Setback) bool {
+		isByThisCrash := func(s facts.CopySetback) bool {
 			return s.Kind == facts.CrashedWriting && run.Event(s.First.Event).At == run.Event(c.event).At
 		}
 		if len(stopped(facts.CrashedWriting)) > 0 || slices.ContainsFunc(t.Nodes.On(c.nodes[0]).Setbacks, isByThisCrash) {

@@ -8,15 +8,15 @@ import (
 )
 
 // tellFate tells who has stored an entry that its leader could not commit, and what the next leader has done with it.
-func (t *teller) tellFate() {
+func (t *reasonBuilder) tellFate() {
 	fate := t.v.Fate(t.Entry)
-	decided := facts.Decision(t.v, t.Entry)
+	decided := facts.ViewAtDecision(t.v, t.Entry)
 	successor, isReplaced := facts.SuccessorOf(decided, t.Entry)
 	switch {
 	case fate == replay.FateNeverStored:
 	case isReplaced:
 		t.tellHolders(t.v.Timeline().At(successor.Event))
-		t.add(says(successor.Event, successor.Node+t.successorWords(successor, fate)))
+		t.add(plainStatement(successor.Event, successor.Node+t.successorWords(successor, fate)))
 	case !t.Attempt.Known() || !t.Attempt.Failed():
 	case !facts.IsCommitted(fate):
 		t.tellHolders(t.v)
@@ -24,9 +24,9 @@ func (t *teller) tellFate() {
 }
 
 // tellHolders tells which nodes had stored the entry by a moment.
-func (t *teller) tellHolders(then replay.View) {
+func (t *reasonBuilder) tellHolders(then replay.View) {
 	var last sm.Time
-	holders := t.Nodes.Where(func(c *facts.Copy) bool { return c.Stored.Reached && c.Stored.At <= then.Now() })
+	holders := t.Nodes.Where(func(c *facts.EntryCopy) bool { return c.Stored.Reached && c.Stored.At <= then.Now() })
 	for _, node := range holders {
 		last = max(last, t.Nodes.On(node).Stored.At)
 	}
@@ -44,20 +44,20 @@ func (t *teller) tellHolders(then replay.View) {
 	if isAll && len(holders) < then.Quorum(t.Entry.Node()).Needs() {
 		text = t.only(holders) + text
 	}
-	c := says(t.v.Timeline().AtTime(last-1).Events(), text)
+	c := plainStatement(t.v.Timeline().AtTime(last-1).Events(), text)
 	c.isMinor = true
 	t.add(c)
 }
 
 // only returns the words before the few nodes that had stored the entry by some moment. Others may have stored it since.
-func (t *teller) only(holders []string) string {
-	if all := t.Nodes.Where(func(c *facts.Copy) bool { return c.Stored.Reached }); len(all) > len(holders) {
+func (t *reasonBuilder) only(holders []string) string {
+	if all := t.Nodes.Where(func(c *facts.EntryCopy) bool { return c.Stored.Reached }); len(all) > len(holders) {
 		return "At first, only "
 	}
 	return "Only "
 }
 
-func (t *teller) successorWords(s facts.Successor, fate string) string {
+func (t *reasonBuilder) successorWords(s facts.Successor, fate string) string {
 	won := " became leader"
 	if s.Node == t.Entry.Node() && t.Attempt.Known() {
 		won += " again"
@@ -79,7 +79,7 @@ func (t *teller) successorWords(s facts.Successor, fate string) string {
 }
 
 // tellApplies tells which state machines have not applied the entry as they should.
-func (t *teller) tellApplies() {
+func (t *reasonBuilder) tellApplies() {
 	for i := range t.Nodes {
 		row := &t.Nodes[i]
 		for _, s := range row.Setbacks {
@@ -93,7 +93,7 @@ func (t *teller) tellApplies() {
 				continue
 			}
 
-			c := does(s.Last.Event, row.Node, how, how)
+			c := nodeDoes(s.Last.Event, row.Node, how, how)
 			if _, isWrong := t.v.Diverged(row.Node); isWrong { // a restart or a snapshot repairs it
 				c.one += ", so its data is wrong"
 				c.many += ", so their data is wrong"
@@ -104,10 +104,10 @@ func (t *teller) tellApplies() {
 }
 
 // tellRemovals tells which nodes have given the entry up for a leader's log. If a user has taken it, that is among the faults.
-func (t *teller) tellRemovals() {
+func (t *reasonBuilder) tellRemovals() {
 	for i := range t.Nodes {
 		row := &t.Nodes[i]
-		var c statement
+		var c nodeStatement
 		switch row.Departure.Way {
 		case replay.LeftByTruncation:
 			request := facts.CauseAs(t.v, t.v.Machine(row.Departure.Machine).RemovedBy(), catalog.TruncatesBy)
@@ -115,12 +115,12 @@ func (t *teller) tellRemovals() {
 				continue
 			}
 			leader, _ := endsOf(request)
-			c = does(row.Departure.Event, row.Node, " heard from "+leader+", it removed "+t.entry, " heard from "+leader+", they removed "+t.entry)
+			c = nodeDoes(row.Departure.Event, row.Node, " heard from "+leader+", it removed "+t.entry, " heard from "+leader+", they removed "+t.entry)
 			c.before = "When "
 		case replay.LeftBySnapshot:
-			c = does(row.Departure.Event, row.Node, " got a snapshot without "+t.entry, " got a snapshot without "+t.entry)
+			c = nodeDoes(row.Departure.Event, row.Node, " got a snapshot without "+t.entry, " got a snapshot without "+t.entry)
 		case replay.LeftByOverwrite:
-			c = does(row.Departure.Event, row.Node, " overwrote its old "+t.entry, " overwrote their old "+t.entry)
+			c = nodeDoes(row.Departure.Event, row.Node, " overwrote its old "+t.entry, " overwrote their old "+t.entry)
 		default:
 			continue
 		}
@@ -130,13 +130,13 @@ func (t *teller) tellRemovals() {
 }
 
 // tellRetry tells that a later attempt has made up for the one that has failed.
-func (t *teller) tellRetry() {
+func (t *reasonBuilder) tellRetry() {
 	if !t.Attempt.Known() || !facts.IsRetried(t.Attempt) {
 		return
 	}
 
 	last := facts.LastAttempt(t.v, t.Attempt.Machine)
 	if o := t.v.Outcome(last.Machine); o.Told == catalog.ToldOK && o.Entry != nil {
-		t.add(says(facts.LastMove(last), o.Entry.Node()+" committed the client's retry as entry "+itoa(facts.IndexOf(o.Entry))))
+		t.add(plainStatement(facts.LastMove(last), o.Entry.Node()+" committed the client's retry as entry "+itoa(facts.IndexOf(o.Entry))))
 	}
 }

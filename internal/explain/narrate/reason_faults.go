@@ -16,12 +16,12 @@ import (
 )
 
 // faultStatement says in plain words what a command does or has done. The view ends before it.
-func faultStatement(before replay.View, command grammar.Command, tense tense) statement {
+func faultStatement(before replay.View, command grammar.Command, tense tense) nodeStatement {
 	event := before.Events()
 	is, are := tense(" is ", " was "), tense(" are ", " were ")
-	was := func(node, what string) statement { return does(event, node, is+what, are+what) }
-	of := func(thing, node, what string) statement {
-		return statement{event: event, nodes: []string{nodeWord(node)}, before: thing + " of ", one: what, many: what}
+	was := func(node, what string) nodeStatement { return nodeDoes(event, node, is+what, are+what) }
+	of := func(thing, node, what string) nodeStatement {
+		return nodeStatement{event: event, nodes: []string{nodeWord(node)}, before: thing + " of ", one: what, many: what}
 	}
 
 	//raftscope:covers faultCommand
@@ -36,28 +36,28 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 		if !c.OneWay {
 			limited = " and back" + limited
 		}
-		return statement{event: event, nodes: c.Right, before: "The bandwidth from " + List(c.Left) + " to ", one: limited, many: limited}
+		return nodeStatement{event: event, nodes: c.Right, before: "The bandwidth from " + List(c.Left) + " to ", one: limited, many: limited}
 	case grammar.Crash:
 		if c.Power {
-			return does(event, c.Node, tense(" loses", " lost")+" power", tense(" lose", " lost")+" power")
+			return nodeDoes(event, c.Node, tense(" loses", " lost")+" power", tense(" lose", " lost")+" power")
 		}
-		return does(event, c.Node, tense(" crashes", " crashed"), tense(" crash", " crashed"))
+		return nodeDoes(event, c.Node, tense(" crashes", " crashed"), tense(" crash", " crashed"))
 	case grammar.Stop:
 		return was(c.Node, "shut down")
 	case grammar.Freeze:
 		return was(c.Node, "frozen")
 	case grammar.Disk:
 		if c.State == grammar.DiskNoSync {
-			return does(event, c.Node, tense(" stops", " stopped")+" syncing its disk", tense(" stop", " stopped")+" syncing their disks")
+			return nodeDoes(event, c.Node, tense(" stops", " stopped")+" syncing its disk", tense(" stop", " stopped")+" syncing their disks")
 		}
 		if c.State == grammar.DiskFull {
-			return statement{event: event, nodes: []string{c.Node}, before: tense("The disk becomes", "The disk became") + " full on "}
+			return nodeStatement{event: event, nodes: []string{c.Node}, before: tense("The disk becomes", "The disk became") + " full on "}
 		}
-		return statement{event: event, nodes: []string{c.Node}, before: "Entry " + itoa(c.Index) + tense(" becomes", " became") + " unreadable on "}
+		return nodeStatement{event: event, nodes: []string{c.Node}, before: "Entry " + itoa(c.Index) + tense(" becomes", " became") + " unreadable on "}
 	case grammar.CorruptRaft:
-		return says(event, c.Node+"'s "+c.Variable.ShortName()+Around(" for ", c.Peer, "")+is+"set to "+itoa(c.Value))
+		return plainStatement(event, c.Node+"'s "+c.Variable.ShortName()+Around(" for ", c.Peer, "")+is+"set to "+itoa(c.Value))
 	case grammar.Timeout:
-		return statement{event: event, nodes: []string{c.Node}, before: "A command " + tense("makes", "made") + " the timer expire on "}
+		return nodeStatement{event: event, nodes: []string{c.Node}, before: "A command " + tense("makes", "made") + " the timer expire on "}
 	case grammar.Timeouts:
 		return of("The timeouts", c.Node, are+"multiplied by "+strconv.FormatFloat(c.Factor, 'f', -1, 64))
 	case grammar.Elect:
@@ -67,27 +67,27 @@ func faultStatement(before replay.View, command grammar.Command, tense tense) st
 		if before.Suffrage(c.Node) == replay.Nonvoter {
 			target = "the nonvoter " + c.Node
 		}
-		return says(event, "A leadership transfer"+Around(" to ", target, "")+tense(" begins", " began"))
+		return plainStatement(event, "A leadership transfer"+Around(" to ", target, "")+tense(" begins", " began"))
 	case grammar.Change:
-		return says(event, "The leader"+is+"asked to "+string(c.Verb)+" "+c.Node)
+		return plainStatement(event, "The leader"+is+"asked to "+string(c.Verb)+" "+c.Node)
 	case grammar.Address:
-		return does(event, c.Node, tense(" gets", " got")+" another address", tense(" get", " got")+" other addresses")
+		return nodeDoes(event, c.Node, tense(" gets", " got")+" another address", tense(" get", " got")+" other addresses")
 	case grammar.Restore:
-		return says(event, "A backup from "+c.From+is+"restored")
+		return plainStatement(event, "A backup from "+c.From+is+"restored")
 	case grammar.Recover:
-		return says(event, listDoes(c.Nodes, is+"recovered", are+"recovered"))
+		return plainStatement(event, listDoes(c.Nodes, is+"recovered", are+"recovered"))
 	case grammar.Forge:
 		if c.Empty {
-			return says(event, "The files of "+List(c.Nodes)+are+"wiped")
+			return plainStatement(event, "The files of "+List(c.Nodes)+are+"wiped")
 		}
-		return says(event, "The files of "+List(c.Nodes)+are+"forged")
+		return plainStatement(event, "The files of "+List(c.Nodes)+are+"forged")
 	case grammar.DiskQueue:
 		if c.Op == grammar.QueueTruncate {
 			return of("The log", c.Node, is+"truncated by hand from entry "+itoa(c.Index))
 		}
 		return of("The log", c.Node, is+"edited by hand")
 	}
-	return says(event, "The command "+strconv.Quote(clipLabel(command.String()))+tense(" runs", " ran"))
+	return plainStatement(event, "The command "+strconv.Quote(clipLabel(command.String()))+tense(" runs", " ran"))
 }
 
 // isToldByEffect reports whether a reason tells a command's effect instead: a crash at a disk operation, or a spoiled apply.
@@ -104,11 +104,11 @@ func nodeWord(node string) string {
 	return node
 }
 
-func cutStatement(before replay.View, c grammar.Cut) statement {
+func cutStatement(before replay.View, c grammar.Cut) nodeStatement {
 	event := before.Events()
 	if c.OneWay {
 		links := human.Pick(len(c.Left)*len(c.Right), "The link from %s to %s was cut", "The links from %s to %s were cut")
-		return says(event, fmt.Sprintf(links, List(c.Left), List(c.Right)))
+		return plainStatement(event, fmt.Sprintf(links, List(c.Left), List(c.Right)))
 	}
 
 	few, others := c.Left, c.Right
@@ -116,9 +116,9 @@ func cutStatement(before replay.View, c grammar.Cut) statement {
 		few, others = others, few
 	}
 	if isAlone := len(few) == 1 && len(others) == len(before.Roster())-1; isAlone {
-		return does(event, few[0], " was cut off", " were each cut off")
+		return nodeDoes(event, few[0], " was cut off", " were each cut off")
 	}
-	return statement{event: event, nodes: others, before: listDoes(slices.Sorted(slices.Values(few)), " was", " were") + " cut off from "}
+	return nodeStatement{event: event, nodes: others, before: listDoes(slices.Sorted(slices.Values(few)), " was", " were") + " cut off from "}
 }
 
 // operationNouns has the words for all that a rule can select.
@@ -143,7 +143,7 @@ var operationNouns = map[string]struct{ one, many string }{
 }
 
 // operationStatement words a rule, or a fault of one operation: "Disk writes on n1 were delayed by 2 s".
-func operationStatement(before replay.View, c grammar.Fault, tense tense) statement {
+func operationStatement(before replay.View, c grammar.Fault, tense tense) nodeStatement {
 	ops := facts.OpsOf(before, c)
 	nouns := operationNouns[ops.Kind]
 	noun := cmp.Or(nouns.many, "operations")
@@ -162,7 +162,7 @@ func operationStatement(before replay.View, c grammar.Fault, tense tense) statem
 	}
 
 	what := faultPredicate(c, be, tense)
-	all := statement{event: before.Events(), before: human.Capital(noun), one: what, many: what, isEach: isSingle}
+	all := nodeStatement{event: before.Events(), before: human.Capital(noun), one: what, many: what, isEach: isSingle}
 	switch {
 	case ops.From != "":
 		all.before += " from " + nodeWord(ops.From) + " to "

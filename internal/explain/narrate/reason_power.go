@@ -13,7 +13,7 @@ import (
 
 // withLoss puts the loss of a write and the outages behind it into the headline. That says more than a violation. The reason of an
 // acknowledged write tells the rest: see withAdvice.
-func withLoss(v replay.View, f finding, write replay.MachineView) finding {
+func withLoss(v replay.View, f explainedHeadline, write replay.MachineView) explainedHeadline {
 	outages := blame.OutagesBehindLoss(v, write)
 	if len(outages) == 0 || facts.IsRetried(write) || facts.ExtentOf(v, write) == facts.AttemptLost {
 		return f
@@ -28,7 +28,7 @@ func withLoss(v replay.View, f finding, write replay.MachineView) finding {
 		f.Why = JoinSentences(Violation(SpelledOut(*f.Broken)), f.Why)
 	}
 	f.Broken = nil
-	f.Text = called(write) + lost + ", after " + outageNouns(outages) + "."
+	f.Text = callName(write) + lost + ", after " + outageNouns(outages) + "."
 	f.More = ""
 	return onlyFate(f)
 }
@@ -54,7 +54,7 @@ func nodesOfOutages(all rules.Outages) (nodes []string) {
 }
 
 // withAdvice ends the reason of an acknowledged write that outages have lost with what prevents that.
-func (t *teller) withAdvice(r Reason) Reason {
+func (t *reasonBuilder) withAdvice(r ReasonText) ReasonText {
 	outages := blame.OutagesBehindLoss(t.v, t.Attempt)
 	if len(outages) == 0 || t.v.Outcome(t.Attempt.Machine).Told != catalog.ToldOK {
 		return r
@@ -69,7 +69,7 @@ func (t *teller) withAdvice(r Reason) Reason {
 }
 
 // withForgotten adds what a power cut has done to the entry. ok is false if it has only acted as a crash.
-func (t *teller) withForgotten(c statement) (_ statement, ok bool) {
+func (t *reasonBuilder) withForgotten(c nodeStatement) (_ nodeStatement, ok bool) {
 	cuts := t.v.PowerCuts()
 	at := slices.IndexFunc(cuts, func(cut rules.PowerCut) bool { return cut.Command == c.event })
 	if at < 0 || t.Entry == nil || !t.Faults().Has(cuts[at].Cache.Command) {
@@ -83,7 +83,7 @@ func (t *teller) withForgotten(c statement) (_ statement, ok bool) {
 }
 
 // forgottenIn lists what a power cut has taken, as far as it concerns the entry.
-func (t *teller) forgottenIn(cut rules.PowerCut) (all []string) {
+func (t *reasonBuilder) forgottenIn(cut rules.PowerCut) (all []string) {
 	term, index, _ := t.Entry.Position()
 	lost, _ := cut.Entries()
 	switch row := t.Nodes.On(cut.Node); {
@@ -105,9 +105,9 @@ func (t *teller) forgottenIn(cut rules.PowerCut) (all []string) {
 }
 
 // tellMiscount tells that the leader has committed the entry with copies that power cuts had taken.
-func (t *teller) tellMiscount() {
+func (t *reasonBuilder) tellMiscount() {
 	if event, nodes := t.Nodes.Miscounted(t.v, t.Entry); len(nodes) > 0 {
 		copies := human.Pick(len(nodes), " copy", " copies")
-		t.add(says(event, t.Entry.Node()+" still counted "+possessive(nodes)+copies+", and committed "+t.entry))
+		t.add(plainStatement(event, t.Entry.Node()+" still counted "+possessive(nodes)+copies+", and committed "+t.entry))
 	}
 }

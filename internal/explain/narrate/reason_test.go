@@ -10,7 +10,7 @@ import (
 	"raftscope/internal/testing/tier"
 )
 
-func reasonAfter(t *testing.T, commands string) narrate.Reason {
+func reasonAfter(t *testing.T, commands string) narrate.ReasonText {
 	v := scenariotest.Lines(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+commands).View()
 	r := blame.Explain(v, v.LastExec(), nil)
 	return narrate.ReasonOf(v, &r)

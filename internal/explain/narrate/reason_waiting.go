@@ -13,12 +13,12 @@ import (
 
 // namedFaults has what the text of a waiting request says about faults.
 type namedFaults struct {
-	absent     []facts.Voter        // it says why each of them cannot answer
+	absent     []facts.PeerVoter    // it says why each of them cannot answer
 	operations []replay.MachineView // it names their faults
 }
 
 // named returns the faults in the text of waits.
-func (q *quorum) named(v replay.View) (n namedFaults) {
+func (q *majorityWords) named(v replay.View) (n namedFaults) {
 	group, _ := q.Deciding()
 	if len(group) == 0 {
 		return namedFaults{absent: q.Away}
@@ -28,7 +28,7 @@ func (q *quorum) named(v replay.View) (n namedFaults) {
 		switch {
 		case !x.Fault.Slows():
 		case x.Stage == facts.Storing:
-			n.operations = append(n.operations, facts.BlockerOf(v, x.Node).Root)
+			n.operations = append(n.operations, facts.MainBlockerOf(v, x.Node).Root)
 		case x.Stage == facts.Sending, x.Stage == facts.Answering:
 			n.operations = append(n.operations, x.Request)
 		}
@@ -38,13 +38,13 @@ func (q *quorum) named(v replay.View) (n namedFaults) {
 
 // ReasonAfterHeadline is ReasonOf for a reader who has just read what a request waits for. It leaves out the faults that this has
 // named. path is the request's critical path, or nil.
-func ReasonAfterHeadline(v replay.View, request replay.MachineView, path []latency.Stretch, r blame.Reason) Reason {
+func ReasonAfterHeadline(v replay.View, request replay.MachineView, path []latency.PathStretch, r blame.Reason) ReasonText {
 	if r.IsZero() || !request.Open() {
 		return ReasonOf(v, &r)
 	}
 
 	f := callOutcome(v, request, it, path)
-	if isReplaced := !strings.HasPrefix(completed(v, f, request).Text, f.Text); isReplaced {
+	if isReplaced := !strings.HasPrefix(completeHeadline(v, f, request).Text, f.Text); isReplaced {
 		return ReasonOf(v, &r)
 	}
 

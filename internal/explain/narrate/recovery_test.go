@@ -29,7 +29,7 @@ func TestRecoveryIsNoShutdown(t *testing.T) {
 	tier.Slow(t)
 	const recovered = "cut n1 ; write n1 set x 1 ; advance 50ms ; crash all ; heal ; recover n1 n2 n3 ; start n2 n3 ; run until leader ; advance 1s"
 	v := scenariotest.Breaking(t, "cluster leader=n1\nrun until leader ; advance 200ms\n"+recovered+" ; write n1 set y 1 ; advance 1ms").View()
-	if got := narrate.Down(v, v.Node("n1")); got != "recovered" {
+	if got := narrate.DownWords(v, v.Node("n1")); got != "recovered" {
 		t.Errorf("n1 is %q", got)
 	}
 	for write, want := range map[int]string{1: "n1 crashed.", 2: "n1 had not started since its recovery."} {

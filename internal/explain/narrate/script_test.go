@@ -148,6 +148,6 @@ func (s *script) timeline() *replay.Timeline {
 
 // lastSentence returns the sentence of the newest instant.
 func lastSentence(t *replay.Timeline) string {
-	from, to := narrate.Bounds(t, t.Events()-1)
+	from, to := narrate.StepBounds(t, t.Events()-1)
 	return narrate.TellInstant(t, from, to)
 }

@@ -10,7 +10,7 @@ import (
 
 // This file has the words for what only happens in the recordings of real servers.
 
-// NotRecorded is what Down returns for a real server that is not recorded at the moment.
+// NotRecorded is what [DownWords] returns for a real server that is not recorded at the moment.
 const NotRecorded = "not recorded"
 
 // wentDown says why a machine was abandoned: "n1 went down". A real server may have continued after its recording ended, even
@@ -22,10 +22,10 @@ func wentDown(m replay.MachineView) string {
 	return m.Node() + " went down"
 }
 
-// resumes says that a server's recording begins or continues while it runs.
-func resumes(v replay.View, m replay.MachineView) string {
+// resumeWords says that a server's recording begins or continues while it runs.
+func resumeWords(v replay.View, m replay.MachineView) string {
 	verb := " begins"
-	if facts.Before(v, m).Node(m.Node()).Life == m.Life() {
+	if facts.ViewBefore(v, m).Node(m.Node()).Life == m.Life() {
 		verb = " continues"
 	}
 	return m.Node() + "'s recording" + verb
@@ -85,8 +85,8 @@ func caughtUp(v replay.View, request replay.MachineView) string {
 	return request.Node() + " has caught up" + when + ": it got " + Entries(c.From, c.Has) + " in " + human.Duration(c.Took()) + how
 }
 
-// captured says how long FSM.Snapshot took for a snapshot.
-func captured(snapshot replay.MachineView) string {
+// captureTimeWords says how long FSM.Snapshot took for a snapshot.
+func captureTimeWords(snapshot replay.MachineView) string {
 	took := sm.Time(snapshot.Number(catalog.AttrCaptured))
 	return snapshot.Node() + "'s FSM.Snapshot took " + human.Duration(took) + ", and no entry was applied there in that time"
 }
@@ -102,7 +102,7 @@ func catchingUp(v replay.View, n replay.NodeState) string {
 }
 
 // leftBehind returns how many committed entries a real follower lacks while its leader waits to retry. It is 0 for other nodes.
-func leftBehind(v replay.View, n replay.NodeState) (lacks uint64, w replay.Wait) {
+func leftBehind(v replay.View, n replay.NodeState) (lacks uint64, w replay.ReplicationWait) {
 	if !v.Timeline().Joined() || n.Role != catalog.Follower {
 		return 0, w
 	}

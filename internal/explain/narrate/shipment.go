@@ -19,7 +19,7 @@ func Shipments(v replay.View, node string) (all []string) {
 	return all
 }
 
-func shipmentWords(s facts.Shipment) string {
+func shipmentWords(s facts.SnapshotShipment) string {
 	doing := s.To + " is receiving " + s.From + "'s snapshot"
 	switch s.Step.Kind().Model() {
 	case catalog.Replication:

@@ -28,9 +28,9 @@ import (
 // pauseMax is the longest time between two instants of a step. No state shows that a node waits for one of raft's timers.
 const pauseMax = sm.Time(2 * time.Millisecond)
 
-// Bounds returns the half-open range of events in the step of event i. If i is out of range, both results are the nearest end
+// StepBounds returns the half-open range of events in the step of event i. If i is out of range, both results are the nearest end
 // of the timeline.
-func Bounds(t *replay.Timeline, i int) (from, to int) {
+func StepBounds(t *replay.Timeline, i int) (from, to int) {
 	switch {
 	case i < 0:
 		return 0, 0
@@ -121,8 +121,8 @@ func isTypedCall(t *replay.Timeline, i int) bool {
 	return false
 }
 
-// activity is who acts in an instant, and why.
-type activity struct {
+// instantActivity is who acts in an instant, and why.
+type instantActivity struct {
 	hasWork   bool   // more than lines of raft's log, notes, links and details of operations
 	hasResult bool   // more than a request that changes hands
 	node      string // the last one that works
@@ -135,7 +135,7 @@ type activity struct {
 }
 
 // activityAt returns the activity of the instant that begins at a position.
-func activityAt(t *replay.Timeline, from int) (a activity) {
+func activityAt(t *replay.Timeline, from int) (a instantActivity) {
 	for i, end := from, min(t.EndOfInstant(from), from+eventsMax); i < end; i++ {
 		e := t.Event(i)
 		m := t.Machine(e.Machine)
@@ -158,14 +158,14 @@ func activityAt(t *replay.Timeline, from int) (a activity) {
 }
 
 // activityBefore returns the last work or command before a position. ok is false if there was a pause since.
-func activityBefore(t *replay.Timeline, i int) (_ activity, ok bool) {
+func activityBefore(t *replay.Timeline, i int) (_ instantActivity, ok bool) {
 	for i > t.FirstEvent() && !followsPause(t, i) {
 		i = startOfInstant(t, i-1)
 		if a := activityAt(t, i); a.hasWork || a.hasCommand || a.failsTest {
 			return a, true
 		}
 	}
-	return activity{}, false
+	return instantActivity{}, false
 }
 
 func isWork(m *replay.Machine, e *sm.Event) bool {
@@ -212,7 +212,7 @@ func wakesNode(t *replay.Timeline, m *replay.Machine, e *sm.Event, from int) boo
 }
 
 // waitEndedBy returns how an operation has waited for an event.
-func waitEndedBy(m *replay.Machine, e *sm.Event) waitKind {
+func waitEndedBy(m *replay.Machine, e *sm.Event) stateWait {
 	if e.Type != sm.Moved && e.Type != sm.Failed {
 		return waitsNever
 	}

@@ -35,16 +35,16 @@ func ForgedTermsWarning(t *replay.Timeline, event int) string {
 }
 
 // describeCorruptions describes the variables that a user sets. They come before the violations that they cause at once.
-func (s *scene) describeCorruptions() {
+func (s *stepEvents) describeCorruptions() {
 	for _, c := range s.changes {
 		if e, ok := c.attr(catalog.AttrCorrupted); ok {
-			s.say(rankViolation, corrupts(c.node, e.Text))
+			s.say(rankViolation, corruptionWords(c.node, e.Text))
 		}
 	}
 }
 
-// corrupts describes the value of catalog.AttrCorrupted.
-func corrupts(node, value string) string {
+// corruptionWords describes the value of catalog.AttrCorrupted.
+func corruptionWords(node, value string) string {
 	c, ok := raftvar.ParseChange(value)
 	if !ok { // a later release may know more variables
 		return "you set " + node + "'s " + clipReason(value)
@@ -57,8 +57,8 @@ func corrupts(node, value string) string {
 	return text + ". " + GuardedRule(c.Field.Variable)
 }
 
-// claims describes entries that are only committed by a changed commitIndex. See facts.ClaimOf.
-func claims(c replay.Corruption, entries string) string {
+// claimedEntriesWords describes entries that are only committed by a changed commitIndex. See facts.ClaimOf.
+func claimedEntriesWords(c replay.Corruption, entries string) string {
 	return fmt.Sprintf("%s takes %s for committed, because you set its commitIndex to %d. That alone applies nothing on %[1]s", c.Node, entries, c.New)
 }
 

@@ -131,7 +131,7 @@ func TestTermsAreThoseOfTheOperation(t *testing.T) {
 				for from := 0; from < run.Events(); from = run.EndOfInstant(from) {
 					to := run.EndOfInstant(from)
 					truncations += checkTerms(t, run, all, from, to, narrate.TellInstant(run, from, to))
-					for _, next := range narrate.Coming(run.At(to), 8) {
+					for _, next := range narrate.Forecast(run.At(to), 8) {
 						checkTerms(t, run, all, to, to, next.Text)
 					}
 					checkConflicts(t, run.At(to), all)

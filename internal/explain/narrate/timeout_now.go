@@ -17,9 +17,9 @@ func timeoutNowLine(t *replay.Timeline, i int) string {
 		return ""
 	}
 
-	_, end := Bounds(t, i)
-	s := newScene(t, i, end)
-	c := s.changes[slices.IndexFunc(s.changes, func(c *change) bool { return c.m.ID() == e.Machine })]
+	_, end := StepBounds(t, i)
+	s := newStepEvents(t, i, end)
+	c := s.changes[slices.IndexFunc(s.changes, func(c *machineChange) bool { return c.m.ID() == e.Machine })]
 	isStopped := isStoppedAtSender(s.after, c.m)
 	isOfTransfer := facts.CauseAs(s.after, c.m, catalog.Sends).Known()
 
@@ -42,11 +42,11 @@ func isStoppedAtSender(v replay.View, m replay.MachineView) bool {
 	return then.Of(m.Machine).IsHeld() || then.IsCut(from, to)
 }
 
-func (s *scene) timeoutNowLeaves(c *change) string {
+func (s *stepEvents) timeoutNowLeaves(c *machineChange) string {
 	_, lost := receivers(s.after, c)
 	return c.from + " asks " + c.to + " to begin an election immediately (TimeoutNow)" + lost + s.withFault(c, false)
 }
 
-func (s *scene) timeoutNowFails(c *change) string {
+func (s *stepEvents) timeoutNowFails(c *machineChange) string {
 	return s.unanswered(c, "its request to begin an election")
 }

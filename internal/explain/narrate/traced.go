@@ -73,7 +73,7 @@ func tracedRole(m replay.MachineView) string {
 // tracedLine is Line for a birth or a move.
 func tracedLine(t *replay.Timeline, i int, id sm.ID) string {
 	switch v := t.At(i + 1); {
-	case facts.Is(v.Machine(id), catalog.Node):
+	case facts.IsKind(v.Machine(id), catalog.Node):
 		return tracedRole(v.Machine(id))
 	case t.IsNotable(i):
 		v = t.At(t.EndOfInstant(i))
@@ -85,10 +85,10 @@ func tracedLine(t *replay.Timeline, i int, id sm.ID) string {
 var tracedDisks = catalog.WithAliases(catalog.Append, catalog.Truncate)
 
 // tracedActivity says what a node's disk is doing. Of a write and a removal, the older one comes first.
-func tracedActivity(v replay.View, n replay.NodeState) (a Activity) {
+func tracedActivity(v replay.View, n replay.NodeState) (a NodeActivity) {
 	for _, kind := range tracedDisks {
 		if m, ok := newestOpen(v, n, kind); ok && (a.Machine == nil || m.ID() < a.Machine.ID()) {
-			a = Activity{diskText(v, m), m.Machine}
+			a = NodeActivity{diskText(v, m), m.Machine}
 		}
 	}
 	return a

@@ -69,7 +69,7 @@ func TestTracedPaths(t *testing.T) {
 		var parts []string
 		for _, p := range latency.Path(v, v.Nth(catalog.Exec, c.write).Machine) {
 			if p.Stage >= latency.LeaderDisk && p.Stage < latency.ToCommit {
-				parts = append(parts, fmt.Sprintf("%s %d", p.Part.Name(), p.Took/1000))
+				parts = append(parts, fmt.Sprintf("%s %d", p.WritePart.Name(), p.Took/1000))
 			}
 		}
 		if got := strings.Join(parts, ", "); got != c.want {
@@ -88,7 +88,7 @@ func TestTracedWords(t *testing.T) {
 			h, why := narrate.Describe(v, run.Machine(run.Event(i).Machine), nil)
 			said := []string{h.Text, h.More, why, narrate.TellInstant(run, i, v.Events()), narrate.Notable(run, i), narrate.Brief(v, i), narrate.Explain(v, nil)}
 			for _, node := range v.Roster() {
-				said = append(said, narrate.Doing(v, node).Text)
+				said = append(said, narrate.ActivityOf(v, node).Text)
 			}
 			if k := slices.IndexFunc(said, untrue.MatchString); k >= 0 {
 				t.Fatalf("without %q, at event %d: %s", without, i, said[k])

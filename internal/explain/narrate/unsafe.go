@@ -55,7 +55,7 @@ func whyUnsafe(v replay.View, entry *replay.Machine) (claim, rival string) {
 }
 
 // withRisk adds to the finding of an applied entry that it is not safe.
-func withRisk(v replay.View, f finding, entry *replay.Machine) finding {
+func withRisk(v replay.View, f explainedHeadline, entry *replay.Machine) explainedHeadline {
 	if claim, rival := whyUnsafe(v, entry); claim != "" {
 		f.More = JoinSentences(claim+".", f.More)
 		f.Lead = JoinSentences(rival, f.Lead)
@@ -102,9 +102,9 @@ func MeaningAt(v replay.View, m replay.MachineView, state sm.State) string {
 
 	_, hasLostPower := facts.LastPowerCut(v, m.Node())
 	mayLackSync := hasLostPower || v.Cache(m.Node()).NoSync
-	isEntry := facts.Is(m, catalog.Entry)
-	sendsWrite := facts.Is(m, catalog.Apply) && name == catalog.Replicating
-	sendsChange := facts.Is(m, catalog.ConfigChange) && state == catalog.ConfigChangeAppended
+	isEntry := facts.IsKind(m, catalog.Entry)
+	sendsWrite := facts.IsKind(m, catalog.Apply) && name == catalog.Replicating
+	sendsChange := facts.IsKind(m, catalog.ConfigChange) && state == catalog.ConfigChangeAppended
 	switch stake, _ := facts.StakeOf(v, m); {
 	case name == catalog.Committed && !stake.IsSafe(v):
 		return "This node's commit index has reached the entry. In this run, that does not prove that a majority will keep it."
@@ -112,7 +112,7 @@ func MeaningAt(v replay.View, m replay.MachineView, state sm.State) string {
 		return "The entry has reached this node's cache. It counts toward a majority, although a power cut takes it."
 	case (sendsWrite || sendsChange) && mayLackSync:
 		return "The leader has stored the entry, and sends it to the other nodes. It counts its own copy, synced or not."
-	case name == catalog.Done && mayLackSync && facts.Is(m, catalog.AppendFollower):
+	case name == catalog.Done && mayLackSync && facts.IsKind(m, catalog.AppendFollower):
 		return "The node answered yes: its log equals the leader's up to the last entry sent. It does not say whether that is synced."
 	}
 	return stateMeaning(m, state)

@@ -30,8 +30,8 @@ var verdictWords = [...]string{
 }
 
 // VerdictForms words a verdict about a call, the longest form first. They are safe to print.
-func VerdictForms(call facts.Call, verdict facts.Verdict, p *facts.Progress) (forms []string) {
-	name := human.Clean(called(call.Attempts[0]))
+func VerdictForms(call facts.ClientCall, verdict facts.LossVerdict, p *facts.WriteProgress) (forms []string) {
+	name := human.Clean(callName(call.Attempts[0]))
 	is := verdictWords[verdict]
 	hasError := !call.Pending && call.Told != catalog.ToldOK
 
@@ -58,7 +58,7 @@ func VerdictForms(call facts.Call, verdict facts.Verdict, p *facts.Progress) (fo
 }
 
 // whatSynced says what made a write safe that was stored, but only cached.
-func whatSynced(p *facts.Progress) string {
+func whatSynced(p *facts.WriteProgress) string {
 	if p.Flusher != "" {
 		return human.Clean(p.Flusher) + " flushed its cache"
 	}
@@ -72,13 +72,13 @@ const it = "it"
 // and is empty if the verdict says it all. path is the request's critical path, or nil.
 //
 // ok is false if the request has broken an invariant, because that matters more than any verdict. A held disk does not count.
-func CourseOf(v replay.View, request replay.MachineView, path []latency.Stretch) (h Headline, ok bool) {
+func CourseOf(v replay.View, request replay.MachineView, path []latency.PathStretch) (h Headline, ok bool) {
 	f := callOutcome(v, request, it, path)
 	if began := facts.FirstAttempt(v, request.Machine).Born(); f.Since > began {
 		f.Text = withSince(f, human.Duration(f.Since-began))
 	}
 
-	f = completed(v, f, request)
+	f = completeHeadline(v, f, request)
 	if f.Fate != "" {
 		f.Text = strings.TrimSpace(strings.TrimPrefix(f.Text, f.Fate))
 	}
@@ -93,7 +93,7 @@ func CourseOf(v replay.View, request replay.MachineView, path []latency.Stretch)
 	return h, f.Broken == nil || facts.IsHeldStall(*f.Broken)
 }
 
-func withSince(f finding, since string) string {
+func withSince(f explainedHeadline, since string) string {
 	if f.Stalled { // after "but n2 is down", it would seem to date the crash
 		return f.Text + " It has waited since " + since + "."
 	}
@@ -101,7 +101,7 @@ func withSince(f finding, since string) string {
 }
 
 // onlyFate marks a finding whose text says no more than a verdict.
-func onlyFate(f finding) finding {
+func onlyFate(f explainedHeadline) explainedHeadline {
 	f.Fate = f.Text
 	return f
 }

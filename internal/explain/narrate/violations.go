@@ -54,7 +54,7 @@ func WithoutAssignments(b rules.Violation) rules.Violation {
 }
 
 // DescribeSpelledOut is Describe for those readers.
-func DescribeSpelledOut(v replay.View, m *replay.Machine, path []latency.Stretch) (h Headline, why string) {
+func DescribeSpelledOut(v replay.View, m *replay.Machine, path []latency.PathStretch) (h Headline, why string) {
 	return findingOf(v, m, path).withReason(v, path).spelledOut(v).cleaned()
 }
 
@@ -64,7 +64,7 @@ func HeadlineSpelledOut(v replay.View, m *replay.Machine) Headline {
 	return h
 }
 
-func (f finding) spelledOut(v replay.View) finding {
+func (f explainedHeadline) spelledOut(v replay.View) explainedHeadline {
 	if f.Broken != nil {
 		f.Text, f.More = violationSeenFrom(v, SpelledOut(*f.Broken))
 	}

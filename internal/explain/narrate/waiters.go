@@ -22,7 +22,7 @@ func waitersSentence(v replay.View, op replay.MachineView, d *latency.DiskOperat
 		return "At least " + human.Count(n, "write")
 	}
 	it := "it"
-	if facts.Is(op, catalog.Truncate) { // the sentence before can be about a lost write
+	if facts.IsKind(op, catalog.Truncate) { // the sentence before can be about a lost write
 		it = "the removal"
 	}
 
@@ -33,7 +33,7 @@ func waitersSentence(v replay.View, op replay.MachineView, d *latency.DiskOperat
 		return writes(waiting) + human.Pick(waiting, " waits", " wait") + " for " + it + "."
 	case len(d.Writes) > 0 && !d.OnlyOpen:
 		return writes(len(d.Writes)) + " waited for " + it + "."
-	case facts.Slowing(op).Slows() && d.HasAllWrites() && v.Records().Faults:
+	case facts.SlowingFault(op).Slows() && d.HasAllWrites() && v.Records().Faults:
 		return "No write waits for " + it + "."
 	}
 	return ""

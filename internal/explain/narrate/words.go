@@ -30,12 +30,12 @@ type tense func(present, past string) string
 func inPresent(present, _ string) string { return present }
 func inPast(_, past string) string       { return past }
 
-// person is how a clause refers to a node.
-type person struct{ it, its string }
+// nodeReference is how a clause refers to a node.
+type nodeReference struct{ it, its string }
 
-var byPronoun = person{it: "it", its: "its"}
+var byPronoun = nodeReference{it: "it", its: "its"}
 
-func byName(node string) person { return person{it: node, its: node + "'s"} }
+func byName(node string) nodeReference { return nodeReference{it: node, its: node + "'s"} }
 
 // newestEffect returns the newest effect of a kind, or the zero view. An empty role matches all.
 func newestEffect(v replay.View, m replay.MachineView, kind *sm.Kind, role string) replay.MachineView {
@@ -124,8 +124,8 @@ func nameWithLabel(m replay.MachineView) string {
 	return m.Name() + Around(" (", clipLabel(m.Label()), ")")
 }
 
-// called names a client's request by its command: "set x 1".
-func called(m replay.MachineView) string { return clipLabel(requestWords(m)) }
+// callName names a client's request by its command: "set x 1".
+func callName(m replay.MachineView) string { return clipLabel(requestWords(m)) }
 
 // firstClause returns the beginning of a doc up to its first punctuation mark.
 func firstClause(doc string) string {

@@ -27,7 +27,7 @@ func quoted(result string) string {
 }
 
 // longestPart names the parts that took most of the time of a write: "half of it was n1's disk".
-func longestPart(path []latency.Stretch, took sm.Time) string {
+func longestPart(path []latency.PathStretch, took sm.Time) string {
 	most, spent := latency.Most(path)
 	return shareWords(most, spent, took)
 }

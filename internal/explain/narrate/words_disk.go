@@ -20,22 +20,22 @@ func diskObject(v replay.View, m replay.MachineView) string {
 	case object.IsEntries():
 		return spanWords(m)
 	case object.IsSnapshot():
-		return "its " + covering(m)
+		return "its " + snapshotName(m)
 	case object == diskwork.TermOrVote:
 		return metaWords(v, m)
 	}
 	return object.String()
 }
 
-// action is what a disk operation does, in the forms that sentences need.
-type action struct {
+// diskAction is what a disk operation does, in the forms that sentences need.
+type diskAction struct {
 	diskwork.Verb
 	Object string // "entries 4–6"
 	Place  string // " to disk", or empty
 }
 
 // What returns the object with its place.
-func (a action) What() string { return a.Object + a.Place }
+func (a diskAction) What() string { return a.Object + a.Place }
 
 // destination is the Place of an action.
 func destination(v replay.View, m replay.MachineView) string {
@@ -48,9 +48,9 @@ func destination(v replay.View, m replay.MachineView) string {
 	return writeMedium(v, m).toShort()
 }
 
-func actionOf(v replay.View, m replay.MachineView) action {
+func actionOf(v replay.View, m replay.MachineView) diskAction {
 	work := workOf(m)
-	a := action{work.Verb, work.Object.String(), destination(v, m)}
+	a := diskAction{work.Verb, work.Object.String(), destination(v, m)}
 	switch work.Object {
 	case diskwork.NewEntries:
 		a.Object = spanWords(m)
@@ -60,9 +60,9 @@ func actionOf(v replay.View, m replay.MachineView) action {
 	case diskwork.TermOrVote:
 		a.Object = savedWords(m)
 	case diskwork.NewSnapshot:
-		a.Object = "a " + covering(m)
+		a.Object = "a " + snapshotName(m)
 	case diskwork.OldSnapshot:
-		a.Object = "the " + covering(m)
+		a.Object = "the " + snapshotName(m)
 	}
 	return a
 }
@@ -86,8 +86,8 @@ func savedNoun(m replay.MachineView) string {
 	return clipLabel(m.Label())
 }
 
-// covering names a snapshot by its last entry.
-func covering(m replay.MachineView) string { return "snapshot" + Around(" ", upTo(m), "") }
+// snapshotName names a snapshot by its last entry.
+func snapshotName(m replay.MachineView) string { return "snapshot" + Around(" ", upTo(m), "") }
 
 // lacksFor says why a leader cannot send the entries from next on, or returns "" if it can.
 func lacksFor(v replay.View, leader string, next uint64, tense tense) string {

@@ -64,7 +64,7 @@ func metaWords(v replay.View, m replay.MachineView) string {
 	case catalog.LabelVoteTerm:
 		return savedWords(m)
 	case catalog.LabelTerm:
-		was := facts.Before(v, m).Node(m.Node()).Term
+		was := facts.ViewBefore(v, m).Node(m.Node()).Term
 		if was == 0 || was == label.Term { // raft writes an unchanged term at a start and after a pre-vote
 			return "its term " + itoa(label.Term)
 		}
@@ -84,8 +84,8 @@ func diskVote(vote replay.MachineView) (who string, ok bool) {
 	return clipLabel(who), ok
 }
 
-// Remembered returns the last entry in raft's cache. Raft votes by that, not by what is on disk.
-func Remembered(n replay.NodeState) (index, term uint64) {
+// CachedLastEntry returns the last entry in raft's cache. Raft votes by that, not by what is on disk.
+func CachedLastEntry(n replay.NodeState) (index, term uint64) {
 	if n.RaftLast != 0 {
 		return n.RaftLast, n.RaftLastTerm
 	}
@@ -93,11 +93,11 @@ func Remembered(n replay.NodeState) (index, term uint64) {
 }
 
 // denialOf says why a voter has denied its vote.
-func denialOf(v replay.View, vote replay.MachineView, voter person, tense tense) string {
+func denialOf(v replay.View, vote replay.MachineView, voter nodeReference, tense tense) string {
 	from, to := endsOf(vote)
 	reason := vote.Text(catalog.AttrReason)
 	then := v.Timeline().AtTime(vote.Since()) // the sender learns of it later
-	last, lastTerm := Remembered(then.Node(to))
+	last, lastTerm := CachedLastEntry(then.Node(to))
 	if who, ok := diskVote(vote); ok {
 		return voter.its + " disk says that it voted for " + who + " in that term"
 	}

@@ -16,9 +16,9 @@ import (
 // applySlow is how long an apply must take before anybody wonders about it.
 const applySlow = sm.Time(10 * time.Millisecond)
 
-// slowApply is facts.Applying for entries that take long or that a user holds.
+// slowApply is facts.EntryInApply for entries that take long or that a user holds.
 func slowApply(v replay.View, node string) replay.MachineView {
-	m := facts.Applying(v, node)
+	m := facts.EntryInApply(v, node)
 	switch {
 	case !m.Known():
 	case m.IsHeld(), m.Due()-m.Since() >= applySlow:
@@ -68,9 +68,9 @@ func hasApplied(v replay.View, entry replay.MachineView, what string) string {
 }
 
 // missedWords names the write that a read missed, or counts several: "20 writes, in entries 3–22".
-func missedWords(m facts.Missed) string {
+func missedWords(m facts.MissedWrites) string {
 	if m.Writes == 1 && !m.More {
-		return called(m.Newest)
+		return callName(m.Newest)
 	}
 	count := human.Count(m.Writes, "write")
 	if m.More {
@@ -96,7 +96,7 @@ func appliedAgain(entry replay.MachineView) string {
 	return had + " already, and gets it again"
 }
 
-func nodesOf(all []facts.Voter) []string {
+func nodesOf(all []facts.PeerVoter) []string {
 	names := make([]string, len(all))
 	for i := range all {
 		names[i] = all[i].Node
@@ -118,9 +118,9 @@ func anyOf(names []string, needed int) string {
 }
 
 // Absences says why a leader gets no answers from some nodes, with a clause for each reason.
-func Absences(leader string, away []facts.Voter) (clauses []string) {
-	var reasons []facts.Absence
-	nodes := map[facts.Absence][]string{}
+func Absences(leader string, away []facts.PeerVoter) (clauses []string) {
+	var reasons []facts.PeerAbsence
+	nodes := map[facts.PeerAbsence][]string{}
 	for _, x := range away {
 		if nodes[x.Absence] == nil {
 			reasons = append(reasons, x.Absence)
@@ -134,7 +134,7 @@ func Absences(leader string, away []facts.Voter) (clauses []string) {
 }
 
 // absentWords says which voters are absent for a reason: "n1 and n2 are down".
-func absentWords(why facts.Absence, leader string, who []string) string {
+func absentWords(why facts.PeerAbsence, leader string, who []string) string {
 	are := listDoes(who, " is ", " are ")
 	//raftscope:covers absence
 	//raftscope:except Present: it is no absence
@@ -192,7 +192,7 @@ func lostWrites(v replay.View, truncate replay.MachineView) (text string, n int)
 			continue
 		}
 
-		name := called(w)
+		name := callName(w)
 		if facts.ExtentOf(v, w) == facts.AttemptLost {
 			name = attemptOf(w, name)
 			noun = "attempts"

@@ -12,7 +12,7 @@ import (
 // violationOf describes a state change that package catalog does not allow.
 func violationOf(v replay.View, m replay.MachineView, e *sm.Event, reader audience) string {
 	name := "the run"
-	if facts.Is(m, catalog.Entry) {
+	if facts.IsKind(m, catalog.Entry) {
 		name = m.Node() + "'s entry " + indexOf(m)
 	} else if m.Known() {
 		name = reader.name(v, m)
@@ -38,12 +38,12 @@ func deathWords(v replay.View, e *sm.Event) string {
 // their text is a sentence already.
 func parseFault(v replay.View, text string) (f catalog.Fault, ok bool) {
 	f, ok = catalog.ParseFault(text)
-	f.By, f.How, f.Error = injected(v, f.By), clipReason(f.How), clipReason(f.Error)
+	f.By, f.How, f.Error = faultRuleWords(v, f.By), clipReason(f.How), clipReason(f.Error)
 	return f, ok && f.Verb != catalog.FaultLost
 }
 
-// injected says what a rule is, because the faults menu does not show its number.
-func injected(v replay.View, by string) string {
+// faultRuleWords says what a rule is, because the faults menu does not show its number.
+func faultRuleWords(v replay.View, by string) string {
 	by = clipLabel(by)
 	_, isRule := catalog.ParseHolds(by).Find(catalog.HoldByRule)
 	switch {
@@ -62,10 +62,10 @@ const (
 )
 
 // ByUser words the fault that slows an open operation down.
-func ByUser(m replay.MachineView) string { return faultWords(facts.Slowing(m)) }
+func ByUser(m replay.MachineView) string { return faultWords(facts.SlowingFault(m)) }
 
 // faultWords returns one of these phrases, ", but n1 is frozen", or "" if no user interferes.
-func faultWords(f facts.Fault) string {
+func faultWords(f facts.OperationFault) string {
 	switch {
 	case f.By.Cause == catalog.HoldFreeze:
 		return ", but " + clipLabel(f.By.Node) + " is frozen"

@@ -52,9 +52,9 @@ func DiskErrorLabel(op replay.MachineView) string {
 }
 
 // WhyLacks says why a follower lacks entries, in a clause that begins with a node. It is empty if they only take their usual time.
-func WhyLacks(v replay.View, l facts.Lack) string { return lackClause(v, l, inPresent) }
+func WhyLacks(v replay.View, l facts.FollowerLack) string { return lackClause(v, l, inPresent) }
 
-func lackClause(v replay.View, l facts.Lack, when tense) string {
+func lackClause(v replay.View, l facts.FollowerLack, when tense) string {
 	leader, node := l.Leader, l.Node
 	is := when(" is ", " was ")
 	cannot := when(" cannot ", " could not ")
@@ -66,13 +66,13 @@ func lackClause(v replay.View, l facts.Lack, when tense) string {
 		return leader + is + "frozen"
 	case facts.LackDown, facts.LackFrozen, facts.LackCut, facts.LackAddress:
 		absence := cmp.Or(l.Absence, facts.Misplaced)
-		return when(absentWords(absence, leader, []string{node}), latency.Absent{Node: node, Why: absence}.Clause("was"))
+		return when(absentWords(absence, leader, []string{node}), latency.AbsentNode{Node: node, Why: absence}.Clause("was"))
 	case facts.LackDeadlock:
 		return leader + "'s replication to " + node + is + "deadlocked"
 	case facts.LackUnreadableEntry:
 		return leader + cannot + "read entry " + itoa(l.Index) + ", which it " + when("needs", "needed") + " for " + node
 	case facts.LackVariable:
-		return latency.Variable(l.Blockage).Clause()
+		return latency.ChangedVariable(l.Blockage).Clause()
 	case facts.LackOversized:
 		return leader + "'s request to " + node + is + "too large for its deadline"
 	case facts.LackBusyDisk:
@@ -103,7 +103,7 @@ func lackClause(v replay.View, l facts.Lack, when tense) string {
 }
 
 // failureClause says how the last request to a follower has failed.
-func failureClause(v replay.View, l facts.Lack, when tense) string {
+func failureClause(v replay.View, l facts.FollowerLack, when tense) string {
 	has := when(" has ", " had ")
 	if disk := facts.FailedDisk(v, facts.HandlerOf(v, l.Op)); disk.Known() {
 		return l.Node + has + "failed to store " + l.Leader + "'s last request" + inBrackets(DiskErrorLabel(disk))
@@ -115,7 +115,7 @@ func failureClause(v replay.View, l facts.Lack, when tense) string {
 }
 
 // lossRemark says in brackets why the request of a lack got no answer, or returns "".
-func lossRemark(v replay.View, l facts.Lack) string {
+func lossRemark(v replay.View, l facts.FollowerLack) string {
 	switch cause := facts.CauseOfLoss(v, l.Op); cause {
 	case facts.LackDown:
 		return inBrackets(l.Node + " was down")

@@ -130,7 +130,7 @@ func shutdownWaits(v replay.View, n replay.NodeState) (w shutdownWait, ok bool) 
 	case kind == catalog.Entry:
 		w.What = "its FSM to apply entry " + indexOf(m)
 		w.Why = "Raft does not interrupt an apply. It may leave the entries after it in the queue, and never answer their clients."
-	case facts.Capturing(v, n.Name).Machine == m.Machine:
+	case facts.SnapshotInCapture(v, n.Name).Machine == m.Machine:
 		w.What, w.Why = "its FSM.Snapshot to return", "Raft does not interrupt the FSM."
 	case catalog.IsDisk(kind):
 		a := actionOf(v, m)

@@ -15,7 +15,7 @@ func atAddress(life replay.MachineView) string {
 
 // sentBy names what a message brings, with its verb: "n1's entries 4–6", "are".
 func sentBy(m replay.MachineView) (what, is string) {
-	first, last, ok := carried(m)
+	first, last, ok := requestEntries(m)
 	if !ok {
 		return messageWords(m), "is"
 	}
@@ -110,7 +110,7 @@ func messageWords(m replay.MachineView) string {
 
 // requestName names a request after whose it is. One with entries is followed by its origin instead.
 func requestName(m replay.MachineView, whose, origin string) string {
-	first, last, carries := carried(m)
+	first, last, carries := requestEntries(m)
 	_, counted := m.Attr(catalog.AttrEntries) // a trace may not say what a request has
 	//raftscope:covers messageKind
 	//raftscope:except AppendRPC: it is the default
@@ -120,7 +120,7 @@ func requestName(m replay.MachineView, whose, origin string) string {
 	case kind == catalog.PreVoteRPC:
 		return whose + " pre-vote request"
 	case kind == catalog.InstallRPC, kind == catalog.Install:
-		return whose + " " + covering(m)
+		return whose + " " + snapshotName(m)
 	case kind == catalog.TimeoutNow:
 		return whose + " TimeoutNow (start an election)"
 	case kind == catalog.Heartbeat, m.Label() == catalog.LabelHeartbeat:
@@ -133,8 +133,8 @@ func requestName(m replay.MachineView, whose, origin string) string {
 	return whose + " AppendEntries"
 }
 
-// carried returns the range of entries in a request.
-func carried(m replay.MachineView) (first, last uint64, ok bool) {
+// requestEntries returns the range of entries in a request.
+func requestEntries(m replay.MachineView) (first, last uint64, ok bool) {
 	if l := catalog.ParseLabel(m.Label()); l.Form == catalog.LabelEntries && l.Entries.First <= l.Entries.Last {
 		return l.Entries.First, l.Entries.Last, true
 	}
@@ -198,8 +198,8 @@ func nextTry(v replay.View, m replay.MachineView) sm.Time {
 	return max(p.Due-v.Now(), 0)
 }
 
-// deadlocked says what a deadlocked replication means, and what to do about it.
-func deadlocked(m replay.MachineView, reader audience) string {
+// deadlockWords says what a deadlocked replication means, and what to do about it.
+func deadlockWords(m replay.MachineView, reader audience) string {
 	leader, peer := endsOf(m)
 	return leader + " will send " + peer + " no more entries while it leads: a deadlock in hashicorp/raft" + reader.tag(" (", m, ")") +
 		". Heartbeats continue, so " + peer + " does not start an election. Transfer the leadership, or kill and restart " + leader

@@ -10,7 +10,7 @@ import (
 )
 
 // NobodyCanWin is the headline of a stalemate: "Nobody can win: n2 is down, and you hold n1's disk."
-func NobodyCanWin(s facts.Stalemate) string {
+func NobodyCanWin(s facts.ElectionStalemate) string {
 	nodes := map[facts.VoteCause][]string{}
 	for _, r := range s.Out {
 		nodes[r.Cause] = append(nodes[r.Cause], clipLabel(r.Node))
@@ -172,9 +172,9 @@ func cutWords(r facts.VoteReason, message, is string) string {
 	return "the link from " + from + " to " + to + is + "cut"
 }
 
-func messageFaultWords(v replay.View, f facts.Fault, message string, tense tense) string {
+func messageFaultWords(v replay.View, f facts.OperationFault, message string, tense tense) string {
 	rule := ""
-	if facts.CitesRule(facts.Cited(v, f.By)) {
+	if facts.CitesRule(facts.CitableCause(v, f.By)) {
 		rule = " (" + f.By.String() + ")"
 	}
 	switch {

@@ -13,9 +13,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// answers finds the lowest entry of a test for which state machines have different answers. Later differences mostly follow from
+// differentAnswers finds the lowest entry of a test for which state machines have different answers. Later differences mostly follow from
 // that one. A copy continues on its own.
-type answers struct {
+type differentAnswers struct {
 	first Item
 	apply cond.Ref // the first one with another answer; zero if there is none
 
@@ -23,7 +23,7 @@ type answers struct {
 	isUncompared bool   // see catalog.AttrUncompared
 }
 
-func (a *answers) read(p window.Part) {
+func (a *differentAnswers) read(p window.Part) {
 	if !facts.IsTest(p.View) {
 		return
 	}
@@ -42,7 +42,7 @@ func (a *answers) read(p window.Part) {
 		apply := t.Machine(e.Machine)
 		if index := facts.IndexOf(apply); a.apply.ID == 0 || index < a.first.Subject.First {
 			a.apply = apply.Ref()
-			a.first = faultAt(Answers, facts.AfterInstant(p.View, i), Subject{Node: e.Node, First: index, Last: index})
+			a.first = faultAt(Answers, facts.AfterInstant(p.View, i), ItemSubject{Node: e.Node, First: index, Last: index})
 			a.first.Count = 0
 			a.first.Causes = blame.Causes{} // any of the nodes can be the odd one
 		}
@@ -50,7 +50,7 @@ func (a *answers) read(p window.Part) {
 }
 
 // finish adds the answers of all nodes. It fails like window.VisitMachines.
-func (a *answers) finish(ctx context.Context, end replay.View) error {
+func (a *differentAnswers) finish(ctx context.Context, end replay.View) error {
 	if a.apply.ID == 0 {
 		return nil
 	}
@@ -72,7 +72,7 @@ func (a *answers) finish(ctx context.Context, end replay.View) error {
 	})
 }
 
-func (a *answers) items() []Item {
+func (a *differentAnswers) items() []Item {
 	if a.first.Responses == nil {
 		return nil
 	}

@@ -19,22 +19,22 @@ import (
 // Handful is up to how many writes an outcome names.
 const Handful = periods.Handful
 
-// Calls reads what sums cannot say about a run: its few writes, those that were lost after their answer, and stale reads.
+// CallTracker reads what sums cannot say about a run: its few writes, those that were lost after their answer, and stale reads.
 // The zero value is ready. A copy continues on its own.
-type Calls struct {
+type CallTracker struct {
 	isBegun  bool
 	from     int
 	first    []cond.Ref // of the first writes, up to one more than a handful
-	stale    tally
+	stale    callCount
 	unseen   unseenWrites
-	program  program
-	disks    program // outside of a test
-	answers  answers
-	examples examples
+	program  programFaults
+	disks    programFaults // outside of a test
+	answers  differentAnswers
+	examples exampleTracker
 
 	// These are complete after the last part.
-	few        []Write
-	lost       tally
+	few        []NamedWrite
+	lost       callCount
 	lostBy     blame.Causes // of the first handful
 	oldest     cond.Ref     // of the writes that still wait
 	oldestBorn sm.Time
@@ -45,16 +45,16 @@ type Calls struct {
 	test       *TestEnd
 }
 
-// tally counts some calls.
-type tally struct {
+// callCount counts some calls.
+type callCount struct {
 	count       int
-	first, last periods.Sample
-	slowest     periods.Sample
+	first, last periods.CallSample
+	slowest     periods.CallSample
 }
 
-func (t *tally) add(call replay.MachineView) {
+func (t *callCount) add(call replay.MachineView) {
 	answered, _, _ := call.Entered(call.State())
-	t.last = periods.Sample{ID: call.ID(), Position: answered, At: call.Since(), Took: call.Since() - call.Born()}
+	t.last = periods.CallSample{ID: call.ID(), Position: answered, At: call.Since(), Took: call.Since() - call.Born()}
 	if t.count == 0 {
 		t.first = t.last
 	}
@@ -66,12 +66,12 @@ func (t *tally) add(call replay.MachineView) {
 
 // Add adds the next part. events are those of the table up to its end. After the last part, onLoss gets the ok of each write that
 // is lost. Add fails like window.Scan.
-func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, onLoss func(periods.Sample), memo *latency.Memo) error {
+func (c *CallTracker) Add(ctx context.Context, p window.Part, events []periods.Event, onLoss func(periods.CallSample), memo *latency.PathCache) error {
 	if !c.isBegun {
 		c.isBegun = true
 		c.from = p.From
 	}
-	for e := range latency.Completions(p.View, p.From) {
+	for e := range latency.FinishedAttempts(p.View, p.From) {
 		if len(c.first) > Handful {
 			break
 		}
@@ -106,7 +106,7 @@ func (c *Calls) Add(ctx context.Context, p window.Part, events []periods.Event, 
 }
 
 // Harmful returns the positions of the events that are known to have harmed a call or a follower.
-func (c *Calls) Harmful() map[int]bool {
+func (c *CallTracker) Harmful() map[int]bool {
 	all := map[int]bool{}
 	for _, x := range c.examples.all {
 		for _, position := range x.causes {
@@ -116,13 +116,13 @@ func (c *Calls) Harmful() map[int]bool {
 	return all
 }
 
-func (c *Calls) note(first *replay.Machine) {
+func (c *CallTracker) note(first *replay.Machine) {
 	if len(c.first) <= Handful {
 		c.first = append(slices.Clip(c.first), first.Ref())
 	}
 }
 
-func (c *Calls) finish(ctx context.Context, end replay.View, onLoss func(periods.Sample)) error {
+func (c *CallTracker) finish(ctx context.Context, end replay.View, onLoss func(periods.CallSample)) error {
 	c.end = end.Now()
 	c.events = end.Events()
 	c.isPartial = end.Missing() > 0 || end.Records().Gaps

@@ -12,7 +12,7 @@ import (
 )
 
 // readDiskErrors is readStoreErrors for a run that is no test. Raft often gets over such errors without any harm to a client.
-func (g *program) readDiskErrors(p window.Part) {
+func (g *programFaults) readDiskErrors(p window.Part) {
 	if facts.IsTest(p.View) || !p.Records().Raft {
 		return
 	}
@@ -26,7 +26,7 @@ func (g *program) readDiskErrors(p window.Part) {
 		for event, m := range p.Finished(work.kind, p.From) {
 			if op := p.Of(m); op.Failed() && !op.Abandoned() {
 				reason, _, _ := op.Failure()
-				x := faultAt(StoreError, p.Timeline().At(event+1), Subject{Node: m.Node()})
+				x := faultAt(StoreError, p.Timeline().At(event+1), ItemSubject{Node: m.Node()})
 				x.Operation = m.Ref()
 				x.Causes = blame.Failure(p.View, op)
 				x.SparesClients = true
@@ -37,7 +37,7 @@ func (g *program) readDiskErrors(p window.Part) {
 }
 
 // withDiskErrors adds the errors of disks whose faults no item names. An error without a fault can follow from an earlier one.
-func (r *Run) withDiskErrors(items []Item) []Item {
+func (r *RunInput) withDiskErrors(items []Item) []Item {
 	inOrder := slices.SortedStableFunc(slices.Values(r.Calls.disks.items), func(a, b Item) int { return cmp.Compare(a.Events, b.Events) })
 	for _, x := range inOrder {
 		x.quote(r.eventsOf(x.Causes))

@@ -16,7 +16,7 @@ import (
 // The errors of writes lead to the fault that has ended a leadership. The elections show what has kept the cluster from the next one.
 
 // addElections adds an example for each request that has not got its vote, if faults stood in the way of all voters then.
-func (all *examples) addElections(p window.Part) {
+func (all *exampleTracker) addElections(p window.Part) {
 	for _, kind := range [...]*sm.Kind{catalog.PreVoteRPC, catalog.VoteRPC} {
 		for event, m := range p.Finished(kind, p.From) {
 			request := p.Of(m)
@@ -25,7 +25,7 @@ func (all *examples) addElections(p window.Part) {
 			}
 
 			at := request.Since()
-			x := example{kind: Stall, Span: latency.Span{From: at, To: at}}
+			x := harmExample{kind: Stall, TimeSpan: latency.TimeSpan{From: at, To: at}}
 			x.causes, x.hurdles = blame.Elections(p.Timeline().At(event).Later(at))
 			for i := range x.hurdles {
 				x.hurdles[i].Node = strings.Clone(x.hurdles[i].Node)
@@ -36,7 +36,7 @@ func (all *examples) addElections(p window.Part) {
 }
 
 // hurdlesOf returns what has held up the elections in the time of an item.
-func (r *Run) hurdlesOf(x *Item) (all []blame.Hurdle) {
+func (r *RunInput) hurdlesOf(x *Item) (all []blame.VoterHurdle) {
 	for _, e := range r.Calls.examples.all {
 		if len(e.hurdles) > 0 && r.isExampleOf(x, e) {
 			all = append(all, e.hurdles...)
@@ -46,7 +46,7 @@ func (r *Run) hurdlesOf(x *Item) (all []blame.Hurdle) {
 }
 
 // heldUp returns a sentence for some hurdles, or "" if there are none.
-func heldUp(hurdles []blame.Hurdle) string {
+func heldUp(hurdles []blame.VoterHurdle) string {
 	nodes := map[string][]string{}
 	for _, h := range hurdles {
 		nodes[hurdleNoun(h)] = append(nodes[hurdleNoun(h)], h.Node)
@@ -61,7 +61,7 @@ func heldUp(hurdles []blame.Hurdle) string {
 	return narrate.Around("Elections were held up by ", strings.Join(all, ", and by "), ".")
 }
 
-func hurdleNoun(h blame.Hurdle) string {
+func hurdleNoun(h blame.VoterHurdle) string {
 	switch h.Work {
 	case nil:
 		return "a wrong address for"

@@ -118,17 +118,17 @@ func wrongQuotes(v replay.View, x outcome.Item) (problems []string) {
 func TestFaultBelongsToItsHarm(t *testing.T) {
 	for _, c := range []struct {
 		name, options, commands string
-		want                    map[outcome.Kind]string // the faults of the worst item of each kind
+		want                    map[outcome.ItemKind]string // the faults of the worst item of each kind
 	}{
 		{
 			"a cut after a restore", "", "advance 200ms; " + load + "snapshot n1 wait; advance 1s; restore from=n1; run until kind:install-rpc; advance 8ms; cut n1; advance 5s",
-			map[outcome.Kind]string{outcome.Lost: "restore from=n1", outcome.Stall: "cut n1 | n2 n3"},
+			map[outcome.ItemKind]string{outcome.Lost: "restore from=n1", outcome.Stall: "cut n1 | n2 n3"},
 		},
 		{
 			"two incidents", "seed=112", "run until logs equal and idle; client rate=20 set=1; advance 1s; " +
 				"fail append n1 after count=1; advance 4s; disk n1 nosync; cut n3; advance 4s; " +
 				"crash n1 power; crash n2; heal; restart n1; advance 5s",
-			map[outcome.Kind]string{outcome.Lost: "disk n1 nosync, cut n3 | n1 n2, crash n1, crash n2", outcome.Violation: "fail append n1 with=EIO after count=1"},
+			map[outcome.ItemKind]string{outcome.Lost: "disk n1 nosync, cut n3 | n1 n2, crash n1, crash n2", outcome.Violation: "fail append n1 with=EIO after count=1"},
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -15,53 +15,53 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// example is a harm to one attempt or one follower, with its causes.
-type example struct {
-	kind Kind // Slow for any write without an error, Stall for an election, or else Failed, Twice, FailedReads, StaleReads or Lag
-	latency.Span
+// harmExample is a harm to one attempt or one follower, with its causes.
+type harmExample struct {
+	kind ItemKind // Slow for any write without an error, Stall for an election, or else Failed, Twice, FailedReads, StaleReads or Lag
+	latency.TimeSpan
 	call      sm.ID // the first attempt
 	attempt   sm.ID // of a write
 	isRetried bool
 	isCutOff  bool   // it has no recorded response, because its node went down
 	node      string // that lags
 	causes    blame.Causes
-	hurdles   []blame.Hurdle // of an election
+	hurdles   []blame.VoterHurdle // of an election
 }
 
-// examples explains some calls of a run, and its events. The items are only known at the end, when a long run has forgotten
+// exampleTracker explains some calls of a run, and its events. The items are only known at the end, when a long run has forgotten
 // their time. So it picks the examples on its way, and an item takes those that are among its own calls.
 // The zero value is ready. A copy continues on its own.
-type examples struct {
-	all      []example
-	fresh    []example            // of writes that ended just before the end of the last part
+type exampleTracker struct {
+	all      []harmExample
+	fresh    []harmExample        // of writes that ended just before the end of the last part
 	events   map[int]blame.Causes // by position
 	requests map[int]blame.Causes // the commands of those that are failed requests
-	picked   map[class]pick
+	picked   map[exampleClass]newestExample
 	firsts   []sm.ID // of the first calls, up to a handful
 	measured sm.Time // when a write has last led to addLags
 	isFull   bool    // later examples had no room
 
 	pinned     pinnedClients
-	unanswered []periods.Sample // of the writes that end together without a recorded response, the oldest
+	unanswered []periods.CallSample // of the writes that end together without a recorded response, the oldest
 }
 
-// class is what the calls share that one example stands for.
-type class struct {
-	kind      Kind
+// exampleClass is what the calls share that one example stands for.
+type exampleClass struct {
+	kind      ItemKind
 	node      string
 	failure   catalog.Failure
 	isRetried bool
 	isCutOff  bool
 }
 
-// pick is the newest example of a class.
-type pick struct{ at, took sm.Time }
+// newestExample is the newest example of a class.
+type newestExample struct{ at, took sm.Time }
 
 // examplesMax bounds the memory.
 const examplesMax = 1 << 16
 
 // read reads the next part of a run. events are those of its table so far.
-func (all *examples) read(p window.Part, events []periods.Event, memo *latency.Memo) {
+func (all *exampleTracker) read(p window.Part, events []periods.Event, memo *latency.PathCache) {
 	if !p.Records().Raft {
 		return
 	}
@@ -79,7 +79,7 @@ func (all *examples) read(p window.Part, events []periods.Event, memo *latency.M
 			all.addEvent(p.View, e)
 		}
 	}
-	for e := range latency.Completions(p.View, p.From) {
+	for e := range latency.FinishedAttempts(p.View, p.From) {
 		all.addWrite(p.View, e)
 		all.pinned.add(p.View, e, events)
 		if at := e.Attempt.Since(); at-all.measured >= periods.StallMin {
@@ -96,13 +96,13 @@ func (all *examples) read(p window.Part, events []periods.Event, memo *latency.M
 			all.add(x)
 		}
 		if open := p.Unfinished(catalog.Exec); len(open) > 0 {
-			span := latency.Span{From: open[0].Born(), To: p.Now()}
-			all.add(example{kind: Slow, Span: span, causes: blame.WriteWith(p.View, open[0], memo)})
+			span := latency.TimeSpan{From: open[0].Born(), To: p.Now()}
+			all.add(harmExample{kind: Slow, TimeSpan: span, causes: blame.WriteWith(p.View, open[0], memo)})
 		}
 	}
 }
 
-func (all *examples) addEvent(v replay.View, e periods.Event) {
+func (all *exampleTracker) addEvent(v replay.View, e periods.Event) {
 	if e.IsTraced { // a trace has no commands to blame
 		return
 	}
@@ -142,38 +142,38 @@ func causesOf(v replay.View, e periods.Event) (all blame.Causes) {
 	return all
 }
 
-func (all *examples) addWrite(v replay.View, e latency.Completion) {
-	x := example{kind: Slow, Span: spanOf(e.Attempt), call: e.First.ID(), attempt: e.Attempt.ID(), isRetried: e.Status == replay.CallRetried}
+func (all *exampleTracker) addWrite(v replay.View, e latency.FinishedAttempt) {
+	x := harmExample{kind: Slow, TimeSpan: spanOf(e.Attempt), call: e.First.ID(), attempt: e.Attempt.ID(), isRetried: e.Status == replay.CallRetried}
 	x.isCutOff = e.Status == replay.CallNever || e.Status == replay.CallUnseen
 	if x.isCutOff {
 		x.To = e.First.Born() + e.Took // it has waited for longer than until its last move
 		all.addUnanswered(e)
 	}
 
-	c := class{kind: Slow, isCutOff: x.isCutOff}
+	c := exampleClass{kind: Slow, isCutOff: x.isCutOff}
 	if e.Error != "" {
 		x.kind = Failed
-		c = class{Failed, e.Attempt.Node(), catalog.ParseFailure(e.Error), x.isRetried, false}
+		c = exampleClass{Failed, e.Attempt.Node(), catalog.ParseFailure(e.Error), x.isRetried, false}
 	}
 
 	if len(all.firsts) < Handful && !slices.Contains(all.firsts, x.call) {
 		all.firsts = append(slices.Clip(all.firsts), x.call)
 	}
-	if slices.Contains(all.firsts, x.call) || all.wants(c, x.Span) {
+	if slices.Contains(all.firsts, x.call) || all.wants(c, x.TimeSpan) {
 		all.pick(c, x)
 		all.explain(v, x)
 	}
 
 	if endsRetries := e.First != e.Attempt.Machine && !x.isRetried; endsRetries {
 		applied := facts.CallOf(facts.AtEnd(v, e.Attempt), e.First).Applied
-		if c := (class{kind: Twice}); len(applied) > 1 && all.wants(c, x.Span) {
-			all.pick(c, example{kind: Twice, Span: x.Span, causes: blame.Error(v, applied[0])})
+		if c := (exampleClass{kind: Twice}); len(applied) > 1 && all.wants(c, x.TimeSpan) {
+			all.pick(c, harmExample{kind: Twice, TimeSpan: x.TimeSpan, causes: blame.Error(v, applied[0])})
 		}
 	}
 }
 
-func (all *examples) addUnanswered(e latency.Completion) {
-	s := periods.Sample{ID: e.Attempt.ID(), Position: e.Event, At: e.First.Born() + e.Took, Took: e.Took}
+func (all *exampleTracker) addUnanswered(e latency.FinishedAttempt) {
+	s := periods.CallSample{ID: e.Attempt.ID(), Position: e.Event, At: e.First.Born() + e.Took, Took: e.Took}
 	last := len(all.unanswered) - 1
 	switch isNew := last < 0 || s.At-all.unanswered[last].At > periods.Step; {
 	case isNew && len(all.unanswered) < examplesMax:
@@ -185,7 +185,7 @@ func (all *examples) addUnanswered(e latency.Completion) {
 
 // explain adds the example of a write. Its cause can show later than its error, as the end of a shutdown does. So it waits for the
 // next part if this one ends too soon.
-func (all *examples) explain(v replay.View, x example) {
+func (all *exampleTracker) explain(v replay.View, x harmExample) {
 	if attempt := v.Machine(x.attempt); attempt.Known() {
 		x.causes = blame.Answer(v, attempt)
 	}
@@ -197,7 +197,7 @@ func (all *examples) explain(v replay.View, x example) {
 	}
 }
 
-func (all *examples) explainAgain(v replay.View) {
+func (all *exampleTracker) explainAgain(v replay.View) {
 	fresh := all.fresh
 	all.fresh = nil
 	for _, x := range fresh {
@@ -206,56 +206,56 @@ func (all *examples) explainAgain(v replay.View) {
 }
 
 // addLags looks at the followers.
-func (all *examples) addLags(v replay.View) {
-	now := latency.Span{From: v.Now(), To: v.Now()}
+func (all *exampleTracker) addLags(v replay.View) {
+	now := latency.TimeSpan{From: v.Now(), To: v.Now()}
 	for _, node := range v.Nodes() {
-		all.add(example{kind: Lag, Span: now, node: strings.Clone(node), causes: blame.Follower(v, node)})
+		all.add(harmExample{kind: Lag, TimeSpan: now, node: strings.Clone(node), causes: blame.Follower(v, node)})
 	}
 }
 
-func (all *examples) addRead(v replay.View, read replay.MachineView) {
+func (all *exampleTracker) addRead(v replay.View, read replay.MachineView) {
 	span := spanOf(read)
-	failed := class{kind: FailedReads, node: read.Node()}
-	stale := class{kind: StaleReads, node: read.Node()}
+	failed := exampleClass{kind: FailedReads, node: read.Node()}
+	stale := exampleClass{kind: StaleReads, node: read.Node()}
 	switch {
 	case v.Status(read.Machine) == replay.CallFailed && all.wants(failed, span):
-		all.pick(failed, example{kind: FailedReads, Span: span, causes: blame.Error(v, read)})
+		all.pick(failed, harmExample{kind: FailedReads, TimeSpan: span, causes: blame.Error(v, read)})
 	case all.wants(stale, span) && facts.IsStale(v, read):
-		all.pick(stale, example{kind: StaleReads, Span: span, causes: blame.StaleRead(v, read)})
+		all.pick(stale, harmExample{kind: StaleReads, TimeSpan: span, causes: blame.StaleRead(v, read)})
 	}
 }
 
-func spanOf(call replay.MachineView) latency.Span {
-	return latency.Span{From: call.Born(), To: call.Since()}
+func spanOf(call replay.MachineView) latency.TimeSpan {
+	return latency.TimeSpan{From: call.Born(), To: call.Since()}
 }
 
 // wants reports whether a call may say more than the last example of its class: it ends much later, or it is much slower.
-func (all *examples) wants(c class, call latency.Span) bool {
+func (all *exampleTracker) wants(c exampleClass, call latency.TimeSpan) bool {
 	last, ok := all.picked[c]
 	return !ok || call.To-last.at >= periods.StallMin || call.To-call.From > last.took*3/2
 }
 
 // pick makes an example the newest of its class.
-func (all *examples) pick(c class, x example) {
+func (all *exampleTracker) pick(c exampleClass, x harmExample) {
 	c.node = strings.Clone(c.node)
-	all.picked[c] = pick{x.To, x.To - x.From}
+	all.picked[c] = newestExample{x.To, x.To - x.From}
 	all.add(x)
 }
 
-func (all *examples) add(x example) {
+func (all *exampleTracker) add(x harmExample) {
 	if len(x.causes) == 0 || all.isFull {
 		return
 	}
 	all.all = append(all.all, x)
 	if len(all.all) >= examplesMax {
 		var hasRoom bool
-		all.all, hasRoom = thinned(all.all)
+		all.all, hasRoom = thinExamples(all.all)
 		all.isFull = !hasRoom
 	}
 }
 
 // withRoots adds the causes of some causes, and so on.
-func (all *examples) withRoots(causes blame.Causes) blame.Causes {
+func (all *exampleTracker) withRoots(causes blame.Causes) blame.Causes {
 	for {
 		more := []blame.Causes{causes}
 		for _, position := range causes {

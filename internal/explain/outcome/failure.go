@@ -6,19 +6,19 @@ import (
 	"raftscope/internal/explain/testfail"
 )
 
-// Failure is the first failure of a test, with what led up to it.
-type Failure struct {
+// TestFailure is the first failure of a test, with what led up to it.
+type TestFailure struct {
 	testfail.Failure
-	Place
+	ViewTarget
 
 	// Then is the outcome from Since to the failure. It also has the lasting items of the whole run.
 	Then Outcome
 	// Earlier has the other kinds of harm before Since. A test that passed has probably expected them.
-	Earlier []Kind
+	Earlier []ItemKind
 }
 
 // lasting are the kinds that can show long before or after the failure that they cause.
-var lasting = []Kind{Lost, Violation, WrongData, NotLinearizable, Panic, Answers}
+var lasting = []ItemKind{Lost, Violation, WrongData, NotLinearizable, Panic, Answers}
 
 // SetFailure adds a failure to the outcome of a whole run. then is the outcome from its Since to its moment.
 func (o *Outcome) SetFailure(failure testfail.Failure, then Outcome) {
@@ -26,7 +26,7 @@ func (o *Outcome) SetFailure(failure testfail.Failure, then Outcome) {
 		return
 	}
 
-	f := &Failure{Failure: failure, Place: then.Test.Place, Then: then}
+	f := &TestFailure{Failure: failure, ViewTarget: then.Test.ViewTarget, Then: then}
 	f.Events = max(f.Events, then.Test.lateFailure)
 	if worst, ok := f.Suspect(); ok && worst.Operation.ID != 0 {
 		f.Operation = worst.Operation
@@ -52,7 +52,7 @@ func (o *Outcome) SetFailure(failure testfail.Failure, then Outcome) {
 }
 
 // Suspect returns the worst item that may have led to the failure. A panic has none, because any item can be from its deferred calls.
-func (f *Failure) Suspect() (_ Item, ok bool) {
+func (f *TestFailure) Suspect() (_ Item, ok bool) {
 	if f.Kind == testfail.Panicked {
 		return Item{}, false
 	}

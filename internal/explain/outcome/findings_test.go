@@ -44,7 +44,7 @@ func TestLeadSaysEachFactOnce(t *testing.T) {
 
 func TestFindingsOnlyCiteTheirOwnRules(t *testing.T) {
 	v := runOf(t, "", "delay fsm n1 by=200us; hold append n2; fail fsm n3"+written).View()
-	if got := health.StateAt(v).Wrong(v).Rules(v); !slices.Equal(got, latency.Legend{2, 3}) {
+	if got := health.StateAt(v).Wrong(v).Rules(v); !slices.Equal(got, latency.RuleLegend{2, 3}) {
 		t.Errorf("got the rules %v, want 2 and 3", got)
 	}
 }

@@ -17,8 +17,8 @@ import (
 // nearby is the longest calm time within an incident, unless its pieces have the same faults.
 const nearby sm.Time = 2e9
 
-// incidents joins the pieces of one kind that belong to one incident. The items are in order, and do not overlap.
-func (r *Run) incidents(pieces []Item) (all []Item) {
+// joinIncidents joins the pieces of one kind that belong to one incident. The items are in order, and do not overlap.
+func (r *RunInput) joinIncidents(pieces []Item) (all []Item) {
 	slices.SortStableFunc(pieces, func(a, b Item) int { return cmp.Compare(a.From, b.From) })
 
 	var faults []int // of the last item
@@ -70,7 +70,7 @@ func (x *Item) waitsLike(earlier *Item) bool {
 }
 
 // shareCause reports whether the writes of two pieces wait alike, and one fault is behind both.
-func (r *Run) shareCause(earlier, later *Item) bool {
+func (r *RunInput) shareCause(earlier, later *Item) bool {
 	if !later.waitsLike(earlier) {
 		return false
 	}
@@ -83,8 +83,8 @@ func waitForOneResource(a, b *periods.Period) bool {
 }
 
 // joined returns one item for two pieces and the time between them.
-func (r *Run) joined(a, b Item) Item {
-	span := latency.Span{From: a.From, To: max(a.To, b.To)}
+func (r *RunInput) joined(a, b Item) Item {
+	span := latency.TimeSpan{From: a.From, To: max(a.To, b.To)}
 	switch a.Kind {
 	case Slow:
 		return r.slow(span, periods.Join(a.Period, b.Period))
@@ -92,7 +92,7 @@ func (r *Run) joined(a, b Item) Item {
 		return r.lag(periods.Join(a.Period, b.Period))
 	case Stall:
 		p := periods.Join(a.Period, b.Period)
-		p.OK += r.successesIn(latency.Span{From: a.To, To: b.From})
+		p.OK += r.successesIn(latency.TimeSpan{From: a.To, To: b.From})
 		p.FirstOK = b.Period.FirstOK
 		x := r.stall(p)
 		x.Stalls = slices.Concat(a.Stalls, b.Stalls)
@@ -100,12 +100,12 @@ func (r *Run) joined(a, b Item) Item {
 	}
 
 	p := periods.Join(a.Period, b.Period)
-	p.OK += r.successesIn(latency.Span{From: a.To, To: b.From})
+	p.OK += r.successesIn(latency.TimeSpan{From: a.To, To: b.From})
 	return r.failures(p)
 }
 
 // successesIn counts those in a span that begins and ends where no write succeeds for a while.
-func (r *Run) successesIn(span latency.Span) (count int) {
+func (r *RunInput) successesIn(span latency.TimeSpan) (count int) {
 	for i := range r.Episodes.Parts {
 		if p := &r.Episodes.Parts[i]; span.From <= p.FirstOK.At && p.LastOK.At <= span.To {
 			count += p.OK

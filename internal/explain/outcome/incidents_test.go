@@ -17,7 +17,7 @@ import (
 	"raftscope/sm"
 )
 
-func kindsOf(o *outcome.Outcome) (all []outcome.Kind) {
+func kindsOf(o *outcome.Outcome) (all []outcome.ItemKind) {
 	for _, x := range o.Items {
 		all = append(all, x.Kind)
 	}
@@ -26,7 +26,7 @@ func kindsOf(o *outcome.Outcome) (all []outcome.Kind) {
 }
 
 func TestIncidentHasOneItemOfEachKind(t *testing.T) {
-	type kinds = []outcome.Kind
+	type kinds = []outcome.ItemKind
 	for i, c := range []struct {
 		name, options, commands string
 		want                    kinds
@@ -90,16 +90,16 @@ func TestItemNamesWhatHappened(t *testing.T) {
 }
 
 func TestStallWithoutAnEventSaysWhatWritesWaitedFor(t *testing.T) {
-	wait := func(r latency.Resource, took sm.Time) latency.Wait {
-		return latency.Wait{Resource: r, Node: "n1", Took: took}
+	wait := func(r latency.Resource, took sm.Time) latency.CauseWait {
+		return latency.CauseWait{Resource: r, Node: "n1", Took: took}
 	}
-	for want, waits := range map[string][]latency.Wait{
+	for want, waits := range map[string][]latency.CauseWait{
 		"Writes mostly waited for n1's disk.":                     {wait(latency.OnDisk, 7e9), wait(latency.OnSnapshot, 3e9)},
 		"Writes waited for n1's disk, and for n1's FSM.Snapshot.": {wait(latency.OnDisk, 5e9), wait(latency.OnSnapshot, 4e9)},
 		"Writes waited for n1's FSM.Snapshot.":                    {wait(latency.OnRetry, 7e9), wait(latency.OnSnapshot, 3e9)},
 	} {
-		span := latency.Span{From: 1e9, To: 2e9}
-		stall := outcome.Item{Kind: outcome.Stall, Span: span, Period: periods.Period{Span: span, Waits: waits}}
+		span := latency.TimeSpan{From: 1e9, To: 2e9}
+		stall := outcome.Item{Kind: outcome.Stall, TimeSpan: span, Period: periods.Period{TimeSpan: span, Waits: waits}}
 		if got := stall.Text(); !strings.HasSuffix(got, " s. "+want) {
 			t.Errorf("got %q, want %q", got, want)
 		}

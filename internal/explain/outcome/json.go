@@ -8,11 +8,11 @@ import (
 	"raftscope/internal/explain/testfail"
 )
 
-// JSON is an outcome as JSON. Fields never change their meaning, but there can be new ones.
-type JSON struct {
-	Text   string     `json:"text"` // what a summary begins with
-	Writes Counts     `json:"writes"`
-	Items  []ItemJSON `json:"items"`
+// OutcomeJSON is an outcome as JSON. Fields never change their meaning, but there can be new ones.
+type OutcomeJSON struct {
+	Text   string       `json:"text"` // what a summary begins with
+	Writes AnswerCounts `json:"writes"`
+	Items  []ItemJSON   `json:"items"`
 
 	Incomplete  bool              `json:"incomplete,omitempty"` // the run has too many incidents, so items or their causes can be missing
 	TestFailure *testfail.Failure `json:"test_failure,omitempty"`
@@ -20,8 +20,8 @@ type JSON struct {
 
 // ItemJSON is an Item.
 type ItemJSON struct {
-	Kind Kind `json:"kind"`
-	latency.Span
+	Kind ItemKind `json:"kind"`
+	latency.TimeSpan
 	Open      bool                `json:"open,omitempty"`
 	Count     int                 `json:"count,omitempty"`
 	Operation string              `json:"operation,omitempty"`
@@ -34,15 +34,15 @@ type ItemJSON struct {
 }
 
 // JSON returns all items.
-func (o *Outcome) JSON() JSON {
-	j := JSON{Text: o.Lines(1)[0], Writes: o.Counts, Items: []ItemJSON{}, Incomplete: o.isIncomplete}
+func (o *Outcome) JSON() OutcomeJSON {
+	j := OutcomeJSON{Text: o.Lines(1)[0], Writes: o.Counts, Items: []ItemJSON{}, Incomplete: o.isIncomplete}
 	if o.Failure != nil {
 		j.TestFailure = &o.Failure.Failure
 	}
 	items := slices.Concat(o.Items, o.inStalls)
 	slices.SortStableFunc(items, worseFirst)
 	for _, x := range items {
-		item := ItemJSON{Kind: x.Kind, Span: x.Span, Open: x.Open, Count: x.Count, Text: x.Text()}
+		item := ItemJSON{Kind: x.Kind, TimeSpan: x.TimeSpan, Open: x.Open, Count: x.Count, Text: x.Text()}
 		item.Node = x.Subject.Node
 		item.Write = x.Subject.Write
 		item.Entry = x.Subject.First
@@ -57,7 +57,7 @@ func (o *Outcome) JSON() JSON {
 }
 
 // WorstKind returns the kind of the first item, or "".
-func (j JSON) WorstKind() Kind {
+func (j OutcomeJSON) WorstKind() ItemKind {
 	if len(j.Items) == 0 {
 		return ""
 	}
@@ -65,6 +65,6 @@ func (j JSON) WorstKind() Kind {
 }
 
 // Has reports whether there is an item of a kind.
-func (j JSON) Has(kind Kind) bool {
+func (j OutcomeJSON) Has(kind ItemKind) bool {
 	return slices.ContainsFunc(j.Items, func(x ItemJSON) bool { return x.Kind == kind })
 }

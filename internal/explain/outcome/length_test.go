@@ -30,12 +30,12 @@ type madeUp struct {
 	r        *rand.Rand
 	now      sm.Time
 	writes   []madeUpWrite
-	log      periods.Log
-	expected []outcome.Kind
+	log      periods.EventLog
+	expected []outcome.ItemKind
 }
 
 type madeUpWrite struct {
-	latency.Span
+	latency.TimeSpan
 	cause     latency.Resource
 	hasFailed bool
 }
@@ -83,27 +83,27 @@ func (m *madeUp) incident() {
 // outcome sums up the run in parts of some writes.
 func (m *madeUp) outcome(perPart int) outcome.Outcome {
 	slices.SortStableFunc(m.writes, func(a, b madeUpWrite) int { return cmp.Compare(a.To, b.To) })
-	m.log.Origin = periods.Origin{HasCauses: true, Zero: "12:00"}
+	m.log.RunOrigin = periods.RunOrigin{HasCauses: true, Zero: "12:00"}
 
-	var sheet periods.Sheet
+	var sheet periods.SliceSums
 	for part := range slices.Chunk(m.writes, perPart) {
-		sheet.Bound(&m.log)
+		sheet.LimitMemory(&m.log)
 		pen := sheet.Observer(&m.log)
 		for _, w := range part {
-			a := latency.Answered{ID: sm.ID(w.To), Position: int(w.To), At: w.To, Took: w.To - w.From, Status: replay.CallOK}
+			a := latency.AttemptAnswer{ID: sm.ID(w.To), Position: int(w.To), At: w.To, Took: w.To - w.From, Status: replay.CallOK}
 			if w.hasFailed {
 				a.Status, a.Error = replay.CallFailed, "refused"
 			}
-			pen.Waited(latency.Cause{Resource: w.cause, Node: "n1"}, w.Span, 1)
+			pen.Waited(latency.Cause{Resource: w.cause, Node: "n1"}, w.TimeSpan, 1)
 			pen.Answered(a)
 		}
 	}
 	sheet.Finish(&m.log)
 
 	span, _ := sheet.Active()
-	return outcome.Of(outcome.Run{
+	return outcome.Of(outcome.RunInput{
 		Table: sheet.Table(&m.log, span, span.To, math.MaxInt), Episodes: sheet.Episodes(&m.log, span, nil),
-		Summary: new(latency.Summary), Calls: new(outcome.Calls),
+		Summary: new(latency.Summary), Calls: new(outcome.CallTracker),
 	})
 }
 

@@ -67,7 +67,7 @@ func acknowledged(p window.Part) (all []*replay.Machine) {
 }
 
 // lost returns the item for the acknowledged writes that were lost.
-func (r *Run) lost() []Item {
+func (r *RunInput) lost() []Item {
 	lost := r.Calls.lost
 	if lost.count == 0 {
 		return nil
@@ -75,15 +75,15 @@ func (r *Run) lost() []Item {
 
 	at := r.timeOfLoss()
 	x := Item{Kind: Lost, From: at, To: at, Count: lost.count, Causes: r.Calls.lostBy}
-	x.Place = Place{r.Calls.events, r.placeOf(catalog.Exec, lost.slowest).Operation}
-	x.Period.Span = latency.Span{From: lost.first.At, To: lost.last.At}
-	x.Writes = where(r.Calls.few, func(w Write) bool { return w.IsLost })
+	x.ViewTarget = ViewTarget{r.Calls.events, r.placeOf(catalog.Exec, lost.slowest).Operation}
+	x.Period.TimeSpan = latency.TimeSpan{From: lost.first.At, To: lost.last.At}
+	x.Writes = where(r.Calls.few, func(w NamedWrite) bool { return w.IsLost })
 	return []Item{x}
 }
 
 // timeOfLoss returns the time of the restore that has undone the writes, of the first event that shows the loss, or else the end. A
 // write that has only lost its majority can survive, so the faults that follow may still decide its fate.
-func (r *Run) timeOfLoss() sm.Time {
+func (r *RunInput) timeOfLoss() sm.Time {
 	later := where(r.Table.Events, func(e periods.Event) bool { return e.At >= r.Calls.lost.last.At })
 	undoesWrites := func(e periods.Event) bool { return e.Kind == periods.Restore && e.Writes > 0 }
 	showsLoss := func(e periods.Event) bool {

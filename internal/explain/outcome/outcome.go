@@ -12,40 +12,40 @@ import (
 	"raftscope/sm"
 )
 
-// Kind says what an item is. The values are the words in JSON.
-type Kind string
+// ItemKind says what an item is. The values are the words in JSON.
+type ItemKind string
 
 // The kinds, with what their Count counts.
 const (
-	Lost      Kind = "lost-writes" // that were acknowledged
-	Violation Kind = "violation"   // all of them; the item has one
-	WrongData Kind = "wrong-data"
+	Lost      ItemKind = "lost-writes" // that were acknowledged
+	Violation ItemKind = "violation"   // all of them; the item has one
+	WrongData ItemKind = "wrong-data"
 
-	NotLinearizable Kind = "not-linearizable" // the keys; the item has the first wrong response
+	NotLinearizable ItemKind = "not-linearizable" // the keys; the item has the first wrong response
 
-	Stuck     Kind = "stuck"        // at the end; see stuck.Item
-	Undecided Kind = "undecided"    // events are missing, so something may be stuck
-	Unjoined  Kind = "never-joined" // real servers
-	Stall     Kind = "stall"        // the writes that succeeded in it, or between its Stalls
-	Failed    Kind = "failed-writes"
-	Slow      Kind = "slow-writes" // those that succeeded meanwhile
+	Stuck     ItemKind = "stuck"        // at the end; see stuck.Item
+	Undecided ItemKind = "undecided"    // events are missing, so something may be stuck
+	Unjoined  ItemKind = "never-joined" // real servers
+	Stall     ItemKind = "stall"        // the writes that succeeded in it, or between its Stalls
+	Failed    ItemKind = "failed-writes"
+	Slow      ItemKind = "slow-writes" // those that succeeded meanwhile
 
 	// These have a Fault, and count its calls on one node. Only tests have ApplyError.
-	Panic      Kind = "panic"
-	ApplyError Kind = "apply-error"
-	StoreError Kind = "store-error" // also of a snapshot or a restore
+	Panic      ItemKind = "panic"
+	ApplyError ItemKind = "apply-error"
+	StoreError ItemKind = "store-error" // also of a snapshot or a restore
 
-	Answers Kind = "different-answers" // in a test; it has Responses
+	Answers ItemKind = "different-answers" // in a test; it has Responses
 
-	Twice       Kind = "applied-twice"
-	FailedReads Kind = "failed-reads"
-	StaleReads  Kind = "stale-reads"
-	Lag         Kind = "lag"   // the most entries that a follower lacked
-	Other       Kind = "event" // crashes, step-downs or failed requests that are alike, and that no other item quotes
+	Twice       ItemKind = "applied-twice"
+	FailedReads ItemKind = "failed-reads"
+	StaleReads  ItemKind = "stale-reads"
+	Lag         ItemKind = "lag"   // the most entries that a follower lacked
+	Other       ItemKind = "event" // crashes, step-downs or failed requests that are alike, and that no other item quotes
 )
 
 // worstFirst orders the kinds where the size of their items does not: see rank.go.
-var worstFirst = []Kind{
+var worstFirst = []ItemKind{
 	Lost, Violation, WrongData, NotLinearizable, Panic, Stuck, Unjoined, Undecided, Answers, ApplyError, StoreError,
 	Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag,
 }
@@ -53,13 +53,13 @@ var worstFirst = []Kind{
 // Outcome is what happened in a run.
 type Outcome struct {
 	Items  []Item // the worst first
-	Counts Counts
-	Writes []Write         // all of them in the order of their starts, if there is only a handful
+	Counts AnswerCounts
+	Writes []NamedWrite    // all of them in the order of their starts, if there is only a handful
 	Events []periods.Event // all that the table has
 	End    sm.Time
 	Test   *TestEnd // nil unless the run is that of a test
 
-	Failure *Failure // nil unless the run has that of a test
+	Failure *TestFailure // nil unless the run has that of a test
 
 	Omissions omission.List // see Omit
 	isTerse   bool          // see Terse
@@ -79,11 +79,11 @@ type Outcome struct {
 
 // Item is one harm.
 type Item struct {
-	Kind Kind
-	latency.Span
+	Kind ItemKind
+	latency.TimeSpan
 	Open  bool // it lasts until the end
 	Count int
-	Place
+	ViewTarget
 
 	// The events link these to the harm.
 	After  []periods.Event // came before it
@@ -95,23 +95,23 @@ type Item struct {
 	AwaitsLeader  bool         // Stuck: it needs an election
 	isForScreen   bool         // see ForScreen
 
-	Period  periods.Period // of the kinds that come from sums
-	Stalls  []latency.Span // of a Stall. Writes have succeeded between them
-	Writes  []Write        // if the run has only a handful
-	Finding string         // of the kinds that another package has worded: whole sentences
-	Remarks []string       // further sentences, such as the known bug behind a violation
-	Subject Subject        // of an item with a Fault, and of the writes in a test
-	Fault   Fault          // of the kinds that say so, and of a call that hangs in a test
+	Period  periods.Period     // of the kinds that come from sums
+	Stalls  []latency.TimeSpan // of a Stall. Writes have succeeded between them
+	Writes  []NamedWrite       // if the run has only a handful
+	Finding string             // of the kinds that another package has worded: whole sentences
+	Remarks []string           // further sentences, such as the known bug behind a violation
+	Subject ItemSubject        // of an item with a Fault, and of the writes in a test
+	Fault   ProgramFault       // of the kinds that say so, and of a call that hangs in a test
 
-	Responses []facts.Response // of the nodes, for the entry of the Subject
-	HeldStall facts.HeldStall  // zero unless a Violation is one
+	Responses []facts.FSMResponse // of the nodes, for the entry of the Subject
+	HeldStall facts.HeldStall     // zero unless a Violation is one
 
-	onset       sm.Time        // Stall: see findOnset. Zero if it has none
-	hurdles     []blame.Hurdle // of its elections
-	misdirected misdirected
+	onset       sm.Time             // Stall: see findOnset. Zero if it has none
+	hurdles     []blame.VoterHurdle // of its elections
+	misdirected misdirectedCalls
 	toldEarlier blame.Causes // the step-downs that a worse item has words for
 
-	suffering float64 // see Run.suffering
+	suffering float64 // see RunInput.equivalentStall
 	weight    float64 // orders the items of a kind with equal suffering
 	longest   sm.Time // Slow, without Writes: the time of the slowest one
 	isTail    bool    // Slow: most writes were quick
@@ -129,14 +129,14 @@ func (x *Item) Moment() sm.Time {
 	return x.From
 }
 
-// Place is where a view shows an item best.
-type Place struct {
+// ViewTarget is where a view shows an item best.
+type ViewTarget struct {
 	Events    int      // the number of events before that moment
 	Operation cond.Ref // exists then; zero if no single one shows it
 }
 
-// Counts has what the clients were told.
-type Counts struct {
+// AnswerCounts has what the clients were told.
+type AnswerCounts struct {
 	OK      int `json:"ok"`
 	Failed  int `json:"failed"`
 	Pending int `json:"pending"`
@@ -150,21 +150,21 @@ type Counts struct {
 }
 
 // All returns the number of writes.
-func (c Counts) All() int { return c.OK + c.Failed + c.Pending + c.Never + c.Unseen }
+func (c AnswerCounts) All() int { return c.OK + c.Failed + c.Pending + c.Never + c.Unseen }
 
-// Run is what an outcome is made from.
-type Run struct {
+// RunInput is what an outcome is made from.
+type RunInput struct {
 	Table    periods.Table // with all rows
 	Episodes periods.Episodes
 	Summary  *latency.Summary
-	Calls    *Calls
+	Calls    *CallTracker
 	Wrong    []Item // violations, wrong data and what is stuck, each with its Finding
 
-	waiters []waiter
+	waiters []waitingWrite
 }
 
 // Of returns the outcome of a run.
-func Of(r Run) Outcome {
+func Of(r RunInput) Outcome {
 	r.Table.Events = periods.WithoutFailedPlans(r.Table.Events)
 	r.waiters = r.findWaiters()
 	if isInService := r.Table.Zero != "" && r.Calls.test == nil; isInService { // a test only writes when it wants to
@@ -174,7 +174,7 @@ func Of(r Run) Outcome {
 
 	s := r.Summary
 	o := Outcome{Writes: r.Calls.few, Events: r.Table.Events, End: r.Calls.end, isReal: r.Table.Zero != ""}
-	o.Counts = Counts{OK: s.OK, Failed: s.Errors(), Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
+	o.Counts = AnswerCounts{OK: s.OK, Failed: s.Errors(), Pending: s.Pending, Never: s.Never, Unseen: s.Unseen, Fates: s.Fates()}
 	o.Counts.Rejected = r.Calls.program.rejected
 	o.Counts.UnseenLost = r.Calls.unseen.lost
 	o.Test = r.Calls.test
@@ -190,11 +190,11 @@ func Of(r Run) Outcome {
 
 	o.Items = slices.Clone(r.Wrong)
 	if len(o.Writes) > 0 {
-		o.Items = append(o.Items, r.named()...)
+		o.Items = append(o.Items, r.namedWriteItems()...)
 	} else {
-		o.Items = append(o.Items, r.summed()...)
+		o.Items = append(o.Items, r.summedItems()...)
 	}
-	o.Items = slices.Concat(o.Items, r.lost(), r.oddities(), r.Calls.program.items, r.Calls.answers.items())
+	o.Items = slices.Concat(o.Items, r.lost(), r.itemsBesidesWrites(), r.Calls.program.items, r.Calls.answers.items())
 	if o.Test != nil {
 		o.Items = slices.DeleteFunc(o.Items, Item.isJitter)
 		o.Items = o.Test.withHung(o.Items)
@@ -211,7 +211,7 @@ func Of(r Run) Outcome {
 		x.misdirected = r.Calls.examples.pinned.of(x)
 	}
 	o.Items = r.withoutUsual(o.Items)
-	o.Items = append(o.Items, r.unquoted(o.Items)...)
+	o.Items = append(o.Items, r.unquotedEventItems(o.Items)...)
 	if o.Test != nil {
 		o.Items = o.Test.withoutCleanup(o.Items)
 	}
@@ -228,15 +228,15 @@ func Of(r Run) Outcome {
 }
 
 // Kinds returns all kinds, the worst first.
-func Kinds() []Kind { return slices.Clone(worstFirst) }
+func Kinds() []ItemKind { return slices.Clone(worstFirst) }
 
-func (k Kind) rank() int { return slices.Index(worstFirst, k) }
+func (k ItemKind) rank() int { return slices.Index(worstFirst, k) }
 
 // IsHarm reports whether clients can notice items of the kind, or raft has broken a promise.
-func (k Kind) IsHarm() bool { return k != Other && k != Lag && k != Undecided && k != Answers }
+func (k ItemKind) IsHarm() bool { return k != Other && k != Lag && k != Undecided && k != Answers }
 
 // Worst returns the worst item of some kinds, or of all if none is given.
-func (o *Outcome) Worst(kinds ...Kind) (_ Item, ok bool) {
+func (o *Outcome) Worst(kinds ...ItemKind) (_ Item, ok bool) {
 	for _, x := range o.Items {
 		if len(kinds) == 0 || slices.Contains(kinds, x.Kind) {
 			return x, true
@@ -246,7 +246,7 @@ func (o *Outcome) Worst(kinds ...Kind) (_ Item, ok bool) {
 }
 
 // Has reports whether there is an item of one of some kinds.
-func (o *Outcome) Has(kinds ...Kind) bool {
+func (o *Outcome) Has(kinds ...ItemKind) bool {
 	_, ok := o.Worst(kinds...)
 	return ok
 }
@@ -257,17 +257,17 @@ func (o *Outcome) HasHarm() bool {
 }
 
 // Opening returns the place of a test's failure, or of the worst item, or of a test's end. ok is false if the run has none of them.
-func (o *Outcome) Opening() (_ Place, ok bool) {
+func (o *Outcome) Opening() (_ ViewTarget, ok bool) {
 	worst, ok := o.Worst()
 	switch {
 	case o.Failure != nil:
-		return o.Failure.Place, true
+		return o.Failure.ViewTarget, true
 	case !ok && o.Test != nil:
-		return o.Test.Place, true
+		return o.Test.ViewTarget, true
 	case worst.Kind == Failed && len(worst.Writes) > 0:
-		return worst.Example().Place, true
+		return worst.Example().ViewTarget, true
 	case worst.Kind == Lost && o.Test != nil && worst.From <= o.Test.At: // after the cleanup, no node has a role
-		return Place{o.Test.Events, worst.Operation}, true
+		return ViewTarget{o.Test.Events, worst.Operation}, true
 	}
-	return worst.Place, ok
+	return worst.ViewTarget, ok
 }

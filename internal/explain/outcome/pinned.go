@@ -19,13 +19,13 @@ import (
 // The zero value is ready.
 type pinnedClients struct {
 	isPinned map[int]bool // by the number of a client
-	streaks  []refusals
+	streaks  []pinnedErrors
 	newest   map[string]int // the index of each node's last streak
 }
 
-// refusals are the errors of one node, with neither a pause nor an event of the table between them. So an item has all or none.
-type refusals struct {
-	latency.Span
+// pinnedErrors are the errors of one node, with neither a pause nor an event of the table between them. So an item has all or none.
+type pinnedErrors struct {
+	latency.TimeSpan
 	node   string
 	events int // of the table, up to then
 	count  int
@@ -37,17 +37,17 @@ func (c pinnedClients) fork() pinnedClients {
 }
 
 // add notes the end of an attempt. events are the table's events so far.
-func (c *pinnedClients) add(v replay.View, e latency.Completion, events []periods.Event) {
+func (c *pinnedClients) add(v replay.View, e latency.FinishedAttempt, events []periods.Event) {
 	if e.Status != replay.CallFailed || !c.has(v, e.Attempt) {
 		return
 	}
 	node, at := e.Attempt.Node(), e.Attempt.Since()
-	then := facts.Before(v, e.Attempt)
+	then := facts.ViewBefore(v, e.Attempt)
 	if then.NewestLeader() == "" || then.Node(node).Role == catalog.Leader {
 		return
 	}
 
-	next := refusals{From: at, node: strings.Clone(node)}
+	next := pinnedErrors{From: at, node: strings.Clone(node)}
 	next.events = sort.Search(len(events), func(i int) bool { return events[i].At > at })
 	i, ok := c.newest[node]
 	isParted := ok && (c.streaks[i].events != next.events || at-c.streaks[i].To >= nearby)
@@ -71,17 +71,17 @@ func (c *pinnedClients) has(v replay.View, attempt replay.MachineView) bool {
 	return c.isPinned[number]
 }
 
-// misdirected is the part of an item's harm that such clients have had.
-type misdirected struct {
+// misdirectedCalls is the part of an item's harm that such clients have had.
+type misdirectedCalls struct {
 	nodes  []string // in order
 	failed int
 }
 
 // of returns the misdirected calls of a stall or of failed writes. An error or two at the end of a failover did not prolong the stall.
-func (c *pinnedClients) of(x *Item) (m misdirected) {
+func (c *pinnedClients) of(x *Item) (m misdirectedCalls) {
 	for _, s := range c.streaks {
 		hasFailed := x.Kind == Failed && len(x.Writes) == 0 && x.From <= s.From && s.To <= x.To
-		hasStalled := x.Kind == Stall && slices.ContainsFunc(x.Stalls, func(stall latency.Span) bool { return stall.Overlap(s.Span) >= stallWait })
+		hasStalled := x.Kind == Stall && slices.ContainsFunc(x.Stalls, func(stall latency.TimeSpan) bool { return stall.Overlap(s.TimeSpan) >= stallWait })
 		if hasFailed {
 			m.failed += s.count
 		}

@@ -16,16 +16,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Subject is where something happened. What does not apply is zero.
-type Subject struct {
+// ItemSubject is where something happened. What does not apply is zero.
+type ItemSubject struct {
 	Node        string
 	Write       int    // its number in the run
 	First, Last uint64 // of the entries
 	Command     string // of the first one, if a test has recorded it
 }
 
-// Fault is a call of a store, or of a real server's own code, that went wrong.
-type Fault struct {
+// ProgramFault is a call of a store, or of a real server's own code, that went wrong.
+type ProgramFault struct {
 	Call   string   // "FSM.Apply", or "taking a snapshot"
 	Text   string   // of the error or the panic, as recorded. It can be empty
 	Others []string // the further nodes on which the same happened at the same entry
@@ -45,8 +45,8 @@ var storeWork = [...]struct {
 	{catalog.Meta, "storing a term or a vote"}, {catalog.Snapshot, "taking a snapshot"}, {catalog.Restore, "FSM.Restore"},
 }
 
-// program collects items that have a Fault. A copy continues on its own.
-type program struct {
+// programFaults collects items that have a Fault. A copy continues on its own.
+type programFaults struct {
 	items    []Item
 	rejected int // writes for which the state machine has returned an error
 
@@ -54,7 +54,7 @@ type program struct {
 	hasStarted bool
 }
 
-func (g *program) read(p window.Part) {
+func (g *programFaults) read(p window.Part) {
 	if !p.Timeline().Joined() {
 		return
 	}
@@ -72,7 +72,7 @@ func (g *program) read(p window.Part) {
 	}
 }
 
-func (g *program) readPanics(p window.Part) {
+func (g *programFaults) readPanics(p window.Part) {
 	var events []int
 	for _, life := range p.ByKind(catalog.Node) {
 		if event := facts.SetAt(p.Of(life), catalog.AttrPanic); event > 0 && event >= p.From {
@@ -87,13 +87,13 @@ func (g *program) readPanics(p window.Part) {
 		if found, ok := catalog.ParsePanic(e.Text); ok {
 			// If the entry arrives in the instant of the panic, the entry's events are sorted after the panic.
 			v := t.At(t.EndOfInstant(event))
-			x := faultAt(Panic, v, Subject{Node: e.Node, First: found.First, Last: found.Last})
+			x := faultAt(Panic, v, ItemSubject{Node: e.Node, First: found.First, Last: found.Last})
 			g.add(x, found.Method, found.Text)
 		}
 	}
 }
 
-func (g *program) readApplyErrors(p window.Part) {
+func (g *programFaults) readApplyErrors(p window.Part) {
 	t := p.Timeline()
 	for i := p.From; i < p.Events(); i++ {
 		e := t.Event(i)
@@ -101,7 +101,7 @@ func (g *program) readApplyErrors(p window.Part) {
 			continue
 		}
 		if v := t.At(t.EndOfInstant(i)); !g.wasRejectedEarlier(v, facts.EntryAt(v, e.Node, uint64(e.Num))) {
-			x := faultAt(ApplyError, v, Subject{Node: e.Node, First: uint64(e.Num), Last: uint64(e.Num)})
+			x := faultAt(ApplyError, v, ItemSubject{Node: e.Node, First: uint64(e.Num), Last: uint64(e.Num)})
 			g.add(x, "FSM.Apply", strings.TrimPrefix(e.Text, catalog.SaysReturned))
 		}
 	}
@@ -115,7 +115,7 @@ func (g *program) readApplyErrors(p window.Part) {
 
 // wasRejectedEarlier reports whether an entry's client got an error of the FSM before the first part. Followers apply later, so
 // they repeat the error of one test during the next.
-func (g *program) wasRejectedEarlier(v replay.View, entry replay.MachineView) bool {
+func (g *programFaults) wasRejectedEarlier(v replay.View, entry replay.MachineView) bool {
 	if !entry.Known() {
 		return false
 	}
@@ -123,7 +123,7 @@ func (g *program) wasRejectedEarlier(v replay.View, entry replay.MachineView) bo
 	return write.Known() && !write.Open() && write.Since() <= g.start && facts.ApplyError(v, write) != ""
 }
 
-func (g *program) readStoreErrors(p window.Part) {
+func (g *programFaults) readStoreErrors(p window.Part) {
 	for _, work := range storeWork {
 		for event, m := range p.Finished(work.kind, p.From) {
 			if reason, _, failed := p.Of(m).Failure(); failed {
@@ -136,12 +136,12 @@ func (g *program) readStoreErrors(p window.Part) {
 }
 
 // add counts a fault for an item that is alike, or else makes it one.
-func (g *program) add(x Item, call, text string) {
+func (g *programFaults) add(x Item, call, text string) {
 	g.addAmong(func(Item) bool { return true }, x, call, text)
 }
 
 // addAmong is add if only some items may count the fault.
-func (g *program) addAmong(mayCount func(Item) bool, x Item, call, text string) {
+func (g *programFaults) addAmong(mayCount func(Item) bool, x Item, call, text string) {
 	isAlike := func(old Item) bool { return old.Kind == x.Kind && old.Fault.Call == call && old.Fault.Text == text }
 	i := slices.IndexFunc(g.items, func(old Item) bool { return isAlike(old) && mayCount(old) })
 	if i < 0 {
@@ -150,7 +150,7 @@ func (g *program) addAmong(mayCount func(Item) bool, x Item, call, text string) 
 			oldest := slices.IndexFunc(g.items, isOfKind)
 			g.items = slices.Delete(g.items, oldest, oldest+1)
 		}
-		x.Fault = Fault{Call: strings.Clone(call), Text: strings.Clone(text)}
+		x.Fault = ProgramFault{Call: strings.Clone(call), Text: strings.Clone(text)}
 		g.items = append(g.items, x)
 		return
 	}
@@ -168,7 +168,7 @@ func (g *program) addAmong(mayCount func(Item) bool, x Item, call, text string) 
 
 // faultAt returns an item for the last moment of a view. Its operation is the write if that went to this node, or else the entry,
 // or else the node.
-func faultAt(kind Kind, v replay.View, s Subject) Item {
+func faultAt(kind ItemKind, v replay.View, s ItemSubject) Item {
 	shows := v.Newest(catalog.Node, s.Node)
 	if entry := facts.EntryAt(v, s.Node, s.First); entry.Known() {
 		shows = entry
@@ -210,14 +210,14 @@ func commandOf(v replay.View, m *replay.Machine) string {
 	return strings.Clone(m.Label())
 }
 
-func subjectOfWork(m *replay.Machine) Subject {
-	s := Subject{Node: m.Node()}
+func subjectOfWork(m *replay.Machine) ItemSubject {
+	s := ItemSubject{Node: m.Node()}
 	s.First, s.Last, _ = m.Range()
 	return s
 }
 
-func subjectOfWrite(v replay.View, write *replay.Machine) Subject {
-	s := Subject{Node: strings.Clone(write.Node()), Command: commandOf(v, write)}
+func subjectOfWrite(v replay.View, write *replay.Machine) ItemSubject {
+	s := ItemSubject{Node: strings.Clone(write.Node()), Command: commandOf(v, write)}
 	s.Write, _ = strconv.Atoi(write.Subject())
 	if entry := v.Outcome(write).Entry; entry != nil {
 		s.First = facts.IndexOf(entry)

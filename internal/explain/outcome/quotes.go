@@ -9,7 +9,7 @@ import (
 )
 
 // linkedTo returns the events that are linked to an item, in order.
-func (r *Run) linkedTo(x *Item) []periods.Event {
+func (r *RunInput) linkedTo(x *Item) []periods.Event {
 	known := &r.Calls.examples
 	found := []blame.Causes{x.Causes}
 	slowing := r.slowingBefore(x)
@@ -46,7 +46,7 @@ func (r *Run) linkedTo(x *Item) []periods.Event {
 }
 
 // crashesWithLeader returns all crashes in the instants in which one of some causes is the crash of a leader.
-func (r *Run) crashesWithLeader(causes blame.Causes) (all blame.Causes) {
+func (r *RunInput) crashesWithLeader(causes blame.Causes) (all blame.Causes) {
 	crashes := where(r.Table.Events, func(e periods.Event) bool { return e.Kind == periods.Crash })
 	ofLeaders := where(crashes, func(e periods.Event) bool { return e.Led && causes.Has(e.Position) })
 	for _, e := range crashes {
@@ -58,7 +58,7 @@ func (r *Run) crashesWithLeader(causes blame.Causes) (all blame.Causes) {
 }
 
 // eventsOf returns the events of the table for some causes and their roots.
-func (r *Run) eventsOf(causes blame.Causes) (all []periods.Event) {
+func (r *RunInput) eventsOf(causes blame.Causes) (all []periods.Event) {
 	causes = r.Calls.examples.withRoots(causes)
 	for _, e := range slices.Concat(r.Table.Earlier, r.Table.Events) {
 		isCause := causes.Has(e.Position) || e.CutBy > 0 && causes.Has(e.CutBy)
@@ -76,19 +76,19 @@ func beginsShutdown(e periods.Event) bool { return e.Kind == periods.Command && 
 func isQuickShutdown(e periods.Event) bool { return beginsShutdown(e) && !e.Disturbs() }
 
 // isExampleOf reports whether an example has suffered the harm of an item.
-func (r *Run) isExampleOf(x *Item, e example) bool {
+func (r *RunInput) isExampleOf(x *Item, e harmExample) bool {
 	took := e.To - e.From
 	isSlow := e.kind == Slow && r.Table.IsSlow(took)
 	if len(x.Writes) > 0 && (x.Kind == Failed || x.Kind == Slow) {
-		return (isSlow || e.kind == Failed) && slices.ContainsFunc(x.Writes, func(w Write) bool { return w.first == e.call })
+		return (isSlow || e.kind == Failed) && slices.ContainsFunc(x.Writes, func(w NamedWrite) bool { return w.first == e.call })
 	}
 
 	if len(x.Stalls) > 1 {
-		return slices.ContainsFunc(x.Stalls, func(s latency.Span) bool { return r.isExampleOf(&Item{Kind: Stall, Span: s}, e) })
+		return slices.ContainsFunc(x.Stalls, func(s latency.TimeSpan) bool { return r.isExampleOf(&Item{Kind: Stall, TimeSpan: s}, e) })
 	}
 
 	endsIn := x.From <= e.To && e.To <= x.To
-	waitsIn := x.Overlap(e.Span) > min(took, x.To-x.From)/2
+	waitsIn := x.Overlap(e.TimeSpan) > min(took, x.To-x.From)/2
 	if e.kind == Stall {
 		return endsIn && (x.Kind == Stall || x.AwaitsLeader)
 	}
@@ -97,12 +97,12 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 	case Stall:
 		if e.kind == Failed {
 			beginsIn := x.From-periods.Noticeable <= e.From && e.From < x.To // the first to fail is often in flight already
-			return beginsIn && endsIn || waitsIn && x.Overlap(e.Span) >= stallWait
+			return beginsIn && endsIn || waitsIn && x.Overlap(e.TimeSpan) >= stallWait
 		}
 		return isSlow && waitsIn && (took >= stallWait || e.isCutOff)
 	case Slow:
 		if e.kind == Failed {
-			fillsIt := x.Overlap(e.Span) > (x.To-x.From)/2
+			fillsIt := x.Overlap(e.TimeSpan) > (x.To-x.From)/2
 			waitsOn := e.isRetried && endsIn && e.To < x.To
 			return fillsIt || waitsOn
 		}
@@ -110,7 +110,7 @@ func (r *Run) isExampleOf(x *Item, e example) bool {
 	case Failed:
 		return e.kind == Failed && !e.isRetried && endsIn
 	case Lag:
-		isItsNode := func(lag periods.Lag) bool { return lag.Node == e.node }
+		isItsNode := func(lag periods.FollowerLag) bool { return lag.Node == e.node }
 		// The followers are only looked at every StallMin, so a short lag can fall between two examples.
 		isNear := x.From-periods.StallMin <= e.To && e.To <= x.To
 		return e.kind == Lag && isNear && slices.ContainsFunc(x.Period.Lagging(), isItsNode)
@@ -125,7 +125,7 @@ func (x *Item) includes(e periods.Event) bool {
 		return e.Kind == periods.Violation && e.At == x.From
 	case Stall:
 		endsLeadership := e.Led && e.Kind != periods.Unrecorded
-		return endsLeadership && slices.ContainsFunc(x.Stalls, func(s latency.Span) bool { return s.From <= e.At && e.At <= s.To })
+		return endsLeadership && slices.ContainsFunc(x.Stalls, func(s latency.TimeSpan) bool { return s.From <= e.At && e.At <= s.To })
 	}
 	return false
 }
@@ -169,7 +169,7 @@ func (x *Item) findOnset(linked []periods.Event) {
 }
 
 // slowingBefore returns the delays under which writes still succeeded before the onset of a stall.
-func (r *Run) slowingBefore(x *Item) (all blame.Causes) {
+func (r *RunInput) slowingBefore(x *Item) (all blame.Causes) {
 	if x.onset == 0 {
 		return nil
 	}
@@ -201,8 +201,8 @@ func (x *Item) quote(linked []periods.Event) {
 	x.During = where(linked, func(e periods.Event) bool { return begins < e.At && e.At <= ends })
 }
 
-// unquoted returns items for the crashes, step-downs and errors that no item quotes.
-func (r *Run) unquoted(items []Item) (all []Item) {
+// unquotedEventItems returns items for the crashes, step-downs and errors that no item quotes.
+func (r *RunInput) unquotedEventItems(items []Item) (all []Item) {
 	events := r.Table.Events
 	rest := slices.DeleteFunc(unnamedIn(items, events), func(e periods.Event) bool {
 		followsPanic := e.Kind == periods.Crash && slices.ContainsFunc(items, func(x Item) bool { return x.panickedBefore(e, events) })
@@ -211,8 +211,8 @@ func (r *Run) unquoted(items []Item) (all []Item) {
 
 	for _, alike := range r.groupedByFaults(rest) {
 		first := alike[0]
-		x := Item{Kind: Other, Count: len(alike), Place: Place{first.Position + 1, first.Operation}, During: alike,
-			Span: latency.Span{From: first.At, To: alike[len(alike)-1].At}}
+		x := Item{Kind: Other, Count: len(alike), ViewTarget: ViewTarget{first.Position + 1, first.Operation}, During: alike,
+			TimeSpan: latency.TimeSpan{From: first.At, To: alike[len(alike)-1].At}}
 		if !isPlain(first) {
 			x.weight = 1
 		}
@@ -233,13 +233,13 @@ func unnamedIn(items []Item, events []periods.Event) []periods.Event {
 	return where(events, func(e periods.Event) bool { return !quoted[e.Position] })
 }
 
-func (r *Run) faultsBehind(e periods.Event) []periods.Event {
+func (r *RunInput) faultsBehind(e periods.Event) []periods.Event {
 	return where(r.eventsOf(r.Calls.examples.events[e.Position]), isPlain)
 }
 
 // groupedByFaults is grouped, but the events of a group also have the same faults behind them.
-func (r *Run) groupedByFaults(events []periods.Event) (all [][]periods.Event) {
-	for _, alike := range grouped(events) {
+func (r *RunInput) groupedByFaults(events []periods.Event) (all [][]periods.Event) {
+	for _, alike := range groupAlike(events) {
 		first := len(all)
 		var faults [][]int // of each group from the first on
 		for _, e := range alike {
@@ -280,8 +280,8 @@ func isPlain(e periods.Event) bool {
 	return e.Kind == periods.Command || e.Kind == periods.Stop || e.Kind == periods.Crash && e.Text == ""
 }
 
-// grouped puts events that are alike together, in the order of their first ones.
-func grouped(events []periods.Event) (all [][]periods.Event) {
+// groupAlike puts events that are alike together, in the order of their first ones.
+func groupAlike(events []periods.Event) (all [][]periods.Event) {
 	for _, e := range events {
 		i := slices.IndexFunc(all, func(group []periods.Event) bool {
 			other := group[0]

@@ -11,16 +11,16 @@ import (
 	"raftscope/sm"
 )
 
-// tier orders items before their size does.
-type tier uint8
+// rankTier orders items before their size does.
+type rankTier uint8
 
 const (
-	broken    tier = iota // data, a promise or a server, or clients still wait and no end is in sight
-	suffered              // by clients
-	unnoticed             // by them
+	broken    rankTier = iota // data, a promise or a server, or clients still wait and no end is in sight
+	suffered                  // by clients
+	unnoticed                 // by them
 )
 
-func (x *Item) tier() tier {
+func (x *Item) tier() rankTier {
 	switch {
 	case x.SparesClients, x.Kind == Other, x.Kind == Lag:
 		return unnoticed
@@ -31,9 +31,9 @@ func (x *Item) tier() tier {
 }
 
 // rank sorts items, the worst first.
-func (r *Run) rank(items []Item) {
+func (r *RunInput) rank(items []Item) {
 	for i := range items {
-		items[i].suffering = r.suffering(&items[i])
+		items[i].suffering = r.equivalentStall(&items[i])
 	}
 	slices.SortStableFunc(items, worseFirst)
 }
@@ -47,8 +47,8 @@ func worseFirst(a, b Item) int {
 // shortStall is the suffering of the shortest stall.
 const shortStall = float64(periods.StallMin)
 
-// suffering estimates the length of a stall that would be as bad for clients as an item. It is zero for the kinds without a size.
-func (r *Run) suffering(x *Item) float64 {
+// equivalentStall estimates the length of a stall that would be as bad for clients as an item. It is zero for the kinds without a size.
+func (r *RunInput) equivalentStall(x *Item) float64 {
 	length := float64(x.To - x.From)
 	if len(x.Writes) > 0 {
 		return x.sufferingOfFew()
@@ -58,15 +58,15 @@ func (r *Run) suffering(x *Item) float64 {
 	case Stall:
 		return float64(x.stalled())
 	case Slow: // a write that is late by a short stall is as bad as none
-		return min(length-r.stalledIn(x.Span), r.Table.Harm(&x.Period)/shortStall)
+		return min(length-r.stalledIn(x.TimeSpan), r.Table.Harm(&x.Period)/shortStall)
 	case Failed:
 		return r.timeOfFailures(x)
 	case Twice:
 		return shortStall
 	case StaleReads, FailedReads:
 		whole := periods.Join(r.Table.Periods...)
-		failing := float64(r.Table.Loaded()) * float64(x.Count) / float64(whole.Reads+whole.FailedReads+whole.OK+whole.Failed)
-		return max(0, failing-r.stalledIn(whole.Span))
+		failing := float64(r.Table.TimeUnderLoad()) * float64(x.Count) / float64(whole.Reads+whole.FailedReads+whole.OK+whole.Failed)
+		return max(0, failing-r.stalledIn(whole.TimeSpan))
 	}
 	return 0
 }
@@ -87,14 +87,14 @@ func (x *Item) sufferingOfFew() float64 {
 }
 
 // timeOfFailures returns the share of the failed writes in their time. What a stall covers counts for that stall.
-func (r *Run) timeOfFailures(x *Item) float64 {
+func (r *RunInput) timeOfFailures(x *Item) float64 {
 	share := float64(x.Count) / float64(x.Count+x.Period.OK)
 	length := float64(x.To - x.From)
-	if stalled := r.stalledIn(x.Span); stalled > 0 {
+	if stalled := r.stalledIn(x.TimeSpan); stalled > 0 {
 		return share * (length - stalled)
 	}
 
-	betweenWrites := float64(r.Table.Loaded()) / float64(max(1, r.Summary.Finished())) // even one failure takes its turn
+	betweenWrites := float64(r.Table.TimeUnderLoad()) / float64(max(1, r.Summary.Finished())) // even one failure takes its turn
 	return share*length + min(betweenWrites, shortStall)
 }
 
@@ -106,7 +106,7 @@ func (x *Item) stalled() (sum sm.Time) {
 	return sum
 }
 
-func (r *Run) stalledIn(span latency.Span) (sum float64) {
+func (r *RunInput) stalledIn(span latency.TimeSpan) (sum float64) {
 	for i := range r.Episodes.Stalls {
 		sum += float64(max(0, r.Episodes.Stalls[i].Overlap(span)))
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 func TestOrderOfKinds(t *testing.T) {
-	type kinds = []outcome.Kind
+	type kinds = []outcome.ItemKind
 	for name, c := range map[string]struct {
 		commands string
 		want     kinds
@@ -55,9 +55,9 @@ func TestLongestStallIsFirst(t *testing.T) {
 // The writes get the same error in the same instant.
 func TestEachFateHasItsItem(t *testing.T) {
 	o := outcomeOf(t, runOf(t, "", "cut n2 n3 > n1; write n1 set a 1; advance 20ms; cut n1; write n1 set b 1; write n1 set c 1; advance 5s").View())
-	var got [][]facts.Fate
+	var got [][]facts.WriteFate
 	for _, x := range o.Items {
-		var fates []facts.Fate
+		var fates []facts.WriteFate
 		for _, w := range x.Writes {
 			fates = append(fates, w.Fate)
 		}
@@ -65,7 +65,7 @@ func TestEachFateHasItsItem(t *testing.T) {
 			got = append(got, fates)
 		}
 	}
-	if want := [][]facts.Fate{{facts.AppliedAnyway}, {facts.Lost, facts.Lost}}; !reflect.DeepEqual(got, want) {
+	if want := [][]facts.WriteFate{{facts.AppliedAnyway}, {facts.Lost, facts.Lost}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v, want %v: %q", got, want, o.Texts())
 	}
 }

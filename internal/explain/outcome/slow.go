@@ -13,17 +13,17 @@ import (
 // item takes its limits and its figures from the slow writes themselves.
 
 // slowTimes returns an item for each streak of slow rows. One that only restates stalls must belong to the incident of one that does not.
-func (r *Run) slowTimes() (all []Item) {
+func (r *RunInput) slowTimes() (all []Item) {
 	isSlow := func(p *periods.Period) bool { return p.Slow }
 	streaks := r.Table.Streaks(isSlow, waitForOneResource)
 	isNews := func(i int) bool {
-		isNewsIn := func(row periods.Period) bool { return streaks[i].Overlap(row.Span) > 0 && !r.restates(&row) }
+		isNewsIn := func(row periods.Period) bool { return streaks[i].Overlap(row.TimeSpan) > 0 && !r.restates(&row) }
 		return i >= 0 && i < len(streaks) && slices.ContainsFunc(r.Table.Periods, isNewsIn)
 	}
 
 	pieces := make([]Item, len(streaks))
 	for i, streak := range streaks {
-		in := room{ends: latency.Span{To: facts.Forever}}
+		in := slowWriteFilter{ends: latency.TimeSpan{To: facts.Forever}}
 		if i > 0 {
 			in.ends.From = streaks[i-1].To
 		}
@@ -47,22 +47,22 @@ func (r *Run) slowTimes() (all []Item) {
 	return all
 }
 
-// room says which writes can belong to some slow rows. The others began before the table does, have waited in a stall before the
+// slowWriteFilter decides which writes can belong to some slow rows. The others began before the table does, have waited in a stall before the
 // rows, or end in other slow rows.
-type room struct {
+type slowWriteFilter struct {
 	begins sm.Time // at the earliest
-	ends   latency.Span
+	ends   latency.TimeSpan
 }
 
-func (in room) has(w waiter) bool {
+func (in slowWriteFilter) has(w waitingWrite) bool {
 	return in.begins <= w.From && in.ends.From <= w.To && w.To <= in.ends.To
 }
 
 // restates reports whether a slow row would only tell of stalls again, or of the writes that they have delayed.
-func (r *Run) restates(row *periods.Period) bool {
+func (r *RunInput) restates(row *periods.Period) bool {
 	var stalled sm.Time
 	for _, stall := range r.Episodes.Stalls {
-		stalled += max(0, row.Overlap(stall.Span))
+		stalled += max(0, row.Overlap(stall.TimeSpan))
 		soon := stall.To + periods.StallMin
 		hasItsWrites := row.From+row.Took()/2-row.Median() <= stall.To
 		retriesItsWrites := row.Waits[0].Resource == latency.OnRetry && (row.From <= soon || row.Retried == 0)
@@ -75,25 +75,25 @@ func (r *Run) restates(row *periods.Period) bool {
 }
 
 // delaysNewWrites reports whether a write that began after a stall has waited in a row for as long as a stall lasts.
-func (r *Run) delaysNewWrites(row *periods.Period, since sm.Time) bool {
-	return slices.ContainsFunc(r.waiters, func(w waiter) bool {
-		isInStall := func(stall periods.Period) bool { return stall.Overlap(w.Span) > 0 }
-		return w.From >= since && w.Overlap(row.Span) >= periods.StallMin && !slices.ContainsFunc(r.Episodes.Stalls, isInStall)
+func (r *RunInput) delaysNewWrites(row *periods.Period, since sm.Time) bool {
+	return slices.ContainsFunc(r.waiters, func(w waitingWrite) bool {
+		isInStall := func(stall periods.Period) bool { return stall.Overlap(w.TimeSpan) > 0 }
+		return w.From >= since && w.Overlap(row.TimeSpan) >= periods.StallMin && !slices.ContainsFunc(r.Episodes.Stalls, isInStall)
 	})
 }
 
 // slowSpan returns the time of the slow writes in some rows, and of those that follow each other up to these rows or after them.
-func (r *Run) slowSpan(streak *periods.Period, in room) latency.Span {
-	rows := streak.Span
-	isOwn := func(w waiter) bool { return r.isSlow(w) && in.has(w) }
+func (r *RunInput) slowSpan(streak *periods.Period, in slowWriteFilter) latency.TimeSpan {
+	rows := streak.TimeSpan
+	isOwn := func(w waitingWrite) bool { return r.isSlow(w) && in.has(w) }
 	own := where(r.waiters, isOwn)
-	inRows := where(own, func(w waiter) bool { return w.Overlap(rows) > 0 })
+	inRows := where(own, func(w waitingWrite) bool { return w.Overlap(rows) > 0 })
 	if len(inRows) == 0 {
 		return r.observedPartOf(rows)
 	}
 
-	span := inRows[0].Span
-	widen := func(w waiter) {
+	span := inRows[0].TimeSpan
+	widen := func(w waitingWrite) {
 		span.From = min(span.From, w.From)
 		span.To = max(span.To, w.To)
 	}
@@ -102,7 +102,7 @@ func (r *Run) slowSpan(streak *periods.Period, in room) latency.Span {
 	}
 
 	// A healthy cluster has a slow write now and then. One that is far quicker than those in the rows is no part of their harm.
-	own = where(own, func(w waiter) bool { return w.To-w.From >= streak.Median()/5 })
+	own = where(own, func(w waitingWrite) bool { return w.To-w.From >= streak.Median()/5 })
 	for _, w := range own {
 		if w.To > span.To && w.From <= span.To+periods.Step {
 			widen(w)
@@ -118,7 +118,7 @@ func (r *Run) slowSpan(streak *periods.Period, in room) latency.Span {
 
 // observedPartOf is slowSpan for rows whose writes all have a part in other rows too. It keeps the limits that are at an event, and
 // takes the others from the write that waited longest.
-func (r *Run) observedPartOf(rows latency.Span) latency.Span {
+func (r *RunInput) observedPartOf(rows latency.TimeSpan) latency.TimeSpan {
 	longest, ok := r.longestIn(rows, r.isSlow)
 	if !ok {
 		return rows
@@ -136,10 +136,10 @@ func (r *Run) observedPartOf(rows latency.Span) latency.Span {
 	return rows
 }
 
-func (r *Run) isSlow(w waiter) bool { return r.Table.IsSlow(w.To - w.From) }
+func (r *RunInput) isSlow(w waitingWrite) bool { return r.Table.IsSlow(w.To - w.From) }
 
 // slow returns the item for the slow writes in a span, which has about the time of some rows.
-func (r *Run) slow(span latency.Span, rows periods.Period) Item {
+func (r *RunInput) slow(span latency.TimeSpan, rows periods.Period) Item {
 	isQuick := func(p periods.Period) bool { return p.OK > 0 && !r.Table.IsSlow(p.Slowest.Took) }
 	parts := where(r.Episodes.Parts, func(p periods.Period) bool { return p.Overlap(span) > 0 })
 	for len(parts) > 0 && isQuick(parts[0]) {
@@ -150,11 +150,11 @@ func (r *Run) slow(span latency.Span, rows periods.Period) Item {
 	if len(p.Waits) == 0 {
 		p = rows
 	}
-	p.Span = span
+	p.TimeSpan = span
 
-	x := Item{Kind: Slow, Span: span, Open: span.To == r.Calls.end, Count: p.OK, Period: p, weight: r.Table.Harm(&p)}
+	x := Item{Kind: Slow, TimeSpan: span, Open: span.To == r.Calls.end, Count: p.OK, Period: p, weight: r.Table.Harm(&p)}
 	longest, _ := r.longestIn(span, r.isSlow)
-	x.Place = longest.Place
+	x.ViewTarget = longest.ViewTarget
 	x.longest = longest.To - longest.From
 	x.isTail = !r.Table.IsSlow(p.Median())
 	return x
@@ -162,7 +162,7 @@ func (r *Run) slow(span latency.Span, rows periods.Period) Item {
 
 // withoutUsual keeps the items from calling the run's usual latency slow. An injected fault is never usual, even if it lasts for
 // the whole run. Neither is a delay in a test, which isJitter judges.
-func (r *Run) withoutUsual(items []Item) (all []Item) {
+func (r *RunInput) withoutUsual(items []Item) (all []Item) {
 	isInjected := func(e periods.Event) bool { return e.Kind == periods.Command && e.Effect != periods.Loads }
 	for _, x := range items {
 		isSummed := x.Kind == Slow && len(x.Writes) == 0 && x.Count > 0

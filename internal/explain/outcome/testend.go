@@ -18,11 +18,11 @@ import (
 // this shows where one can be.
 type TestEnd struct {
 	At sm.Time
-	Place
+	ViewTarget
 
 	Leader       string
-	Acknowledged Subject // the newest such write
-	Waiting      Subject // the oldest write without an answer
+	Acknowledged ItemSubject // the newest such write
+	Waiting      ItemSubject // the oldest write without an answer
 	Nodes        []NodeEnd
 
 	isRecorded bool // otherwise At is where the nodes begin to stop
@@ -34,18 +34,18 @@ type TestEnd struct {
 // NodeEnd is a node at the end of a test.
 type NodeEnd struct {
 	Name       string
-	Standing   Standing
+	Standing   NodeProgress
 	IsNonvoter bool
 	Restarted  bool
 	Restored   uint64 // the last entry of the snapshot that its state machine has restored, or zero
 }
 
-// Standing says how far a node has got.
-type Standing uint8
+// NodeProgress says how far a node has got.
+type NodeProgress uint8
 
 // The standings. The last two are about TestEnd.Acknowledged.
 const (
-	Current Standing = iota
+	Current NodeProgress = iota
 	NeverSeen
 	Down
 	NoMember
@@ -104,7 +104,7 @@ func testEndOf(last replay.View) *TestEnd {
 	return e
 }
 
-func (e *TestEnd) standingOf(v replay.View, node string) Standing {
+func (e *TestEnd) standingOf(v replay.View, node string) NodeProgress {
 	members := v.Cluster()
 	isMember := members != nil && (slices.Contains(members.Voters, node) || slices.Contains(members.Others, node))
 
@@ -127,7 +127,7 @@ func (e *TestEnd) standingOf(v replay.View, node string) Standing {
 
 // hungCalls returns an item for each call of a node's own code that has been open for hungMin.
 func hungCalls(v replay.View, node string) (all []Item) {
-	add := func(call string, m replay.MachineView, s Subject) {
+	add := func(call string, m replay.MachineView, s ItemSubject) {
 		if v.Now()-m.Since() < hungMin {
 			return
 		}
@@ -143,9 +143,9 @@ func hungCalls(v replay.View, node string) (all []Item) {
 	if _, panicked := facts.PanicOf(v.Newest(catalog.Node, node)); panicked {
 		return nil
 	}
-	if entry := facts.Applying(v, node); entry.Known() {
+	if entry := facts.EntryInApply(v, node); entry.Known() {
 		index := facts.IndexOf(entry.Machine)
-		add("FSM.Apply", entry, Subject{Node: node, First: index, Last: index})
+		add("FSM.Apply", entry, ItemSubject{Node: node, First: index, Last: index})
 	}
 	for _, work := range storeWork {
 		if m := v.Newest(work.kind, node); m.Known() && m.Open() {
@@ -157,7 +157,7 @@ func hungCalls(v replay.View, node string) (all []Item) {
 
 // withHung adds the hung calls to some items. Each replaces what is stuck at the same operation.
 func (e *TestEnd) withHung(items []Item) []Item {
-	var merged program
+	var merged programFaults
 	for _, x := range e.hung {
 		items = slices.DeleteFunc(items, func(old Item) bool { return old.Kind == Stuck && old.Operation == x.Operation })
 	}
@@ -175,7 +175,7 @@ func (x Item) isJitter() bool {
 	if len(x.Writes) == 0 {
 		return x.Count > 0 && x.longest < hungMin
 	}
-	return !slices.ContainsFunc(x.Writes, func(w Write) bool { return w.To-w.From >= hungMin })
+	return !slices.ContainsFunc(x.Writes, func(w NamedWrite) bool { return w.To-w.From >= hungMin })
 }
 
 // withoutCleanup removes what only comes from stopping the nodes one by one.

@@ -38,7 +38,7 @@ func TestUnreadAnswersAreNotAllOK(t *testing.T) {
 		"":             "2 writes: all ok.",
 		"<*kv.Result>": "2 writes: 2 ok. The FSM's answers were not fully read.",
 	} {
-		o := Outcome{Counts: Counts{OK: 2}, unread: unread}
+		o := Outcome{Counts: AnswerCounts{OK: 2}, unread: unread}
 		if got := o.Totals(); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

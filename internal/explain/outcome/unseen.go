@@ -23,7 +23,7 @@ func (u *unseenWrites) read(p window.Part) {
 	}
 
 	u.undecided = slices.Clip(u.undecided) // a copy continues on its own
-	for e := range latency.Completions(p.View, p.From) {
+	for e := range latency.FinishedAttempts(p.View, p.From) {
 		if e.Status != replay.CallUnseen {
 			continue
 		}

@@ -9,19 +9,19 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// waiter is a write that can be the example of an item.
-type waiter struct {
-	latency.Span // until its final response, or until it was last seen
-	Place
+// waitingWrite is a write that can be the example of an item.
+type waitingWrite struct {
+	latency.TimeSpan // until its final response, or until it was last seen
+	ViewTarget
 	isOK bool
 }
 
 // findWaiters returns the slowest write and the slowest failed one of each part, and the oldest ones without a response.
 // They are in the order of their ends.
-func (r *Run) findWaiters() (all []waiter) {
-	add := func(s periods.Sample, isOK bool) {
+func (r *RunInput) findWaiters() (all []waitingWrite) {
+	add := func(s periods.CallSample, isOK bool) {
 		if s.Exists() {
-			all = append(all, waiter{latency.Span{From: s.Began(), To: s.At}, r.placeOf(catalog.Exec, s), isOK})
+			all = append(all, waitingWrite{latency.TimeSpan{From: s.Began(), To: s.At}, r.placeOf(catalog.Exec, s), isOK})
 		}
 	}
 	for i := range r.Episodes.Parts {
@@ -35,16 +35,16 @@ func (r *Run) findWaiters() (all []waiter) {
 		add(s, false)
 	}
 	if r.Calls.oldest.ID != 0 {
-		all = append(all, waiter{From: r.Calls.oldestBorn, To: r.Calls.end, Place: Place{r.Calls.events, r.Calls.oldest}})
+		all = append(all, waitingWrite{From: r.Calls.oldestBorn, To: r.Calls.end, ViewTarget: ViewTarget{r.Calls.events, r.Calls.oldest}})
 	}
 
-	slices.SortStableFunc(all, func(a, b waiter) int { return cmp.Compare(a.To, b.To) })
+	slices.SortStableFunc(all, func(a, b waitingWrite) int { return cmp.Compare(a.To, b.To) })
 	return all
 }
 
 // longestIn returns the write with some harm that waited longest within a span, whenever and however it ended. ok is false if
 // there is none.
-func (r *Run) longestIn(span latency.Span, hasHarm func(waiter) bool) (longest waiter, ok bool) {
+func (r *RunInput) longestIn(span latency.TimeSpan, hasHarm func(waitingWrite) bool) (longest waitingWrite, ok bool) {
 	for _, w := range r.waiters {
 		if w.To < span.From || w.From > span.To || !hasHarm(w) {
 			continue
@@ -58,6 +58,6 @@ func (r *Run) longestIn(span latency.Span, hasHarm func(waiter) bool) (longest w
 }
 
 // Example returns the one of its Writes that waited longest. The item must have some.
-func (x *Item) Example() Write {
-	return slices.MaxFunc(x.Writes, func(a, b Write) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
+func (x *Item) Example() NamedWrite {
+	return slices.MaxFunc(x.Writes, func(a, b NamedWrite) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
 }

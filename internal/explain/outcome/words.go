@@ -128,7 +128,7 @@ func (o *Outcome) counted() string {
 }
 
 // fates counts the failed writes by what became of them.
-func (c Counts) fates() string {
+func (c AnswerCounts) fates() string {
 	var parts []string
 	for fate, n := range c.Fates {
 		switch n {
@@ -145,19 +145,19 @@ func (c Counts) fates() string {
 // Usual says how long writes took, for a run without harm. It can be empty.
 func (o *Outcome) Usual() string {
 	all := []string{o.busiest}
-	if done := where(o.Writes, func(w Write) bool { return w.OK }); len(done) > 0 {
+	if done := where(o.Writes, func(w NamedWrite) bool { return w.OK }); len(done) > 0 {
 		all = append(all, names(done)+" took "+durations(done)+".")
 	}
-	if open := where(o.Writes, func(w Write) bool { return !w.OK && w.Error == "" }); len(open) > 0 {
+	if open := where(o.Writes, func(w NamedWrite) bool { return !w.OK && w.Error == "" }); len(open) > 0 {
 		all = append(all, "There is no response to "+names(open)+".")
 	}
 	return narrate.JoinSentences(all...)
 }
 
 // Topic returns a noun for the items of a kind.
-func (k Kind) Topic() string { return topics[k] }
+func (k ItemKind) Topic() string { return topics[k] }
 
-var topics = map[Kind]string{
+var topics = map[ItemKind]string{
 	Lost: "lost writes", Violation: "broken invariants", WrongData: "wrong data", Stuck: "stuck operations", Undecided: "missing events",
 	Stall: "stalls", Failed: "failed writes", Slow: "slow writes", Twice: "writes applied twice", FailedReads: "failed reads",
 	StaleReads: "stale reads", Lag: "lagging followers", Other: "crashes, step-downs or errors",

@@ -13,7 +13,7 @@ import (
 // listOf lists plain events in their order: `"cut n1" and the crash of n2 and n3`. Of many, it has the newest.
 func (x Item) listOf(events []periods.Event) string {
 	const nounsMax = 4
-	groups := grouped(events)
+	groups := groupAlike(events)
 	older := 0
 	for len(groups) > nounsMax {
 		// Raft survives all other faults, so these two must stay.
@@ -85,9 +85,9 @@ func nodesOf(events []periods.Event) string {
 func mostTelling(events []periods.Event) [][]periods.Event {
 	const sentencesMax = 2
 	rank := func(alike []periods.Event) int {
-		return slices.Index([]periods.Kind{periods.Crash, periods.Deadlock, periods.StepDown, periods.Failure, periods.Stop, periods.Command}, alike[0].Kind)
+		return slices.Index([]periods.EventKind{periods.Crash, periods.Deadlock, periods.StepDown, periods.Failure, periods.Stop, periods.Command}, alike[0].Kind)
 	}
-	groups := grouped(events)
+	groups := groupAlike(events)
 	slices.SortStableFunc(groups, func(a, b []periods.Event) int { return rank(a) - rank(b) })
 	groups = groups[:min(len(groups), sentencesMax)]
 	slices.SortFunc(groups, func(a, b []periods.Event) int { return cmp.Compare(a[0].Position, b[0].Position) })
@@ -179,7 +179,7 @@ func unsyncedNodes(commands []periods.Event) string {
 }
 
 // eventNouns has one for each kind.
-var eventNouns = map[periods.Kind]string{
+var eventNouns = map[periods.EventKind]string{
 	periods.Crash: "crash", periods.Stop: "shutdown", periods.StepDown: "step-down", periods.Deadlock: "deadlock",
 	periods.Failure: "failure", periods.Command: "command",
 }

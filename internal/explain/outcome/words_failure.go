@@ -8,7 +8,7 @@ import (
 )
 
 // Lines words the failure, at most some items, and then the totals and the nodes. All are safe to print.
-func (f *Failure) Lines(items int) []string {
+func (f *TestFailure) Lines(items int) []string {
 	span := "Until then"
 	switch {
 	case f.Since > 0:

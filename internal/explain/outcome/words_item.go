@@ -30,12 +30,12 @@ func (x Item) Text() string {
 		}
 		opening = narrate.JoinSentences(x.harm()+preposition+after+".", x.aboutPinned())
 	}
-	return human.Clean(narrate.JoinSentences(opening, x.rest()))
+	return human.Clean(narrate.JoinSentences(opening, x.remainingSentences()))
 }
 
 // Context returns the sentences that follow Harm, for a view that shows that as a title. It can be empty.
 func (x Item) Context() string {
-	return human.Clean(narrate.JoinSentences(x.cameAfter(x.after()), x.rest()))
+	return human.Clean(narrate.JoinSentences(x.cameAfter(x.after()), x.remainingSentences()))
 }
 
 // isNamed reports whether the Finding of an item has an event that came before it.
@@ -72,8 +72,8 @@ func (x Item) cameAfter(nouns string) string {
 	return narrate.JoinSentences(narrate.Around(lead, nouns, "."), x.aboutPinned())
 }
 
-// rest returns the sentences on the other events, and on the writes.
-func (x Item) rest() string {
+// remainingSentences returns the sentences on the other events, and on the writes.
+func (x Item) remainingSentences() string {
 	all := []string{x.aboutSubject()}
 	for _, alike := range x.inSentences() {
 		all = append(all, x.sentenceOf(alike))
@@ -127,7 +127,7 @@ func (x Item) harm() string {
 		}
 		return LostClause(x.Count)
 	case Answers:
-		return x.Subject.what() + " returned " + narrate.Contrast(x.Responses)
+		return x.Subject.what() + " returned " + narrate.DifferentAnswersWords(x.Responses)
 	case Stall:
 		return x.stall()
 	case Failed:
@@ -142,7 +142,7 @@ func (x Item) harm() string {
 	case FailedReads:
 		return human.Count(x.Count, "read") + " failed" + x.firstAt()
 	case StaleReads:
-		return human.Count(x.Count, "stale read") + " returned old data " + when(x.Span)
+		return human.Count(x.Count, "stale read") + " returned old data " + when(x.TimeSpan)
 	case Lag:
 		return "Around " + moment(x.Moment()) + ", " + x.Period.LagClause()
 	case Other:
@@ -174,9 +174,9 @@ func (x Item) stall() string {
 		return subject + " succeeded in the last " + length + ", from " + moment(x.From) + " on"
 	}
 	if x.Count > 0 {
-		return subject + " succeeded in " + length + ", " + when(x.Span)
+		return subject + " succeeded in " + length + ", " + when(x.TimeSpan)
 	}
-	return subject + " succeeded for " + length + ", " + when(x.Span)
+	return subject + " succeeded for " + length + ", " + when(x.TimeSpan)
 }
 
 // stalls words several of them. It gives no count, because the item lacks those between the batches of a slow disk.
@@ -185,11 +185,11 @@ func (x Item) stalls(noun string) string {
 	for _, stall := range x.Stalls {
 		longest = max(longest, stall.To-stall.From)
 	}
-	return human.Capital(noun) + "s stalled repeatedly " + when(x.Span) + ", once for " + human.Duration(longest)
+	return human.Capital(noun) + "s stalled repeatedly " + when(x.TimeSpan) + ", once for " + human.Duration(longest)
 }
 
 // fateWords continue a sentence about failed writes, after "was" or "were".
-var fateWords = map[facts.Fate]string{
+var fateWords = map[facts.WriteFate]string{
 	facts.AppliedAnyway: "applied anyway", facts.CommittedAnyway: "committed anyway", facts.Lost: "lost", facts.NeverStored: "never stored",
 }
 
@@ -214,15 +214,15 @@ func (x Item) failed() string {
 	isMostlyByValue := x.Period.ByValue > most.Final
 	switch {
 	case x.Period.ByValue == x.Count && (isMostlyByValue || most.Error == ""):
-		return text + " " + periods.ByValue + " " + when(x.Span)
+		return text + " " + periods.ByValue + " " + when(x.TimeSpan)
 	case isMostlyByValue:
-		return fmt.Sprintf("%s %s (%s %s)", text, when(x.Span), human.Thousands(x.Period.ByValue), periods.ByValue)
+		return fmt.Sprintf("%s %s (%s %s)", text, when(x.TimeSpan), human.Thousands(x.Period.ByValue), periods.ByValue)
 	case most.Error == "":
-		return text + " " + when(x.Span)
+		return text + " " + when(x.TimeSpan)
 	case most.Final == x.Count:
-		return text + " with " + periods.Quote(most.Error) + " " + when(x.Span)
+		return text + " with " + periods.Quote(most.Error) + " " + when(x.TimeSpan)
 	}
-	return fmt.Sprintf("%s %s (%s with %s)", text, when(x.Span), human.Thousands(most.Final), periods.Quote(most.Error))
+	return fmt.Sprintf("%s %s (%s with %s)", text, when(x.TimeSpan), human.Thousands(most.Final), periods.Quote(most.Error))
 }
 
 func (x Item) slow() string {
@@ -230,11 +230,11 @@ func (x Item) slow() string {
 	case len(x.Writes) > 0:
 		return names(x.Writes) + " took " + durations(x.Writes)
 	case p.OK == 0 || p.IsStall(): // the median of these few says nothing about the others
-		return "Writes were delayed " + when(x.Span)
+		return "Writes were delayed " + when(x.TimeSpan)
 	case x.isTail:
-		return "Some writes were slow " + when(x.Span)
+		return "Some writes were slow " + when(x.TimeSpan)
 	default:
-		return "Writes were slow " + when(x.Span) + " (median " + human.Duration(p.Median()) + ")"
+		return "Writes were slow " + when(x.TimeSpan) + " (median " + human.Duration(p.Median()) + ")"
 	}
 }
 
@@ -243,7 +243,7 @@ func (x Item) details() []string {
 	p := &x.Period
 	switch {
 	case x.Kind == Lost && len(x.Writes) == 0:
-		return []string{human.Pick(x.Count, "It was", "They were") + " acknowledged " + when(p.Span) + "."}
+		return []string{human.Pick(x.Count, "It was", "They were") + " acknowledged " + when(p.TimeSpan) + "."}
 	case x.Kind == Stall:
 		return x.stallDetails()
 	case x.Kind == Slow && len(x.Writes) == 0:
@@ -277,7 +277,7 @@ func (x Item) stallDetails() (all []string) {
 }
 
 // names lists some writes. Those with the same command are counted.
-func names(writes []Write) string {
+func names(writes []NamedWrite) string {
 	var all []string
 	counts := map[string]int{}
 	for _, w := range writes {
@@ -296,7 +296,7 @@ func names(writes []Write) string {
 }
 
 // durations returns how long some writes took: "9.1 ms", or "9.1 ms to 1.20 s".
-func durations(writes []Write) string {
+func durations(writes []NamedWrite) string {
 	var all []sm.Time
 	for _, w := range writes {
 		all = append(all, w.To-w.From)
@@ -309,7 +309,7 @@ func was(n int) string { return human.Pick(n, " was", " were") }
 func moment(at sm.Time) string { return human.Rounded(at, 3) }
 
 // when returns "at 2.415 s", or "from 2.415 to 3.415 s".
-func when(s latency.Span) string {
+func when(s latency.TimeSpan) string {
 	if moment(s.From) == moment(s.To) {
 		return "at " + moment(s.From)
 	}

@@ -26,7 +26,7 @@ func (o *Outcome) TestLines() []string {
 }
 
 // what returns `write 4 "inc x" (entry 6)`, or as much of that as is known.
-func (s Subject) what() string {
+func (s ItemSubject) what() string {
 	command := narrate.Around(" ", human.Clip(s.Command, narrate.LabelMax), "")
 	switch {
 	case s.First < s.Last && s.Write > 0:
@@ -68,7 +68,7 @@ func (x Item) aboutSubject() string {
 	case x.Fault.Call != "" && x.Count > 1:
 		return "That happened " + human.Times(x.Count) + " on " + s.Node + "."
 	case len(x.Writes) == 1 && s.Write > 0:
-		return "It went to " + s.Node + narrate.Around(", as ", Subject{First: s.First}.what(), "") + "."
+		return "It went to " + s.Node + narrate.Around(", as ", ItemSubject{First: s.First}.what(), "") + "."
 	case x.Fault.Call == "" && s.Write > 0:
 		return human.Capital(s.what()) + " went to " + s.Node + "."
 	}

@@ -16,32 +16,32 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Write is one of a handful of writes, with all of its attempts.
-type Write struct {
-	Name         string // its command, or else its machine; safe to print
-	latency.Span        // until its final answer, or until the end
-	Place               // right after that
+// NamedWrite is one of a handful of writes, with all of its attempts.
+type NamedWrite struct {
+	Name             string // its command, or else its machine; safe to print
+	latency.TimeSpan        // until its final answer, or until the end
+	ViewTarget              // right after that
 
 	OK       bool
-	Error    string         // as recorded. Without this and OK, it has no answer
-	Fate     facts.Fate     // if it has an Error
-	Prospect facts.Prospect // if its Fate is undecided
-	IsLost   bool           // although it is OK
-	IsTwice  bool           // it was applied more than once
+	Error    string              // as recorded. Without this and OK, it has no answer
+	Fate     facts.WriteFate     // if it has an Error
+	Prospect facts.EntryProspect // if its Fate is undecided
+	IsLost   bool                // although it is OK
+	IsTwice  bool                // it was applied more than once
 
 	ApplyError string // see facts.ApplyError
 
-	Waits []latency.Wait // the longest first; nil after a retry
+	Waits []latency.CauseWait // the longest first; nil after a retry
 
 	first  sm.ID        // of its attempts
 	causes blame.Causes // of its Error and its Fate
 }
 
-func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ Write, err error) {
+func writeOf(ctx context.Context, v replay.View, first *replay.Machine) (_ NamedWrite, err error) {
 	const nameMax = 40
 	call := facts.CallOf(v, first)
 	last := call.Last()
-	w := Write{
+	w := NamedWrite{
 		Name: strings.Clone(human.Clean(human.Clip(cmp.Or(first.Command(), first.Name()), nameMax))),
 		From: first.Born(), To: first.Born() + call.Took,
 		Events: v.Events(), Operation: last.Ref(),
@@ -86,7 +86,7 @@ func causesOfFailure(ctx context.Context, v replay.View, attempt replay.MachineV
 	if entry == nil || !v.Records().Raft {
 		return nil, nil
 	}
-	end := max(facts.Decision(v, entry).Events(), facts.AfterInstant(v, facts.LastMove(attempt)).Events())
+	end := max(facts.ViewAtDecision(v, entry).Events(), facts.AfterInstant(v, facts.LastMove(attempt)).Events())
 	if end-attempt.BornEvent() > window.LifetimeMax {
 		return nil, nil
 	}
@@ -99,7 +99,7 @@ func causesOfFailure(ctx context.Context, v replay.View, attempt replay.MachineV
 }
 
 // mainCause returns what a write waited for during most of its time. ok is false if nothing took that long.
-func (w Write) mainCause() (_ latency.Cause, ok bool) {
+func (w NamedWrite) mainCause() (_ latency.Cause, ok bool) {
 	if len(w.Waits) == 0 || w.Waits[0].Took <= (w.To-w.From)/2 {
 		return latency.Cause{}, false
 	}
@@ -107,17 +107,17 @@ func (w Write) mainCause() (_ latency.Cause, ok bool) {
 }
 
 // faredLike reports whether one sentence is true of two writes.
-func (w Write) faredLike(earlier Write) bool {
+func (w NamedWrite) faredLike(earlier NamedWrite) bool {
 	own, _ := w.mainCause()
 	other, _ := earlier.mainCause()
 	endedAlike := w.Error == earlier.Error && w.Fate == earlier.Fate && w.Prospect == earlier.Prospect
 	return endedAlike && (own == other || !w.OK)
 }
 
-// named returns the failed and the slow ones of a handful of writes.
-func (r *Run) named() (all []Item) {
+// namedWriteItems returns the failed and the slow ones of a handful of writes.
+func (r *RunInput) namedWriteItems() (all []Item) {
 	for _, w := range r.Calls.few {
-		x := Item{Span: w.Span, Writes: []Write{w}, Count: 1, Causes: w.causes}
+		x := Item{TimeSpan: w.TimeSpan, Writes: []NamedWrite{w}, Count: 1, Causes: w.causes}
 		switch took := w.To - w.From; {
 		case w.Error != "":
 			x.Kind = Failed
@@ -141,7 +141,7 @@ func (r *Run) named() (all []Item) {
 
 	for i := range all {
 		x := &all[i]
-		x.Place = x.Example().Place
+		x.ViewTarget = x.Example().ViewTarget
 		if x.Kind == Failed { // its fate is often decided long after its answer
 			x.Events = r.Calls.events
 		}
@@ -150,7 +150,7 @@ func (r *Run) named() (all []Item) {
 }
 
 // isOneIncident reports whether the write of an item comes together with those of an earlier one, or has the same faults behind it.
-func (r *Run) isOneIncident(earlier, x *Item) bool {
+func (r *RunInput) isOneIncident(earlier, x *Item) bool {
 	const together = 100e6
 	if x.From <= earlier.Writes[0].To+together {
 		return true

@@ -6,37 +6,37 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Call is a call of raft-boltdb, as far as it decides pages. Each is one transaction.
-type Call struct {
-	Method Method
+// StoreCall is a call of raft-boltdb, as far as it decides pages. Each is one transaction.
+type StoreCall struct {
+	Method StoreMethod
 	Range  catalog.Range // of StoreLogs and DeleteRange
 	Bytes  int64         // what raft has passed: the data of the entries, or the key and its value
 	Key    string        // of Set
 	Value  catalog.Label // of Set: a term or a candidate
 
-	entries []entry
+	entries []entryLengths
 }
 
-// Method is a method of the store.
-type Method uint8
+// StoreMethod is a method of the store.
+type StoreMethod uint8
 
 // The methods.
 const (
-	Open Method = iota // it makes sure that the buckets exist
+	Open StoreMethod = iota // it makes sure that the buckets exist
 	StoreLogs
 	DeleteRange
 	Set // or SetUint64
 )
 
-// entry has the lengths of a raft.Log, in bytes.
-type entry struct {
+// entryLengths has the lengths of a raft.Log, in bytes.
+type entryLengths struct {
 	catalog.Position
 	data, extensions int64
 }
 
 // storing returns the call that stores some entries. There must be one at least.
-func storing(entries []entry) *Call {
-	c := &Call{Method: StoreLogs, entries: entries}
+func storing(entries []entryLengths) *StoreCall {
+	c := &StoreCall{Method: StoreLogs, entries: entries}
 	c.Range = catalog.Range{First: entries[0].Index, Last: entries[len(entries)-1].Index}
 	for _, e := range entries {
 		c.Bytes += e.data
@@ -45,18 +45,18 @@ func storing(entries []entry) *Call {
 }
 
 // bootstrap returns the calls of raft.BootstrapCluster, which have no events.
-func bootstrap(configuration entry) []*Call {
+func bootstrap(configuration entryLengths) []*StoreCall {
 	const termBytes = 8
-	term := &Call{
+	term := &StoreCall{
 		Method: Set,
 		Key:    catalog.KeyCurrentTerm,
 		Bytes:  int64(len(catalog.KeyCurrentTerm) + termBytes),
 		Value:  catalog.Label{Form: catalog.LabelTerm, Term: 1},
 	}
-	return []*Call{term, storing([]entry{configuration})}
+	return []*StoreCall{term, storing([]entryLengths{configuration})}
 }
 
-func (c *Call) equal(other *Call) bool {
+func (c *StoreCall) equal(other *StoreCall) bool {
 	if c == other {
 		return true
 	}
@@ -65,7 +65,7 @@ func (c *Call) equal(other *Call) bool {
 }
 
 // size returns about how many bytes the call adds to the file's pages.
-func (c *Call) size() int64 {
+func (c *StoreCall) size() int64 {
 	const entryOverhead = 100 // its key, and the names of its fields
 	return c.Bytes + entryOverhead*int64(len(c.entries))
 }

@@ -6,16 +6,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Contents is what raft finds in a raft.db.
-type Contents struct {
-	Log       Indexes
+// FileContents is what raft finds in a raft.db.
+type FileContents struct {
+	Log       LogIndexes
 	Term      uint64
 	VoteTerm  uint64
 	Candidate string
 }
 
 // after returns the contents after a call.
-func (c Contents) after(call *Call) Contents {
+func (c FileContents) after(call *StoreCall) FileContents {
 	switch {
 	case call.Method == StoreLogs:
 		c.Log = c.Log.with(call.Range)
@@ -31,10 +31,10 @@ func (c Contents) after(call *Call) Contents {
 	return c
 }
 
-// Indexes are those of a log, in ascending ranges that do not touch. An installed snapshot can leave a gap. The methods return copies.
-type Indexes []catalog.Range
+// LogIndexes are those of a log, in ascending ranges that do not touch. An installed snapshot can leave a gap. The methods return copies.
+type LogIndexes []catalog.Range
 
-func (all Indexes) with(added catalog.Range) (result Indexes) {
+func (all LogIndexes) with(added catalog.Range) (result LogIndexes) {
 	at := 0
 	for _, r := range all {
 		switch {
@@ -50,7 +50,7 @@ func (all Indexes) with(added catalog.Range) (result Indexes) {
 	return slices.Insert(result, at, added)
 }
 
-func (all Indexes) without(removed catalog.Range) (result Indexes) {
+func (all LogIndexes) without(removed catalog.Range) (result LogIndexes) {
 	for _, r := range all {
 		if r.First < removed.First {
 			result = append(result, catalog.Range{First: r.First, Last: min(r.Last, removed.First-1)})
@@ -62,7 +62,7 @@ func (all Indexes) without(removed catalog.Range) (result Indexes) {
 	return result
 }
 
-func (all Indexes) within(limits catalog.Range) (result Indexes) {
+func (all LogIndexes) within(limits catalog.Range) (result LogIndexes) {
 	for _, r := range all {
 		if r.First <= limits.Last && limits.First <= r.Last {
 			result = append(result, catalog.Range{First: max(r.First, limits.First), Last: min(r.Last, limits.Last)})

@@ -18,8 +18,8 @@ import (
 //
 // Two kinds of calls have no events: each life opens the file, and the first one bootstraps it.
 
-// ledger collects the store calls of one node from the events of a run.
-type ledger struct {
+// callCollector collects the store calls of one node from the events of a run.
+type callCollector struct {
 	node   string
 	hasApp bool
 	isWall bool
@@ -27,8 +27,8 @@ type ledger struct {
 	events   int      // how many it has read
 	obstacle Obstacle // at which it has stopped reading
 
-	operations []*operation // in the order of their births
-	byID       map[sm.ID]*operation
+	operations []*storeOperation // in the order of their births
+	byID       map[sm.ID]*storeOperation
 	history    []fileState // after each change
 	now        fileState
 	made       int       // calls, also those that a power cut has taken back
@@ -42,17 +42,17 @@ type ledger struct {
 // fileState is the node's file from an event on.
 type fileState struct {
 	event   int
-	calls   []*Call // that have made it, in order
-	cached  int     // how many of the last ones are not synced
-	isDirty bool    // the next one joins them
-	log     Indexes
+	calls   []*StoreCall // that have made it, in order
+	cached  int          // how many of the last ones are not synced
+	isDirty bool         // the next one joins them
+	log     LogIndexes
 	bytes   int64
 }
 
-// operation is the machine of a store call.
-type operation struct {
+// storeOperation is the machine of a store call.
+type storeOperation struct {
 	id       sm.ID
-	call     *Call
+	call     *StoreCall
 	obstacle Obstacle // if the call reaches the file
 	hasMoved bool
 	ordinal  int // of the state after it in the ledger's history, from 1; zero until it has reached the file
@@ -60,13 +60,13 @@ type operation struct {
 
 // newEntry is the machine of an entry.
 type newEntry struct {
-	entry
+	entryLengths
 	id                             sm.ID
 	isCommand, isLoaded, isModeled bool
 }
 
 //raftscope:covers storeWriteKind
-var methodByKind = map[*sm.Kind]Method{
+var methodByKind = map[*sm.Kind]StoreMethod{
 	catalog.Append:   StoreLogs,
 	catalog.Truncate: DeleteRange,
 	catalog.Compact:  DeleteRange,
@@ -74,7 +74,7 @@ var methodByKind = map[*sm.Kind]Method{
 }
 
 // read takes the next events of the run, up to an obstacle.
-func (l *ledger) read(events []sm.Event) {
+func (l *callCollector) read(events []sm.Event) {
 	for i := 0; i < len(events) && l.obstacle == 0; i++ {
 		switch e := &events[i]; {
 		case e.Seq != uint64(l.events)+1:
@@ -88,7 +88,7 @@ func (l *ledger) read(events []sm.Event) {
 	}
 }
 
-func (l *ledger) takeNote(e *sm.Event) {
+func (l *callCollector) takeNote(e *sm.Event) {
 	if node, _, ok := catalog.ParseForged(e.Text); ok && node == l.node {
 		l.obstacle = Forged
 	}
@@ -106,12 +106,12 @@ func (l *ledger) takeNote(e *sm.Event) {
 		l.now = l.durable
 		l.now.calls = slices.Clone(l.now.calls) // earlier states keep the lost calls
 		l.opened = l.life
-		l.add(&Call{Method: Open}) // the cluster reads what is left
+		l.add(&StoreCall{Method: Open}) // the cluster reads what is left
 	}
 }
 
 // take takes an event of the node.
-func (l *ledger) take(e *sm.Event) {
+func (l *callCollector) take(e *sm.Event) {
 	if e.Life > l.life {
 		l.life = e.Life
 		l.born = l.born[:0]
@@ -148,7 +148,7 @@ func (n *newEntry) describe(e *sm.Event) {
 // plausible keeps a size from a file within bounds, so that no sum overflows. One that is too large stays so.
 func plausible(bytes int64) int64 { return min(max(bytes, 0), bytesMax+1) }
 
-func (l *ledger) takeBirth(e *sm.Event) {
+func (l *callCollector) takeBirth(e *sm.Event) {
 	if e.Kind == catalog.Entry.Name() {
 		position, _ := catalog.ParsePosition(e.Key)
 		l.born = append(l.born, newEntry{Position: position, id: e.Machine})
@@ -163,7 +163,7 @@ func (l *ledger) takeBirth(e *sm.Event) {
 		l.open()
 	}
 
-	op := &operation{id: e.Machine, call: &Call{Method: method}}
+	op := &storeOperation{id: e.Machine, call: &StoreCall{Method: method}}
 	op.call.Range, _ = catalog.ParseRange(e.Key)
 	switch method {
 	case Set: // the texts of an event keep those of its whole frame in memory
@@ -177,8 +177,8 @@ func (l *ledger) takeBirth(e *sm.Event) {
 }
 
 // open adds the calls that precede the first operation of a life. Earlier lives may have ended without one.
-func (l *ledger) open() {
-	var loaded Indexes
+func (l *callCollector) open() {
+	var loaded LogIndexes
 	for _, e := range l.born {
 		if e.isLoaded {
 			loaded = loaded.with(catalog.Range{First: e.Index, Last: e.Index})
@@ -186,9 +186,9 @@ func (l *ledger) open() {
 	}
 
 	for ; l.opened < l.life && l.obstacle == 0; l.opened++ {
-		l.add(&Call{Method: Open})
+		l.add(&StoreCall{Method: Open})
 		if isFirstMember := l.opened == 0 && len(loaded) > 0; isFirstMember {
-			l.add(bootstrap(l.born[0].entry)...)
+			l.add(bootstrap(l.born[0].entryLengths)...)
 		}
 	}
 
@@ -199,10 +199,10 @@ func (l *ledger) open() {
 }
 
 // claimEntries gives an append the entries that were born for it.
-func (l *ledger) claimEntries(op *operation) {
-	entries := make([]entry, 0, len(l.born))
+func (l *callCollector) claimEntries(op *storeOperation) {
+	entries := make([]entryLengths, 0, len(l.born))
 	for _, e := range l.born {
-		entries = append(entries, e.entry)
+		entries = append(entries, e.entryLengths)
 		switch lacksMark := e.isCommand && e.extensions == 0; {
 		case e.isModeled:
 			op.obstacle = ModeledSize
@@ -219,7 +219,7 @@ func (l *ledger) claimEntries(op *operation) {
 	op.call = storing(entries)
 }
 
-func (l *ledger) takeChange(op *operation, e *sm.Event) {
+func (l *callCollector) takeChange(op *storeOperation, e *sm.Event) {
 	switch {
 	case op.ordinal > 0:
 	case e.Type == sm.Moved:
@@ -240,7 +240,7 @@ func (l *ledger) takeChange(op *operation, e *sm.Event) {
 }
 
 // reach notes that the store has got a call for an operation.
-func (l *ledger) reach(op *operation, c *Call) {
+func (l *callCollector) reach(op *storeOperation, c *StoreCall) {
 	if op.obstacle != 0 {
 		l.obstacle = op.obstacle
 		return
@@ -253,11 +253,11 @@ func (l *ledger) reach(op *operation, c *Call) {
 }
 
 // add adds the state after some calls to the history.
-func (l *ledger) add(calls ...*Call) {
+func (l *callCollector) add(calls ...*StoreCall) {
 	now := &l.now
 	for _, c := range calls {
 		now.calls = append(now.calls, c)
-		now.log = Contents{Log: now.log}.after(c).Log
+		now.log = FileContents{Log: now.log}.after(c).Log
 		now.bytes += c.size()
 	}
 	if now.isDirty {

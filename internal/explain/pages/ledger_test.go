@@ -23,7 +23,7 @@ func appended(index int, bytes int64) []sm.Event {
 	}
 }
 
-func (l *ledger) feed(life uint32, events []sm.Event) {
+func (l *callCollector) feed(life uint32, events []sm.Event) {
 	for i := range events {
 		events[i].Seq += uint64(l.events + 1 + i)
 		events[i].Node = l.node
@@ -37,28 +37,28 @@ func TestLedgerStops(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		want Obstacle
-		then func(*ledger)
+		then func(*callCollector)
 	}{
-		{"just within the limits", 0, func(l *ledger) {
+		{"just within the limits", 0, func(l *callCollector) {
 			for index := 2; index < callsMax; index++ {
 				l.feed(1, appended(index, 1000))
 			}
 		}},
-		{"one call more", TooManyCalls, func(l *ledger) {
+		{"one call more", TooManyCalls, func(l *callCollector) {
 			for index := 2; index <= callsMax; index++ {
 				l.feed(1, appended(index, 1))
 			}
 		}},
-		{"an absurd size", TooManyBytes, func(l *ledger) { l.feed(1, appended(2, 1<<63-1)) }},
-		{"a gap in the events", Unrecorded, func(l *ledger) { l.feed(1, []sm.Event{{Seq: 1}}) }},
-		{"an append without entries", Unrecorded, func(l *ledger) { l.feed(1, appended(2, 1)[3:]) }},
-		{"a life without the stored entry", Unrecorded, func(l *ledger) { l.feed(2, appended(2, 1)) }},
-		{"an app's entry without the mark", AppExtensions, func(l *ledger) {
+		{"an absurd size", TooManyBytes, func(l *callCollector) { l.feed(1, appended(2, 1<<63-1)) }},
+		{"a gap in the events", Unrecorded, func(l *callCollector) { l.feed(1, []sm.Event{{Seq: 1}}) }},
+		{"an append without entries", Unrecorded, func(l *callCollector) { l.feed(1, appended(2, 1)[3:]) }},
+		{"a life without the stored entry", Unrecorded, func(l *callCollector) { l.feed(2, appended(2, 1)) }},
+		{"an app's entry without the mark", AppExtensions, func(l *callCollector) {
 			l.hasApp = true
 			l.feed(1, appended(2, 1))
 		}},
 	} {
-		l := &ledger{node: "n1", byID: map[sm.ID]*operation{}}
+		l := &callCollector{node: "n1", byID: map[sm.ID]*storeOperation{}}
 		l.feed(1, appended(1, 1))
 		c.then(l)
 		if l.obstacle != c.want || l.operations[0].ordinal != 2 {

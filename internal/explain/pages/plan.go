@@ -9,22 +9,22 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// plan is what must be repeated to get the transaction of an operation.
-type plan struct {
-	calls    []*Call // from the empty file on; the operation's own comes last
-	ahead    int     // how many of the others are still in flight
-	cached   int     // how many of the last calls are not synced
+// repeatPlan is what must be repeated to get the transaction of an operation.
+type repeatPlan struct {
+	calls    []*StoreCall // from the empty file on; the operation's own comes last
+	ahead    int          // how many of the others are still in flight
+	cached   int          // how many of the last calls are not synced
 	obstacle Obstacle
 }
 
 // knowsEnough reports whether more events cannot change the plan for an operation.
-func (l *ledger) knowsEnough(v replay.View, m replay.MachineView) bool {
+func (l *callCollector) knowsEnough(v replay.View, m replay.MachineView) bool {
 	op := l.byID[m.ID()]
 	return l.obstacle != 0 || op != nil && op.ordinal > 0 || l.events >= afterInstant(v).Events()
 }
 
 // planFor returns the plan for an operation at a moment. It does not depend on what the ledger has read beyond that.
-func (l *ledger) planFor(v replay.View, m replay.MachineView) plan {
+func (l *callCollector) planFor(v replay.View, m replay.MachineView) repeatPlan {
 	op := l.byID[m.ID()]
 	done := sort.Search(len(l.history), func(i int) bool { return l.history[i].event >= v.Events() })
 	isReached := op != nil && op.ordinal > 0 && (op.ordinal <= done || !m.Open())
@@ -32,13 +32,13 @@ func (l *ledger) planFor(v replay.View, m replay.MachineView) plan {
 	switch {
 	case isReached:
 		after := l.history[op.ordinal-1]
-		return plan{calls: after.calls, cached: after.cached}
+		return repeatPlan{calls: after.calls, cached: after.cached}
 	case op == nil || done == 0 || !m.Open() || hasStopped:
-		return plan{obstacle: cmp.Or(l.obstacle, Unrecorded)}
+		return repeatPlan{obstacle: cmp.Or(l.obstacle, Unrecorded)}
 	}
 
 	now := l.history[done-1]
-	p := plan{calls: slices.Clone(now.calls)}
+	p := repeatPlan{calls: slices.Clone(now.calls)}
 	for _, other := range l.operations {
 		isWritten := 0 < other.ordinal && other.ordinal <= done
 		if !isWritten && other != op && isAhead(v.Machine(other.id), m) {
@@ -60,7 +60,7 @@ func (l *ledger) planFor(v replay.View, m replay.MachineView) plan {
 }
 
 // expect adds an operation that is in flight.
-func (p *plan) expect(op *operation) {
+func (p *repeatPlan) expect(op *storeOperation) {
 	p.calls = append(p.calls, op.call)
 	p.obstacle = cmp.Or(p.obstacle, op.obstacle)
 }

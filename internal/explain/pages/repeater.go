@@ -20,23 +20,23 @@ type Repeater struct {
 	UsesBolt func(app string) bool
 
 	mu    sync.Mutex
-	nodes map[string]*node
+	nodes map[string]*nodeFile
 }
 
-// node is what a Repeater keeps about one node.
-type node struct {
+// nodeFile is what a Repeater keeps about one node.
+type nodeFile struct {
 	run     *window.Run // of the ledger
-	ledger  ledger
-	scratch scratch
+	ledger  callCollector
+	scratch scratchStore
 }
 
 // Result is the answer about an operation, or the progress toward it.
 type Result struct {
-	Call        *Call
+	Call        *StoreCall
 	Transaction *Transaction // of an operation in flight: what it will write, if nothing interferes
 	Ahead       int          // operations in flight that the transaction assumes to end first
 
-	Durable *Contents // what a power cut leaves until the next flush; nil if the disk syncs
+	Durable *FileContents // what a power cut leaves until the next flush; nil if the disk syncs
 
 	Obstacle Obstacle
 	Err      error // of ScratchFailed and ReadFailed
@@ -48,7 +48,7 @@ type Result struct {
 func (r Result) IsFinal() bool { return r.Transaction != nil || r.Obstacle != 0 }
 
 // Steps returns those of the transaction on this disk. Without syncs, no step changes what a power cut leaves.
-func (r Result) Steps() []Step {
+func (r Result) Steps() []SyscallStep {
 	steps := r.Transaction.Steps()
 	if r.Durable == nil {
 		return steps
@@ -57,7 +57,7 @@ func (r Result) Steps() []Step {
 	for i := range steps {
 		steps[i].Leaves = Old
 	}
-	return slices.DeleteFunc(steps, func(s Step) bool { return s.Action.IsSync() })
+	return slices.DeleteFunc(steps, func(s SyscallStep) bool { return s.Action.IsSync() })
 }
 
 // How much one call of Advance does. Each takes some tens of milliseconds.
@@ -106,24 +106,24 @@ func (r *Repeater) Advance(ctx context.Context, v replay.View, op replay.Machine
 }
 
 // node returns what is kept about a node. Another run needs its own ledger, but may share the calls in the scratch file.
-func (r *Repeater) node(t *replay.Timeline, name string) *node {
+func (r *Repeater) node(t *replay.Timeline, name string) *nodeFile {
 	if r.nodes == nil {
-		r.nodes = map[string]*node{}
+		r.nodes = map[string]*nodeFile{}
 	}
 	if r.nodes[name] == nil {
-		r.nodes[name] = new(node)
+		r.nodes[name] = new(nodeFile)
 	}
 
 	n := r.nodes[name]
 	if run := window.RunOf(t); n.run != run {
 		n.run = run
-		n.ledger = ledger{node: name, hasApp: t.App() != "", isWall: t.WallClock(), byID: map[sm.ID]*operation{}}
+		n.ledger = callCollector{node: name, hasApp: t.App() != "", isWall: t.WallClock(), byID: map[sm.ID]*storeOperation{}}
 	}
 	return n
 }
 
 // read gives the ledger a slice of the events that an operation needs.
-func (n *node) read(ctx context.Context, v replay.View, op replay.MachineView) error {
+func (n *nodeFile) read(ctx context.Context, v replay.View, op replay.MachineView) error {
 	l := &n.ledger
 	if l.knowsEnough(v, op) {
 		return nil
@@ -145,7 +145,7 @@ func (n *node) read(ctx context.Context, v replay.View, op replay.MachineView) e
 }
 
 // repeat makes a slice of a plan's calls.
-func (n *node) repeat(p plan) Result {
+func (n *nodeFile) repeat(p repeatPlan) Result {
 	s := &n.scratch
 	if !s.agreesWith(p.calls) { // it is another branch, or an expected call has failed
 		s.reset()

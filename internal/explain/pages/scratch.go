@@ -18,13 +18,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// scratch is unmodified raft-boltdb on a file without a name, so not even a killed process leaves it behind. The zero value has no
+// scratchStore is unmodified raft-boltdb on a file without a name, so not even a killed process leaves it behind. The zero value has no
 // file yet.
-type scratch struct {
+type scratchStore struct {
 	file  *os.File
 	store *raftboltdb.BoltStore
 
-	calls        []*Call
+	calls        []*StoreCall
 	transactions []*Transaction // of each call. That of Open has no pages, because it precedes the hook
 
 	written []Page // by the current call
@@ -33,13 +33,13 @@ type scratch struct {
 }
 
 // agreesWith reports whether the file's calls and some others are the same, as far as both go.
-func (s *scratch) agreesWith(calls []*Call) bool {
+func (s *scratchStore) agreesWith(calls []*StoreCall) bool {
 	n := min(len(s.calls), len(calls))
-	return slices.EqualFunc(s.calls[:n], calls[:n], (*Call).equal)
+	return slices.EqualFunc(s.calls[:n], calls[:n], (*StoreCall).equal)
 }
 
 // repeat makes a call, and keeps its transaction.
-func (s *scratch) repeat(c *Call) error {
+func (s *scratchStore) repeat(c *StoreCall) error {
 	s.written = s.written[:0]
 	if err := s.call(c); err != nil {
 		return err
@@ -61,7 +61,7 @@ func (s *scratch) repeat(c *Call) error {
 	return nil
 }
 
-func (s *scratch) call(c *Call) error {
+func (s *scratchStore) call(c *StoreCall) error {
 	switch {
 	case c.Method == Open:
 		return s.open()
@@ -81,7 +81,7 @@ func (s *scratch) call(c *Call) error {
 }
 
 // valueOf returns the value of a Set. Raft stores the address of a candidate, whose length can differ from that of its name.
-func valueOf(c *Call) []byte {
+func valueOf(c *StoreCall) []byte {
 	if c.Key != catalog.KeyLastVoteCand {
 		return binary.BigEndian.AppendUint64(nil, c.Value.Term)
 	}
@@ -90,7 +90,7 @@ func valueOf(c *Call) []byte {
 	return address
 }
 
-func (s *scratch) blank(n int64) []byte {
+func (s *scratchStore) blank(n int64) []byte {
 	if int64(len(s.zeros)) < n {
 		s.zeros = make([]byte, n)
 	}
@@ -98,7 +98,7 @@ func (s *scratch) blank(n int64) []byte {
 }
 
 // open opens the store as a starting node does.
-func (s *scratch) open() (err error) {
+func (s *scratchStore) open() (err error) {
 	if s.file == nil {
 		s.file, err = fsutil.CreateNameless(os.TempDir())
 	} else {
@@ -122,7 +122,7 @@ func (s *scratch) open() (err error) {
 	return s.watchWrites()
 }
 
-func (s *scratch) watchWrites() error {
+func (s *scratchStore) watchWrites() error {
 	hook, err := writeHook(reflect.ValueOf(s.store))
 	if err != nil {
 		return err
@@ -163,12 +163,12 @@ func writeHook(store reflect.Value) (*writeFunc, error) {
 }
 
 // reset gives up the file. Errors do not matter, because nobody needs its contents.
-func (s *scratch) reset() {
+func (s *scratchStore) reset() {
 	if s.store != nil {
 		s.store.Close()
 	}
 	if s.file != nil {
 		s.file.Close()
 	}
-	*s = scratch{}
+	*s = scratchStore{}
 }

@@ -25,17 +25,17 @@ func check(t testing.TB, err error) {
 	}
 }
 
-func opened(t *testing.T) *scratch {
-	s := new(scratch)
+func opened(t *testing.T) *scratchStore {
+	s := new(scratchStore)
 	t.Cleanup(s.reset)
-	check(t, s.repeat(&Call{Method: Open}))
+	check(t, s.repeat(&StoreCall{Method: Open}))
 	return s
 }
 
 func TestHookSeesEveryWrite(t *testing.T) {
 	s := opened(t)
 	before := s.store.Stats().TxStats
-	check(t, s.repeat(storing([]entry{{Term: 1, Index: 1, data: 10_000}})))
+	check(t, s.repeat(storing([]entryLengths{{Term: 1, Index: 1, data: 10_000}})))
 
 	after := s.store.Stats().TxStats
 	if seen, counted := len(s.written), after.GetWrite()-before.GetWrite(); seen == 0 || int64(seen) != counted {
@@ -63,7 +63,7 @@ func TestAnotherBoltHasNoHook(t *testing.T) {
 }
 
 // randomCall returns a call that changes some contents.
-func randomCall(r *rand.Rand, c Contents) *Call {
+func randomCall(r *rand.Rand, c FileContents) *StoreCall {
 	var log catalog.Range
 	if len(c.Log) > 0 {
 		log = catalog.Range{First: c.Log[0].First, Last: c.Log[len(c.Log)-1].Last}
@@ -72,21 +72,21 @@ func randomCall(r *rand.Rand, c Contents) *Call {
 
 	switch choice := r.IntN(9); {
 	case choice == 0:
-		return &Call{Method: Set, Key: catalog.KeyCurrentTerm, Value: catalog.Label{Term: c.Term + 1}}
+		return &StoreCall{Method: Set, Key: catalog.KeyCurrentTerm, Value: catalog.Label{Term: c.Term + 1}}
 	case choice == 1:
-		return &Call{Method: Set, Key: catalog.KeyLastVoteTerm, Value: catalog.Label{Term: c.VoteTerm + 1}}
+		return &StoreCall{Method: Set, Key: catalog.KeyLastVoteTerm, Value: catalog.Label{Term: c.VoteTerm + 1}}
 	case choice == 2:
 		name := c.Candidate + "n"
-		return &Call{Method: Set, Key: catalog.KeyLastVoteCand, Value: catalog.Label{Text: name}, Bytes: int64(len(catalog.KeyLastVoteCand + name))}
+		return &StoreCall{Method: Set, Key: catalog.KeyLastVoteCand, Value: catalog.Label{Text: name}, Bytes: int64(len(catalog.KeyLastVoteCand + name))}
 	case choice == 3 && log.Last > 0:
-		return &Call{Method: DeleteRange, Range: catalog.Range{First: middle, Last: log.Last}}
+		return &StoreCall{Method: DeleteRange, Range: catalog.Range{First: middle, Last: log.Last}}
 	case choice == 4 && log.Last > 0:
-		return &Call{Method: DeleteRange, Range: catalog.Range{First: log.First, Last: middle}}
+		return &StoreCall{Method: DeleteRange, Range: catalog.Range{First: log.First, Last: middle}}
 	case choice == 5: // as after an installed snapshot
 		log.Last += 10
 	}
 
-	entries := make([]entry, 1+r.IntN(6))
+	entries := make([]entryLengths, 1+r.IntN(6))
 	for i := range entries {
 		entries[i].Index = log.Last + 1 + uint64(i)
 		entries[i].data = r.Int64N(1 << r.IntN(14))
@@ -94,7 +94,7 @@ func randomCall(r *rand.Rand, c Contents) *Call {
 	return storing(entries)
 }
 
-func (s *scratch) image(t *testing.T) []byte {
+func (s *scratchStore) image(t *testing.T) []byte {
 	image := make([]byte, s.transactions[len(s.transactions)-1].SizeAfter)
 	_, err := s.file.ReadAt(image, 0)
 	check(t, err)
@@ -102,7 +102,7 @@ func (s *scratch) image(t *testing.T) []byte {
 }
 
 // cutAfter returns a file after a power cut that follows some steps. It has all that was synced, and random pieces of the rest.
-func cutAfter(r *rand.Rand, steps []Step, before, after []byte, piece int64) []byte {
+func cutAfter(r *rand.Rand, steps []SyscallStep, before, after []byte, piece int64) []byte {
 	synced := 0
 	for i, step := range steps {
 		if step.Action.IsSync() {
@@ -126,7 +126,7 @@ func cutAfter(r *rand.Rand, steps []Step, before, after []byte, piece int64) []b
 }
 
 // readWithBolt lets bbolt check a file, and returns what is in it.
-func readWithBolt(t *testing.T, path string) (c Contents) {
+func readWithBolt(t *testing.T, path string) (c FileContents) {
 	db, err := bbolt.Open(path, 0, &bbolt.Options{ReadOnly: true, PreLoadFreelist: true})
 	check(t, err)
 	defer db.Close()
@@ -157,7 +157,7 @@ func readWithBolt(t *testing.T, path string) (c Contents) {
 
 func TestPowerCuts(t *testing.T) {
 	tier.Slow(t)
-	type finding struct{ said, found Outcome }
+	type finding struct{ said, found PowerCutOutcome }
 	files := map[finding]int{}
 	r := rand.New(rand.NewPCG(1, 1))
 	path := filepath.Join(t.TempDir(), "raft.db")
@@ -186,8 +186,8 @@ func TestPowerCuts(t *testing.T) {
 	}
 
 	t.Log(files)
-	for _, said := range []Outcome{Old, Either, New} {
-		for _, found := range []Outcome{Old, New} {
+	for _, said := range []PowerCutOutcome{Old, Either, New} {
+		for _, found := range []PowerCutOutcome{Old, New} {
 			isPossible := said == Either || said == found
 			if n := files[finding{said, found}]; isPossible != (n > 0) {
 				t.Errorf("the column says %d, and %d files have %d", said, n, found)
@@ -203,7 +203,7 @@ func TestRemovalsRepeat(t *testing.T) {
 		results := map[string]bool{}
 		for range 3 {
 			r := rand.New(rand.NewPCG(seed, 2))
-			entries := make([]entry, 900) // enough for two levels of branches
+			entries := make([]entryLengths, 900) // enough for two levels of branches
 			for i := range entries {
 				entries[i].Index = uint64(i + 1)
 				entries[i].data = r.Int64N(1500)
@@ -211,8 +211,8 @@ func TestRemovalsRepeat(t *testing.T) {
 
 			s := opened(t)
 			check(t, s.repeat(storing(entries)))
-			check(t, s.repeat(&Call{Method: DeleteRange, Range: catalog.Range{First: 1, Last: 1 + r.Uint64N(400)}}))
-			check(t, s.repeat(&Call{Method: DeleteRange, Range: catalog.Range{First: 900 - r.Uint64N(400), Last: 900}}))
+			check(t, s.repeat(&StoreCall{Method: DeleteRange, Range: catalog.Range{First: 1, Last: 1 + r.Uint64N(400)}}))
+			check(t, s.repeat(&StoreCall{Method: DeleteRange, Range: catalog.Range{First: 900 - r.Uint64N(400), Last: 900}}))
 			results[fmt.Sprint(s.transactions[2].Pages, s.transactions[3].Pages)] = true
 			s.reset()
 		}

@@ -23,7 +23,7 @@ type Transaction struct {
 	Pages []Page // in the order of their writes; the meta page comes last
 
 	SizeBefore, SizeAfter int64 // of the file, in bytes
-	Before, After         Contents
+	Before, After         FileContents
 }
 
 // Page is one write: a page, with its overflow pages.
@@ -80,7 +80,7 @@ func pageOf(b []byte, offset int64) Page {
 	return p
 }
 
-func (p *Page) addKeys(leaf boltfile.Written) {
+func (p *Page) addKeys(leaf boltfile.WrittenPage) {
 	const indexBytes = 8 // raft's other keys are longer
 	last := leaf.Count() - 1
 	if last >= 0 && len(leaf.Key(0)) == indexBytes {
@@ -97,52 +97,52 @@ func (p *Page) addKeys(leaf boltfile.Written) {
 	}
 }
 
-// Step is one system call of a transaction.
-type Step struct {
-	Action Action
-	Page   Page    // of a Write
-	Leaves Outcome // if the power fails after this call has returned
+// SyscallStep is one system call of a transaction.
+type SyscallStep struct {
+	Action SyscallAction
+	Page   Page            // of a Write
+	Leaves PowerCutOutcome // if the power fails after this call has returned
 }
 
-// Action is what a step does.
-type Action uint8
+// SyscallAction is what a step does.
+type SyscallAction uint8
 
 // The actions, with their system calls on Linux.
 const (
-	Write     Action = iota // pwrite64
-	Grow                    // ftruncate
-	SyncSize                // fsync
-	SyncPages               // fdatasync
-	SyncMeta                // fdatasync. Now the transaction is durable
+	Write     SyscallAction = iota // pwrite64
+	Grow                           // ftruncate
+	SyncSize                       // fsync
+	SyncPages                      // fdatasync
+	SyncMeta                       // fdatasync. Now the transaction is durable
 )
 
 // IsSync reports whether the action waits for the disk.
-func (a Action) IsSync() bool { return a != Write && a != Grow }
+func (a SyscallAction) IsSync() bool { return a != Write && a != Grow }
 
-// Outcome says which contents bbolt finds after a power cut.
-type Outcome uint8
+// PowerCutOutcome says which contents bbolt finds after a power cut.
+type PowerCutOutcome uint8
 
 // The outcomes.
 const (
-	Old Outcome = iota
+	Old PowerCutOutcome = iota
 	Either
 	New
 )
 
 // Steps returns the system calls in order. Writes and growth are observed. bbolt has no hook for its syncs, but their places are fixed.
-func (t *Transaction) Steps() (steps []Step) {
+func (t *Transaction) Steps() (steps []SyscallStep) {
 	if t.Grows() {
-		steps = append(steps, Step{Action: Grow}, Step{Action: SyncSize})
+		steps = append(steps, SyscallStep{Action: Grow}, SyscallStep{Action: SyncSize})
 	}
 
 	last := len(t.Pages) - 1
 	for _, page := range t.Pages[:last] {
-		steps = append(steps, Step{Action: Write, Page: page})
+		steps = append(steps, SyscallStep{Action: Write, Page: page})
 	}
 	return append(steps,
-		Step{Action: SyncPages},
-		Step{Action: Write, Page: t.Pages[last], Leaves: Either},
-		Step{Action: SyncMeta, Leaves: New})
+		SyscallStep{Action: SyncPages},
+		SyscallStep{Action: Write, Page: t.Pages[last], Leaves: Either},
+		SyscallStep{Action: SyncMeta, Leaves: New})
 }
 
 // Grows reports whether the file had no room for the new pages.

@@ -22,13 +22,13 @@ type Section struct {
 	File    string // "The file stays at 32 KiB."
 	Source  string // "transaction 10, repeated on a scratch file"
 	Brief   string // in place of these three: "writes 12 KiB (repeated from events)"
-	Rows    []Row
+	Rows    []SyscallRow
 	Notes   []string // sentences
 
 	IsPending bool // the operation is in flight
 }
 
-// CutHeading is the heading of Row.Leaves.
+// CutHeading is the heading of SyscallRow.Leaves.
 const CutHeading = "a power cut here leaves"
 
 const fileTitle = "in raft.db"
@@ -44,7 +44,7 @@ func SectionOf(v replay.View, op replay.MachineView, r Result, merged bool) Sect
 	}
 
 	t := r.Transaction
-	w := wording{Result: r, isPending: op.Open(), isWall: v.Timeline().WallClock()}
+	w := resultWords{Result: r, isPending: op.Open(), isWall: v.Timeline().WallClock()}
 	s := Section{Title: fileTitle, Rows: w.rows(merged), Notes: w.notes(op), IsPending: w.isPending}
 	s.Source = fmt.Sprintf("transaction %d, repeated on a scratch file", t.ID)
 	s.File = "The file stays at " + human.Bytes(t.SizeAfter) + "."
@@ -72,14 +72,14 @@ func SectionOf(v replay.View, op replay.MachineView, r Result, merged bool) Sect
 	return s
 }
 
-// wording is a result with a transaction, and what else decides its words.
-type wording struct {
+// resultWords is a result with a transaction, and what else decides its words.
+type resultWords struct {
 	Result
 	isPending bool
 	isWall    bool
 }
 
-func (w wording) purpose() string {
+func (w resultWords) purpose() string {
 	switch c := w.Call; {
 	case c.Method == DeleteRange:
 		return "For this removal"
@@ -103,7 +103,7 @@ var cacheNotes = map[facts.Durability]string{
 }
 
 // notes returns what the rows do not say, the most important first.
-func (w wording) notes(op replay.MachineView) (notes []string) {
+func (w resultWords) notes(op replay.MachineView) (notes []string) {
 	t := w.Transaction
 	switch {
 	case w.isPending && w.Ahead > 0:
@@ -171,7 +171,7 @@ func obstacleSentence(r Result, node string) string {
 }
 
 // String returns the indexes for people: "entries 1–4, 9".
-func (all Indexes) String() string {
+func (all LogIndexes) String() string {
 	const shown = 3
 	switch len(all) {
 	case 0:

@@ -10,9 +10,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Row is a step in words.
-type Row struct {
-	Step
+// SyscallRow is a step in words.
+type SyscallRow struct {
+	SyscallStep
 	Pages  string // of a write: "page 4"
 	What   string // "root: entries 1–3, term, vote"
 	Size   string // of a write
@@ -21,7 +21,7 @@ type Row struct {
 }
 
 // Call names the system call: "write page 4", "fdatasync".
-func (r Row) Call() string {
+func (r SyscallRow) Call() string {
 	switch r.Action {
 	case Write:
 		return "write " + r.Pages
@@ -36,7 +36,7 @@ func (r Row) Call() string {
 // OldOrNew is the outcome Either in few words.
 const OldOrNew = "the old or the new"
 
-func (w wording) rows(merged bool) (rows []Row) {
+func (w resultWords) rows(merged bool) (rows []SyscallRow) {
 	byKind := map[PageKind][]Page{}
 	for _, p := range w.Transaction.Pages {
 		byKind[p.Kind] = append(byKind[p.Kind], p)
@@ -44,7 +44,7 @@ func (w wording) rows(merged bool) (rows []Row) {
 
 	leaves := w.outcomes()
 	for _, step := range w.Steps() {
-		var row Row
+		var row SyscallRow
 		switch alike := byKind[step.Page.Kind]; {
 		case step.Action != Write:
 			row.What = w.effect(step.Action)
@@ -55,7 +55,7 @@ func (w wording) rows(merged bool) (rows []Row) {
 		default:
 			continue
 		}
-		row.Step = step
+		row.SyscallStep = step
 		row.Leaves = leaves[step.Leaves]
 		rows = append(rows, row)
 	}
@@ -63,7 +63,7 @@ func (w wording) rows(merged bool) (rows []Row) {
 }
 
 // effect says what a step is for that writes no page.
-func (w wording) effect(action Action) string {
+func (w resultWords) effect(action SyscallAction) string {
 	switch t := w.Transaction; {
 	case action == Grow:
 		return "grow from " + human.Bytes(t.SizeBefore) + " to " + human.Bytes(t.SizeAfter)
@@ -78,10 +78,10 @@ func (w wording) effect(action Action) string {
 }
 
 // hasNumbers reports whether the node's own file has the same page numbers. On the wall clock, a reader can hold on to freed pages.
-func (w wording) hasNumbers() bool { return !w.isWall }
+func (w resultWords) hasNumbers() bool { return !w.isWall }
 
-func (w wording) pageRow(p Page) Row {
-	row := Row{Pages: human.Count(int(p.Span), "page"), What: w.holds(p), Size: human.Bytes(p.Bytes())}
+func (w resultWords) pageRow(p Page) SyscallRow {
+	row := SyscallRow{Pages: human.Count(int(p.Span), "page"), What: w.holds(p), Size: human.Bytes(p.Bytes())}
 	if w.hasNumbers() {
 		numbers := catalog.Range{First: uint64(p.Number), Last: uint64(p.Number + p.Span - 1)}
 		row.Pages = numbers.After(human.Pick(int(p.Span), "page ", "pages "))
@@ -90,8 +90,8 @@ func (w wording) pageRow(p Page) Row {
 }
 
 // mergedRow words several leaves, or several branches.
-func (w wording) mergedRow(alike []Page) Row {
-	var entries Indexes
+func (w resultWords) mergedRow(alike []Page) SyscallRow {
+	var entries LogIndexes
 	var span int
 	for _, p := range alike {
 		span += int(p.Span)
@@ -100,7 +100,7 @@ func (w wording) mergedRow(alike []Page) Row {
 		}
 	}
 
-	row := Row{Pages: human.Count(span, "page"), What: entries.String(), Size: human.Bytes(int64(span) * bounds.PageSize), Merged: len(alike)}
+	row := SyscallRow{Pages: human.Count(span, "page"), What: entries.String(), Size: human.Bytes(int64(span) * bounds.PageSize), Merged: len(alike)}
 	if alike[0].Kind == Branch {
 		row.What = "branches"
 	}
@@ -108,7 +108,7 @@ func (w wording) mergedRow(alike []Page) Row {
 }
 
 // holds says what is in a page.
-func (w wording) holds(p Page) string {
+func (w resultWords) holds(p Page) string {
 	switch p.Kind {
 	case Branch:
 		return "branch to " + human.Count(int(p.Count), "page")
@@ -140,9 +140,9 @@ func (w wording) holds(p Page) string {
 }
 
 // outcomes words what a power cut leaves of the part of the contents that the call is about.
-func (w wording) outcomes() map[Outcome]string {
+func (w resultWords) outcomes() map[PowerCutOutcome]string {
 	if w.Durable != nil {
-		return map[Outcome]string{Old: w.durablePart()}
+		return map[PowerCutOutcome]string{Old: w.durablePart()}
 	}
 
 	t := w.Transaction
@@ -156,7 +156,7 @@ func (w wording) outcomes() map[Outcome]string {
 	}
 
 	either := OldOrNew
-	isPlain := func(log Indexes) bool { return len(log) == 1 && log[0].First < log[0].Last }
+	isPlain := func(log LogIndexes) bool { return len(log) == 1 && log[0].First < log[0].Last }
 	movesAnEnd := isPlain(t.Before.Log) && isPlain(t.After.Log) && t.Before.Log[0] != t.After.Log[0]
 	switch {
 	case before == after:
@@ -166,18 +166,18 @@ func (w wording) outcomes() map[Outcome]string {
 	case movesAnEnd:
 		either = t.After.Log[0].After(before + " or ")
 	}
-	return map[Outcome]string{Old: before, Either: either, New: after}
+	return map[PowerCutOutcome]string{Old: before, Either: either, New: after}
 }
 
 // durablePart is part for a disk that does not sync. Its durable log can have other entries at the indexes of the call.
-func (w wording) durablePart() string {
+func (w resultWords) durablePart() string {
 	if w.Call.Method == StoreLogs && len(w.Durable.Log.within(w.Call.Range)) > 0 {
 		return "the old " + w.part(*w.Durable)
 	}
 	return w.part(*w.Durable)
 }
 
-func (w wording) part(c Contents) string {
+func (w resultWords) part(c FileContents) string {
 	switch {
 	case w.Call.Method != Set:
 		return c.Log.String()

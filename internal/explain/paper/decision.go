@@ -8,8 +8,8 @@ import (
 	"raftscope/sm/raftvar"
 )
 
-// reason is what a run records about why a node has acted. At most one field is set.
-type reason struct {
+// recordedReason is what a run records about why a node has acted. At most one field is set.
+type recordedReason struct {
 	rejection catalog.RejectionCause // of a request that it handles
 	heartbeat catalog.RefusalCause   // in the answer to its heartbeat
 	stepDown  facts.StepDownCause    // as a leader
@@ -18,9 +18,9 @@ type reason struct {
 	nextIndex bool                   // a user has set that, and no pipeline ignores it
 }
 
-// decision is one act of a node, with its reason.
-type decision struct {
-	reason
+// nodeDecision is one act of a node, with its reason.
+type nodeDecision struct {
+	recordedReason
 	node, peer    string
 	term          uint64             // that the reason names
 	op            replay.MachineView // that has the reason
@@ -28,35 +28,35 @@ type decision struct {
 }
 
 // decisionAt reads an event of the instant between two moments. The reason is zero if the event has none.
-func decisionAt(before, after replay.View, event int) decision {
+func decisionAt(before, after replay.View, event int) nodeDecision {
 	e := after.Timeline().Event(event)
 	isCorruption := e.Type == sm.Attributed && e.Key == catalog.AttrCorrupted
 	if !isCorruption && !facts.IsMove(e.Type) {
-		return decision{}
+		return nodeDecision{}
 	}
 
 	m := after.Machine(e.Machine)
-	d := decision{node: e.Node, op: m, before: before, after: after}
+	d := nodeDecision{node: e.Node, op: m, before: before, after: after}
 	switch {
 	case isCorruption:
 		change, ok := raftvar.ParseChange(e.Text)
 		d.nextIndex = ok && change.Field.Variable == raftvar.NextIndex && !change.Pipelined
 		d.peer = change.Field.Peer
 
-	case facts.Is(m, catalog.Node) && before.Node(e.Node).Role == catalog.Leader:
+	case facts.IsKind(m, catalog.Node) && before.Node(e.Node).Role == catalog.Leader:
 		s, _ := facts.StepDownAfter(after, e.Node, event)
 		d.stepDown = s.Cause
 		d.peer = s.Peer
 		d.term = s.PeerTerm
 
-	case facts.Is(m, catalog.Election) && e.Type == sm.Born:
+	case facts.IsKind(m, catalog.Election) && e.Type == sm.Born:
 		d.timer = m.Number(catalog.AttrTimeoutNow) == 0 && !facts.IsForcedTimeout(after, m)
 
-	case facts.Is(m, catalog.Election):
+	case facts.IsKind(m, catalog.Election):
 		d.preVote = facts.IsIn(m, catalog.TimedOut) && facts.RoundOf(m) == catalog.PreVoteRPC
 		d.term = after.Node(e.Node).Term
 
-	case facts.Is(m, catalog.Heartbeat) && facts.IsIn(m, catalog.Rejected):
+	case facts.IsKind(m, catalog.Heartbeat) && facts.IsIn(m, catalog.Rejected):
 		r := catalog.ParseRefusal(m.Text(catalog.AttrReason))
 		d.heartbeat = r.Cause
 		d.term = r.Term
@@ -74,7 +74,7 @@ func decisionAt(before, after replay.View, event int) decision {
 // The paper has some of these reasons too. The following conditions single out the decisions that it would make differently.
 
 // deniesDueVote reports whether the voter's leader has been silent for too long, and the candidate's log is new enough.
-func (d decision) deniesDueVote() bool {
+func (d nodeDecision) deniesDueVote() bool {
 	v := d.after
 	if !facts.RefusesAfterSilence(v.Timeline(), d.op) || !v.Quorum(d.peer).UpToDate(d.node) {
 		return false
@@ -92,23 +92,23 @@ func (d decision) deniesDueVote() bool {
 }
 
 // lacksLeader reports whether a majority is out of the candidate's reach, and nobody leads. Only then do all terms stay as they are.
-func (d decision) lacksLeader() bool {
+func (d nodeDecision) lacksLeader() bool {
 	q := d.after.Quorum(d.node)
 	return d.after.NewestLeader() == "" && !q.Majority(q.Reaches)
 }
 
-func (d decision) keepsTerm() bool { return d.after.Node(d.node).Term < d.term }
+func (d nodeDecision) keepsTerm() bool { return d.after.Node(d.node).Term < d.term }
 
-func (d decision) keepsLeading() bool {
+func (d nodeDecision) keepsLeading() bool {
 	return d.keepsTerm() && d.after.Node(d.node).Role == catalog.Leader
 }
 
-func (d decision) lacksEntry() bool {
+func (d nodeDecision) lacksEntry() bool {
 	return d.after.MissingFor(d.node, d.peer) > d.after.Node(d.node).Last
 }
 
 // precedesElectionTimeout reports whether a follower has surely heard from a leader, or started, within its ElectionTimeout.
-func (d decision) precedesElectionTimeout() bool {
+func (d nodeDecision) precedesElectionTimeout() bool {
 	n := d.before.Node(d.node)
 	timeouts := facts.TimeoutsOf(d.after, d.node)
 	if n.Role != catalog.Follower || timeouts.Election <= timeouts.Heartbeat {
@@ -119,7 +119,7 @@ func (d decision) precedesElectionTimeout() bool {
 }
 
 // repeatsTerm reports whether the follower has just rejected the same leader over the next entry, which has the same term.
-func (d decision) repeatsTerm() bool {
+func (d nodeDecision) repeatsTerm() bool {
 	const requestsBack = 16 // heartbeats can come in between
 
 	index := facts.RejectionOf(d.op).Index

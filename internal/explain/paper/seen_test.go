@@ -12,9 +12,9 @@ import (
 
 func notes(t *testing.T, lines string) []string {
 	run := scenariotest.Lines(t, lines)
-	var seen paper.Seen
+	var seen paper.SeenDifferences
 	for from, to := 0, 0; from < run.Events(); from = to {
-		_, to = narrate.Bounds(run, from)
+		_, to = narrate.StepBounds(run, from)
 		seen.Add(run, from, to)
 	}
 	return seen.Lines()

@@ -12,13 +12,13 @@ import (
 
 // BehindIn returns the column Behind for one period up to a view, by node, and whether the period Lags.
 // It only reads the events of that period, and no critical paths.
-func BehindIn(v replay.View, span latency.Span) (most map[string]int, lags bool) {
-	var sheet Sheet
-	sheet.ReadOthers(context.Background(), facts.At(v, span.To), facts.At(v, span.From).Events(), new(Log))
+func BehindIn(v replay.View, span latency.TimeSpan) (most map[string]int, lags bool) {
+	var sheet SliceSums
+	sheet.ReadOthers(context.Background(), facts.ViewAt(v, span.To), facts.ViewAt(v, span.From).Events(), new(EventLog))
 
-	sum := Period{Span: span}
+	sum := Period{TimeSpan: span}
 	for _, s := range sheet.slices {
-		sum.add(&s.Counts)
+		sum.add(&s.PeriodCounts)
 	}
 
 	most = map[string]int{}
@@ -30,7 +30,7 @@ func BehindIn(v replay.View, span latency.Span) (most map[string]int, lags bool)
 
 // addLastingLags measures the followers at each Step before which their leader has stored nothing. They can stay behind meanwhile.
 // It leaves out the steps without any event, so that a long silence costs nothing.
-func (p *pen) addLastingLags(v replay.View, from int) {
+func (p *sumsWriter) addLastingLags(v replay.View, from int) {
 	measure := func(before replay.View, at sm.Time) {
 		leader := before.NewestLeader()
 		stored := before.Newest(catalog.Append, leader)
@@ -44,7 +44,7 @@ func (p *pen) addLastingLags(v replay.View, from int) {
 	for from < v.Events() {
 		at := min(t.Event(from).At, timeMax) / Step * Step
 		measure(t.At(from), at)
-		from = max(from+1, facts.At(v, at+Step-1).Events())
+		from = max(from+1, facts.ViewAt(v, at+Step-1).Events())
 	}
 
 	// A chosen span can end between a step and its first event.
@@ -54,7 +54,7 @@ func (p *pen) addLastingLags(v replay.View, from int) {
 }
 
 // addLags measures the followers of a leader.
-func (p *pen) addLags(v replay.View, leader string) {
+func (p *sumsWriter) addLags(v replay.View, leader string) {
 	if v.NewestLeader() != leader || facts.MayLackAnswers(v) { // a follower may have stored its entries in the lost events
 		return
 	}
@@ -66,7 +66,7 @@ func (p *pen) addLags(v replay.View, leader string) {
 		}
 		if entries := facts.LagOf(v, leader, node).Entries(); entries > 0 {
 			in, _ := p.at(v.Now())
-			in.addLag(Lag{node, int(entries), v.Now()})
+			in.addLag(FollowerLag{node, int(entries), v.Now()})
 		}
 	}
 }

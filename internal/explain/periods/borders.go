@@ -12,21 +12,21 @@ import (
 // This file decides where the borders lie. It begins with the shortest periods, and joins the two neighbors that are most alike,
 // until all are unlike. First it only joins between events, so that a change which an event causes gets its border there.
 
-// shape is what the borders depend on.
-type shape struct {
+// periodShape is what the borders depend on.
+type periodShape struct {
 	first, end int // its parts
 	afterEvent bool
 
 	took, leaderless  sm.Time
 	ok, errors, reads int
 	retried, open     int // a retried write is still open
-	waits             []latency.Wait
+	waits             []latency.CauseWait
 	waited            sm.Time
 	behind            int
 }
 
-func shapeOf(p *Period) shape {
-	s := shape{took: p.Took(), ok: p.OK, errors: p.Failed + p.Retried + p.FailedReads, reads: p.Reads, open: p.Open}
+func shapeOf(p *Period) periodShape {
+	s := periodShape{took: p.Took(), ok: p.OK, errors: p.Failed + p.Retried + p.FailedReads, reads: p.Reads, open: p.Open}
 	s.leaderless = p.Leaderless
 	s.retried = p.Retried
 	s.waits = p.Waits
@@ -38,7 +38,7 @@ func shapeOf(p *Period) shape {
 }
 
 // with returns a shape with the one after it.
-func (s shape) with(next shape) shape {
+func (s periodShape) with(next periodShape) periodShape {
 	s.end = next.end
 	s.open = next.open
 	s.took += next.took
@@ -57,24 +57,24 @@ func (s shape) with(next shape) shape {
 }
 
 // writes returns how many writes had a part in the waiting.
-func (s shape) writes() int { return max(1, s.ok+s.errors-s.retried+s.open) }
+func (s periodShape) writes() int { return max(1, s.ok+s.errors-s.retried+s.open) }
 
-func (s shape) isIdle() bool { return s.waited == 0 && s.ok+s.errors+s.reads == 0 }
+func (s periodShape) isIdle() bool { return s.waited == 0 && s.ok+s.errors+s.reads == 0 }
 
 // isSliver reports whether it is only the moment between two events that belong together.
-func (s shape) isSliver() bool { return s.took < 5e6 && s.ok+s.errors+s.reads == 0 }
+func (s periodShape) isSliver() bool { return s.took < 5e6 && s.ok+s.errors+s.reads == 0 }
 
 // isStall is Period.IsStall.
-func (s shape) isStall() bool {
+func (s periodShape) isStall() bool {
 	const long = 300e6 // for the gap between two batches
 	return s.took >= long && 10*s.ok < s.errors+s.open
 }
 
 // perWrite returns for how long one of them waited on average.
-func (s shape) perWrite() sm.Time { return s.waited / sm.Time(s.writes()) }
+func (s periodShape) perWrite() sm.Time { return s.waited / sm.Time(s.writes()) }
 
 // share returns the part of the waiting that was for a resource.
-func (s shape) share(r latency.Resource) float64 {
+func (s periodShape) share(r latency.Resource) float64 {
 	var sum sm.Time
 	for _, w := range s.waits {
 		if w.Resource == r {
@@ -85,7 +85,7 @@ func (s shape) share(r latency.Resource) float64 {
 }
 
 // main returns the longest wait. Followers take turns at completing the majority, so only its resource is steady.
-func (s shape) main() (most latency.Wait) {
+func (s periodShape) main() (most latency.CauseWait) {
 	for _, w := range s.waits {
 		if w.Took > most.Took {
 			most = w
@@ -95,7 +95,7 @@ func (s shape) main() (most latency.Wait) {
 }
 
 // isSlow decides on Period.Slow.
-func (t *Table) isSlow(s shape) bool { return t.IsSlow(s.perWrite()) }
+func (t *Table) isSlow(s periodShape) bool { return t.IsSlow(s.perWrite()) }
 
 // IsSlow reports whether a write that waits for some time is slow, in the sense of Period.Slow.
 func (t *Table) IsSlow(waited sm.Time) bool {
@@ -116,7 +116,7 @@ func (t *Table) IsUsual(waited sm.Time) bool {
 }
 
 // lags reports whether a follower lacked more than the entries that are on their way to it.
-func (s shape) lags() bool {
+func (s periodShape) lags() bool {
 	const few = 20
 	perRoundTrip := float64(s.ok) * 50e6 / float64(max(1, s.took))
 	return float64(s.behind) >= few+perRoundTrip
@@ -126,8 +126,8 @@ func (s shape) lags() bool {
 const unlike = 20
 
 // divide returns the rows for some parts.
-func (t *Table) divide(parts []Period, rows int) []shape {
-	all := make([]shape, len(parts))
+func (t *Table) divide(parts []Period, rows int) []periodShape {
+	all := make([]periodShape, len(parts))
 	for i := range parts {
 		all[i] = shapeOf(&parts[i])
 		all[i].first, all[i].end = i, i+1
@@ -135,13 +135,13 @@ func (t *Table) divide(parts []Period, rows int) []shape {
 		all[i].afterEvent = next < len(t.Events) && t.Events[next].At == parts[i].From
 	}
 
-	all = join(all, math.MaxInt, func(a, b shape) float64 {
+	all = join(all, math.MaxInt, func(a, b periodShape) float64 {
 		if b.afterEvent {
 			return math.Inf(1)
 		}
 		return t.difference(a, b)
 	})
-	return join(all, max(1, rows), func(a, b shape) float64 {
+	return join(all, max(1, rows), func(a, b periodShape) float64 {
 		if b.afterEvent { // here, less evidence is enough
 			return 2 * t.difference(a, b)
 		}
@@ -150,8 +150,8 @@ func (t *Table) divide(parts []Period, rows int) []shape {
 }
 
 // difference says how unlike two neighbors are, in the figure in which they differ most.
-func (t *Table) difference(a, b shape) float64 {
-	isRefusing := func(s shape) bool { return s.leaderless == s.took && !t.isSlow(s) }
+func (t *Table) difference(a, b periodShape) float64 {
+	isRefusing := func(s periodShape) bool { return s.leaderless == s.took && !t.isSlow(s) }
 	if isRefusing(a) && isRefusing(b) { // only the clients decide how many writes fail
 		return 0
 	}
@@ -204,7 +204,7 @@ func (t *Table) difference(a, b shape) float64 {
 }
 
 // standsOut is the difference that a silence or a long wait makes next to an event. With few writes, no count would be significant.
-func (t *Table) standsOut(s, neighbor shape) float64 {
+func (t *Table) standsOut(s, neighbor periodShape) float64 {
 	const long = 400e6
 	if s.isIdle() && !neighbor.isIdle() || t.isSlow(s) && !t.isSlow(neighbor) {
 		return unlike * float64(s.took) / long

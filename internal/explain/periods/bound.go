@@ -28,18 +28,18 @@ const (
 	youngSlices = 1024
 )
 
-// Bound limits the memory of a sheet. Call it between the parts of a run.
-func (s *Sheet) Bound(log *Log) {
+// LimitMemory limits the memory of a sheet. Call it between the parts of a run.
+func (s *SliceSums) LimitMemory(log *EventLog) {
 	if len(s.slices) > s.bounded+cellsMax { // it reads all slices, which a short part is not worth
 		s.joinCalm(log, youngSlices)
 	}
 }
 
 // Finish is Bound after the last part.
-func (s *Sheet) Finish(log *Log) { s.joinCalm(log, 0) }
+func (s *SliceSums) Finish(log *EventLog) { s.joinCalm(log, 0) }
 
 // joinCalm joins the slices of each cell that no landmark keeps apart, except for some young ones.
-func (s *Sheet) joinCalm(log *Log, young int) {
+func (s *SliceSums) joinCalm(log *EventLog, young int) {
 	for s.cellsInUse(log) > cellsMax {
 		s.doublings++
 	}
@@ -49,7 +49,7 @@ func (s *Sheet) joinCalm(log *Log, young int) {
 
 	old := max(1, len(s.slices)-young)
 	isKept := s.keptBorders(log, old)
-	joined := []*slice{s.slices[0]}
+	joined := []*timeSlice{s.slices[0]}
 	for i := 1; i < old; i++ {
 		if isKept[i] {
 			joined = append(joined, s.slices[i])
@@ -62,18 +62,18 @@ func (s *Sheet) joinCalm(log *Log, young int) {
 }
 
 // absorb joins a slice with the next one.
-func (s *slice) absorb(next *slice, log *Log) {
+func (s *timeSlice) absorb(next *timeSlice, log *EventLog) {
 	s.peaks = s.gauges().max(next.gauges())
 	s.joinedTo = next.span(log).To
 	s.add(next)
 }
 
 // beginsCell reports whether the slice with an index is the first of its cell.
-func (s *Sheet) beginsCell(i int, log *Log) bool {
+func (s *SliceSums) beginsCell(i int, log *EventLog) bool {
 	return i == 0 || log.cellAt(s.slices[i].from, Step<<s.doublings).From > s.slices[i-1].from
 }
 
-func (s *Sheet) cellsInUse(log *Log) (count int) {
+func (s *SliceSums) cellsInUse(log *EventLog) (count int) {
 	for i := range s.slices {
 		if s.beginsCell(i, log) {
 			count++
@@ -84,7 +84,7 @@ func (s *Sheet) cellsInUse(log *Log) (count int) {
 
 // keptBorders says for each of the first n slices whether it stays apart from the one before. If the landmarks ask for more than
 // bordersMax borders, the lightest give way.
-func (s *Sheet) keptBorders(log *Log, n int) []bool {
+func (s *SliceSums) keptBorders(log *EventLog, n int) []bool {
 	claims := s.claims(log)
 	isKept := make([]bool, n)
 	var wanted []int
@@ -104,14 +104,14 @@ func (s *Sheet) keptBorders(log *Log, n int) []bool {
 	return isKept
 }
 
-// claim says how much the border before a slice matters.
-type claim struct {
+// borderWeight says how much it matters to keep the border before a slice.
+type borderWeight struct {
 	weight sm.Time
 	own    sm.Time // of the heaviest landmark right at the border
 }
 
 // compare orders claims, the lightest first. The surroundings of all incidents give way before any incident does.
-func (c claim) compare(other claim) int {
+func (c borderWeight) compare(other borderWeight) int {
 	if max(c.own, other.own) >= Noticeable {
 		return cmp.Compare(c.own, other.own)
 	}
@@ -119,13 +119,13 @@ func (c claim) compare(other claim) int {
 }
 
 // claims returns one for each slice, and one for the end of the last. The weight of a landmark falls with the distance.
-func (s *Sheet) claims(log *Log) []claim {
-	spans := make([]latency.Span, len(s.slices))
+func (s *SliceSums) claims(log *EventLog) []borderWeight {
+	spans := make([]latency.TimeSpan, len(s.slices))
 	for i, x := range s.slices {
 		spans[i] = x.span(log)
 	}
 
-	all := make([]claim, len(spans)+1)
+	all := make([]borderWeight, len(spans)+1)
 	for _, mark := range s.landmarks(log, spans) {
 		first := firstEndingAfter(spans, mark.at-pause)
 		for i := first; i < len(spans) && spans[i].From <= mark.at+pause; i++ {
@@ -140,7 +140,7 @@ func (s *Sheet) claims(log *Log) []claim {
 	return all
 }
 
-func (c *claim) raise(weight sm.Time, isOwn bool) {
+func (c *borderWeight) raise(weight sm.Time, isOwn bool) {
 	c.weight = max(c.weight, weight)
 	if isOwn {
 		c.own = max(c.own, weight)
@@ -148,7 +148,7 @@ func (c *claim) raise(weight sm.Time, isOwn bool) {
 }
 
 // firstEndingAfter returns the index of the first of some spans, which are in order, that ends after a time.
-func firstEndingAfter(spans []latency.Span, at sm.Time) int {
-	i, _ := slices.BinarySearchFunc(spans, at+1, func(s latency.Span, at sm.Time) int { return cmp.Compare(s.To, at) })
+func firstEndingAfter(spans []latency.TimeSpan, at sm.Time) int {
+	i, _ := slices.BinarySearchFunc(spans, at+1, func(s latency.TimeSpan, at sm.Time) int { return cmp.Compare(s.To, at) })
 	return i
 }

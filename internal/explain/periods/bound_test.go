@@ -17,7 +17,7 @@ func steadyWrites(n, slowEvery int) []write {
 	r := rand.New(rand.NewPCG(1, 2))
 	all := make([]write, n)
 	for i := range all {
-		all[i].Answered = latency.Answered{ID: sm.ID(i + 1), Position: i, At: sm.Time(i+1) * 200e6, Took: 9e6, Status: replay.CallOK}
+		all[i].AttemptAnswer = latency.AttemptAnswer{ID: sm.ID(i + 1), Position: i, At: sm.Time(i+1) * 200e6, Took: 9e6, Status: replay.CallOK}
 		if r.IntN(slowEvery) == 0 {
 			all[i].Took = 150e6
 		}
@@ -26,10 +26,10 @@ func steadyWrites(n, slowEvery int) []write {
 }
 
 // boundedSheetOf also returns the most slices that the sheet had between two parts.
-func boundedSheetOf(writes []write, perPart int, log *Log) (sheet Sheet, most int) {
+func boundedSheetOf(writes []write, perPart int, log *EventLog) (sheet SliceSums, most int) {
 	for part := range slices.Chunk(writes, perPart) {
 		sheet.Merge(sheetOf(part, log), log)
-		sheet.Bound(log)
+		sheet.LimitMemory(log)
 		sheet = sheet.Fork()
 		most = max(most, len(sheet.slices))
 	}
@@ -40,13 +40,15 @@ func boundedSheetOf(writes []write, perPart int, log *Log) (sheet Sheet, most in
 func TestJoinedSlicesDoNotDependOnTheParts(t *testing.T) {
 	tier.Slow(t)
 	writes := steadyWrites(15_000, 300)
-	log := &Log{Events: []Event{{At: 1000_050e6, Kind: Crash}}}
+	log := &EventLog{Events: []Event{{At: 1000_050e6, Kind: Crash}}}
 	whole, _ := boundedSheetOf(writes, len(writes), log)
 	want := whole.Parts(log, whole.active)
 	for _, perPart := range []int{777, 9000} {
 		sheet, _ := boundedSheetOf(writes, perPart, log)
 		got := sheet.Parts(log, sheet.active)
-		isSame := func(a, b Period) bool { return a.Span == b.Span && reflect.DeepEqual(figuresOf(a), figuresOf(b)) }
+		isSame := func(a, b Period) bool {
+			return a.TimeSpan == b.TimeSpan && reflect.DeepEqual(figuresOf(a), figuresOf(b))
+		}
 		if !slices.EqualFunc(got, want, isSame) {
 			t.Errorf("parts of %d writes give other slices: %d in place of %d", perPart, len(got), len(want))
 		}
@@ -56,21 +58,21 @@ func TestJoinedSlicesDoNotDependOnTheParts(t *testing.T) {
 func TestSheetStaysBounded(t *testing.T) {
 	tier.Slow(t)
 	const writes = 60_000
-	sheet, most := boundedSheetOf(steadyWrites(writes, 15), 10_000, new(Log))
+	sheet, most := boundedSheetOf(steadyWrites(writes, 15), 10_000, new(EventLog))
 	if limit := 2*cellsMax + bordersMax + youngSlices; most > limit || len(sheet.slices) > cellsMax+bordersMax {
 		t.Errorf("it had %d slices, and ends with %d", most, len(sheet.slices))
 	}
 	if ok := sheet.Total().OK; ok != writes {
 		t.Errorf("it has %d writes", ok)
 	}
-	if table := sheet.Table(new(Log), sheet.active, sheet.active.To, 10); !table.IsCrowded {
+	if table := sheet.Table(new(EventLog), sheet.active, sheet.active.To, 10); !table.IsCrowded {
 		t.Error("the table does not say that slow writes had no room")
 	}
 }
 
 func TestTableIsCrowdedBeyondTheLastEvent(t *testing.T) {
-	var log Log
-	isCrowded := func() bool { return new(Sheet).Table(&log, latency.Span{}, 0, 1).IsCrowded }
+	var log EventLog
+	isCrowded := func() bool { return new(SliceSums).Table(&log, latency.TimeSpan{}, 0, 1).IsCrowded }
 	for i := range eventsMax {
 		log.add(Event{At: sm.Time(i), Kind: Install})
 	}

@@ -18,10 +18,10 @@
 //
 // # Data flow
 //
-//	var log periods.Log     // the events
-//	var sheet periods.Sheet // the sums, in short slices of time
+//	var log periods.EventLog     // the events
+//	var sheet periods.SliceSums // the sums, in short slices of time
 //	log.Read(part)
-//	err := writes.Add(ctx, part, sheet.Observer(&log), new(latency.Memo)) // a latency.Survey
+//	err := writes.Add(ctx, part, sheet.Observer(&log), new(latency.PathCache)) // a latency.Survey
 //	sheet.ReadOthers(ctx, part.View, part.From, &log)
 //	sheet.Finish(&log) // or Bound, if more parts follow
 //	table := sheet.Table(&log, span, now, rows)
@@ -31,8 +31,8 @@
 //
 // # Add to the table
 //
-//   - For a column, add a field to [Counts] and to its method add, fill it in sheet.go, and word it in [Table.CellsOf] and [Table.Columns].
-//   - For an event, add a [Kind], find it in events.go, word it in words.go, and rank it in worstFirst.
+//   - For a column, add a field to [PeriodCounts] and to its method add, fill it in sheet.go, and word it in [Table.CellsOf] and [Table.Columns].
+//   - For an event, add a [EventKind], find it in events.go, word it in words.go, and rank it in worstFirst.
 //
 // Every view then has it. Add it to json.go and docs/formats/json.md too.
 package periods

@@ -25,7 +25,7 @@ const pause sm.Time = 2e9
 
 // Episodes returns those of a span, in order. The span is that of Table. harmful has the positions of the commands
 // that have done harm.
-func (s *Sheet) Episodes(log *Log, span latency.Span, harmful map[int]bool) (all Episodes) {
+func (s *SliceSums) Episodes(log *EventLog, span latency.TimeSpan, harmful map[int]bool) (all Episodes) {
 	if !s.isInUse {
 		return all
 	}
@@ -41,22 +41,22 @@ func (s *Sheet) Episodes(log *Log, span latency.Span, harmful map[int]bool) (all
 
 // failureClusters returns the groups of parts with failed writes, in order. A cas can fail at any time, so such errors do not
 // lengthen a group of other errors.
-func failureClusters(parts []Period) []indexes {
+func failureClusters(parts []Period) []partRange {
 	hasOtherErrors := func(p *Period) bool { return p.Failed > p.ByValue }
-	all := clusters(parts, hasOtherErrors, func(*Period) bool { return false })
+	all := groupParts(parts, hasOtherErrors, func(*Period) bool { return false })
 
 	isTaken := func(p *Period) bool {
-		return slices.ContainsFunc(all, func(r indexes) bool { return parts[r.first].From <= p.From && p.From <= parts[r.end-1].From })
+		return slices.ContainsFunc(all, func(r partRange) bool { return parts[r.first].From <= p.From && p.From <= parts[r.end-1].From })
 	}
-	byValue := clusters(parts, func(p *Period) bool { return p.Failed > 0 }, isTaken)
+	byValue := groupParts(parts, func(p *Period) bool { return p.Failed > 0 }, isTaken)
 
 	all = append(all, byValue...)
-	slices.SortFunc(all, func(a, b indexes) int { return a.first - b.first })
+	slices.SortFunc(all, func(a, b partRange) int { return a.first - b.first })
 	return all
 }
 
 // acrossCommands joins the parts that only harmless commands divide.
-func acrossCommands(parts []Period, log *Log, harmful map[int]bool) (all []Period) {
+func acrossCommands(parts []Period, log *EventLog, harmful map[int]bool) (all []Period) {
 	onlyCommands := map[sm.Time]bool{}
 	for _, e := range log.Events {
 		only, isKnown := onlyCommands[e.At]
@@ -84,15 +84,15 @@ func (all *Episodes) addFailures(p Period) {
 		}
 	}
 
-	p.Span = latency.Span{From: p.FirstFailed.At, To: p.LastFailed.At}
+	p.TimeSpan = latency.TimeSpan{From: p.FirstFailed.At, To: p.LastFailed.At}
 	all.Failures = append(all.Failures, p)
 }
 
-// indexes are those of some parts that follow each other.
-type indexes struct{ first, end int }
+// partRange are those of some parts that follow each other.
+type partRange struct{ first, end int }
 
-// clusters returns the groups of parts that begin and end with a member. A pause between two members ends a group, and so does a stop.
-func clusters(parts []Period, isMember, isStop func(*Period) bool) (all []indexes) {
+// groupParts returns the groups of parts that begin and end with a member. A pause between two members ends a group, and so does a stop.
+func groupParts(parts []Period, isMember, isStop func(*Period) bool) (all []partRange) {
 	isOpen := false
 	for i := range parts {
 		switch p := &parts[i]; {
@@ -102,7 +102,7 @@ func clusters(parts []Period, isMember, isStop func(*Period) bool) (all []indexe
 		case isOpen && p.From-parts[all[len(all)-1].end-1].To < pause:
 			all[len(all)-1].end = i + 1
 		default:
-			all = append(all, indexes{i, i + 1})
+			all = append(all, partRange{i, i + 1})
 			isOpen = true
 		}
 	}

@@ -18,31 +18,31 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Kind says what an event is. The values are the words in JSON.
-type Kind string
+// EventKind says what an event is. The values are the words in JSON.
+type EventKind string
 
 // The kinds of events, with what they have besides a Node.
 const (
-	Command    Kind = "command" // Text and Effect. The user has injected or ended a fault, changed the load, or asked for a change
-	Start      Kind = "start"
-	Stop       Kind = "stop"       // Led
-	Crash      Kind = "crash"      // Led, and a Text if raft has panicked
-	Unrecorded Kind = "unrecorded" // the recording of a real server ends
-	Leader     Kind = "leader"     // Term, and Won if its election is recorded
-	StepDown   Kind = "step-down"  // Why
-	Members    Kind = "members"    // Text
-	Install    Kind = "install"    // Index
-	Restore    Kind = "restore"    // Index, Writes and AtLeast
-	Truncation Kind = "truncation" // Index and Entries, unless a trace lacks them
-	Deadlock   Kind = "deadlock"   // Text is the follower
-	Failure    Kind = "failure"    // Text is the error that a transfer, a restore or a change of the members got. A trace has no Text
-	Violation  Kind = "violation"  // Text is the invariant
+	Command    EventKind = "command" // Text and Effect. The user has injected or ended a fault, changed the load, or asked for a change
+	Start      EventKind = "start"
+	Stop       EventKind = "stop"       // Led
+	Crash      EventKind = "crash"      // Led, and a Text if raft has panicked
+	Unrecorded EventKind = "unrecorded" // the recording of a real server ends
+	Leader     EventKind = "leader"     // Term, and Won if its election is recorded
+	StepDown   EventKind = "step-down"  // Why
+	Members    EventKind = "members"    // Text
+	Install    EventKind = "install"    // Index
+	Restore    EventKind = "restore"    // Index, Writes and AtLeast
+	Truncation EventKind = "truncation" // Index and Entries, unless a trace lacks them
+	Deadlock   EventKind = "deadlock"   // Text is the follower
+	Failure    EventKind = "failure"    // Text is the error that a transfer, a restore or a change of the members got. A trace has no Text
+	Violation  EventKind = "violation"  // Text is the invariant
 )
 
 // Event is something that was observed. Its texts are as recorded.
 type Event struct {
 	At   sm.Time
-	Kind Kind
+	Kind EventKind
 	Node string
 
 	Position  int      // in the run
@@ -54,7 +54,7 @@ type Event struct {
 	IsOfServer bool // it is the Crash of a real server
 	IsAbrupt   bool // it is a Crash or an Unrecorded, and the server's last moments are missing
 
-	Effect      Effect
+	Effect      CommandEffect
 	Text        string
 	Term, Index uint64
 	Entries     uint64
@@ -90,28 +90,28 @@ type Event struct {
 	HeldStall facts.HeldStall // zero unless a Violation is one
 }
 
-// Origin says what kind of run a table is about.
-type Origin struct {
+// RunOrigin says what kind of run a table is about.
+type RunOrigin struct {
 	HasCauses bool   // a trace of dqlite shows no causes
 	Zero      string // for real servers: the time of day at 0 s
 	Unlisted  int    // events beyond eventsMax, which have no borders either
 }
 
-// eventsMax bounds the memory of a Log.
+// eventsMax bounds the memory of a [EventLog].
 const eventsMax = 2048
 
-// Log has the observed events of a run. The zero value is ready.
-type Log struct {
+// EventLog has the observed events of a run. The zero value is ready.
+type EventLog struct {
 	Since  sm.Time // what happened before is left out
 	Events []Event // in order
-	Origin
+	RunOrigin
 
 	earlier []Event // see Table.Earlier
 
 	next     int // the position at which it continues
 	isBegun  bool
-	gaps     []latency.Span // without a leader, in order. The last one may last forever
-	leader   Event          // the newest
+	gaps     []latency.TimeSpan // without a leader, in order. The last one may last forever
+	leader   Event              // the newest
 	firstLed sm.Time
 	members  string
 	plan     catalog.Plan // of a truncation, with the commands that are still to come
@@ -120,14 +120,14 @@ type Log struct {
 }
 
 // Fork returns a copy that continues on its own.
-func (l Log) Fork() Log {
+func (l EventLog) Fork() EventLog {
 	l.Events = slices.Clone(l.Events)
 	l.gaps = slices.Clone(l.gaps)
 	return l
 }
 
 // Read reads a part of a run, as far as it has not.
-func (l *Log) Read(p window.Part) {
+func (l *EventLog) Read(p window.Part) {
 	t := p.Timeline()
 	if !l.isBegun {
 		l.begin(p)
@@ -163,7 +163,7 @@ func inOrder(a, b Event) int {
 	return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Position, b.Position))
 }
 
-func (l *Log) begin(p window.Part) {
+func (l *EventLog) begin(p window.Part) {
 	t := p.Timeline()
 	before := t.At(p.From)
 	l.isBegun = true
@@ -181,7 +181,7 @@ func (l *Log) begin(p window.Part) {
 	l.noteLeaderless(before)
 }
 
-func (l *Log) add(e Event) {
+func (l *EventLog) add(e Event) {
 	if e.Kind == Violation && l.hasViolation(e.Text, e.At) {
 		return
 	}
@@ -208,15 +208,15 @@ func (l *Log) add(e Event) {
 // detach makes all texts of an event detached.
 func (e *Event) detach() {
 	for _, text := range []*string{&e.Node, &e.Text, &e.Why.Node, &e.Why.Peer} {
-		*text = detached(*text)
+		*text = cloneText(*text)
 	}
 	for i, silent := range e.Why.Silent {
-		e.Why.Silent[i].Peer = detached(silent.Peer)
+		e.Why.Silent[i].Peer = cloneText(silent.Peer)
 	}
 }
 
 // hasViolation reports whether an invariant is listed for the newest instant. One step can break it for many entries or nodes.
-func (l *Log) hasViolation(rule string, at sm.Time) bool {
+func (l *EventLog) hasViolation(rule string, at sm.Time) bool {
 	for _, e := range slices.Backward(l.Events) {
 		if e.At != at {
 			break
@@ -238,7 +238,7 @@ func isListed(c grammar.RecordedCommand) bool {
 	case grammar.Client, grammar.ClientStop, grammar.Snapshot:
 		return true
 	}
-	return slices.Contains([]grammar.Class{grammar.FaultClass, grammar.RepairClass, grammar.AdminClass, grammar.EditClass}, c.Class)
+	return slices.Contains([]grammar.VerbClass{grammar.FaultClass, grammar.RepairClass, grammar.AdminClass, grammar.EditClass}, c.Class)
 }
 
 func violationEvent(b rules.Violation, at sm.Time, position int) Event {
@@ -256,7 +256,7 @@ func Overdue(v replay.View) []rules.Violation {
 }
 
 // appendOverdue appends the violations after the last event of a run that are not listed yet.
-func (l *Log) appendOverdue(all []Event, end replay.View) []Event {
+func (l *EventLog) appendOverdue(all []Event, end replay.View) []Event {
 	listed := l.overdueAt
 	for _, b := range Overdue(end) {
 		if b.At > listed && b.At >= l.Since {
@@ -268,7 +268,7 @@ func (l *Log) appendOverdue(all []Event, end replay.View) []Event {
 }
 
 // appendNotable appends the events that a notable event of the run shows.
-func (l *Log) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
+func (l *EventLog) appendNotable(all []Event, t *replay.Timeline, i int) []Event {
 	raw, then := t.Event(i), t.At(t.EndOfInstant(i))
 	for _, b := range t.BrokenAt(i) {
 		if isListed := rules.IsLiveness(b.Rule) && b.At <= l.overdueAt; !isListed {
@@ -327,7 +327,7 @@ func (e *Event) describe(then replay.View, m replay.MachineView, event int) {
 	case kind == catalog.UserRestore && m.State() == catalog.UserRestoreRestored:
 		e.Kind = Restore
 		e.Index = then.Of(m.Machine).Number(catalog.AttrBackup)
-		e.Writes, e.AtLeast = undone(then, e.Index, m.Born())
+		e.Writes, e.AtLeast = countUndoneWrites(then, e.Index, m.Born())
 	case kind == catalog.Truncate && state == catalog.Done:
 		first, last, _ := m.Range()
 		e.Kind = Truncation
@@ -389,10 +389,10 @@ func (e *Event) describeNode(then replay.View, life replay.MachineView, event in
 	}
 }
 
-// undone counts the acknowledged writes that a restore, which began at a time, has taken out of the data. backup is the last
+// countUndoneWrites counts the acknowledged writes that a restore, which began at a time, has taken out of the data. backup is the last
 // entry that it keeps.
-func undone(v replay.View, backup uint64, began sm.Time) (writes int, atLeast bool) {
-	before := facts.At(v, began-1)
+func countUndoneWrites(v replay.View, backup uint64, began sm.Time) (writes int, atLeast bool) {
+	before := facts.ViewAt(v, began-1)
 	loaded := v.Timeline().At(v.Timeline().FirstEvent())
 	for _, exec := range v.ByKind(catalog.Exec) {
 		o := v.Outcome(exec)
@@ -434,12 +434,12 @@ func membersOf(v replay.View) string {
 }
 
 // eventsUntil counts the events up to a moment.
-func (l *Log) eventsUntil(at sm.Time) int {
+func (l *EventLog) eventsUntil(at sm.Time) int {
 	return sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At > at })
 }
 
 // after returns the time of the first event after a moment, or facts.Forever.
-func (l *Log) after(at sm.Time) sm.Time {
+func (l *EventLog) after(at sm.Time) sm.Time {
 	next := l.eventsUntil(at)
 	if next == len(l.Events) {
 		return facts.Forever
@@ -448,7 +448,7 @@ func (l *Log) after(at sm.Time) sm.Time {
 }
 
 // around counts the events that share the time of an answer.
-func (l *Log) around(answer Sample) (earlier, later int) {
+func (l *EventLog) around(answer CallSample) (earlier, later int) {
 	first := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At >= answer.At })
 	for i := first; i < len(l.Events) && l.Events[i].At == answer.At; i++ {
 		if l.Events[i].Position > answer.Position {
@@ -462,6 +462,6 @@ func (l *Log) around(answer Sample) (earlier, later int) {
 
 // listed returns the events for a table that begins at a time, up to another one. The cluster's first start only matters
 // if clients have met it.
-func (l *Log) listed(begins, until sm.Time) []Event {
+func (l *EventLog) listed(begins, until sm.Time) []Event {
 	return slices.DeleteFunc(slices.Clone(l.Events), func(e Event) bool { return e.At > until || e.isRoutine && e.At <= begins })
 }

@@ -10,16 +10,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Effect says what a Command does to a run.
-type Effect uint8
+// CommandEffect says what a Command does to a run.
+type CommandEffect uint8
 
 // The effects.
 const (
-	Injects Effect = 1 + iota // a fault
-	Edits                     // the files of a node
-	Asks                      // raft for a change, a snapshot or a large write
-	Loads                     // starts a client, or makes many writes at once
-	Undoes                    // ends a fault or a client
+	Injects CommandEffect = 1 + iota // a fault
+	Edits                            // the files of a node
+	Asks                             // raft for a change, a snapshot or a large write
+	Loads                            // starts a client, or makes many writes at once
+	Undoes                           // ends a fault or a client
 )
 
 // IsFault reports whether an event is a crash, or a command that damages the cluster.
@@ -30,7 +30,7 @@ func (e Event) Disturbs() bool {
 	if hasOwnEvent := is[grammar.Stop](e.command) && e.Until-e.At < Step; hasOwnEvent {
 		return false
 	}
-	return e.IsFault() || e.Effect == Asks || slices.Contains([]Kind{Stop, StepDown, Deadlock, Failure}, e.Kind)
+	return e.IsFault() || e.Effect == Asks || slices.Contains([]EventKind{Stop, StepDown, Deadlock, Failure}, e.Kind)
 }
 
 // Slows reports whether an event is a command that only makes work take longer.
@@ -59,7 +59,7 @@ func faultsIn(v replay.View) []Event {
 	found = appendPowerCuts(found, v, 0)
 	slices.SortStableFunc(found, inOrder)
 
-	var l Log
+	var l EventLog
 	for _, e := range found[max(0, len(found)-eventsMax):] {
 		l.add(e)
 	}
@@ -70,7 +70,7 @@ func faultsIn(v replay.View) []Event {
 func commandEvent(t *replay.Timeline, position uint32) Event {
 	raw := t.Event(int(position))
 	c := t.CommandAt(int(position))
-	e := Event{At: raw.At, Position: int(position), Kind: Command, Text: raw.Text, Effect: effectOf(c), command: grammar.Lenient(detached(raw.Text))}
+	e := Event{At: raw.At, Position: int(position), Kind: Command, Text: raw.Text, Effect: effectOf(c), command: grammar.Lenient(cloneText(raw.Text))}
 	e.Words = narrate.ClausesOf(t, int(position))
 	if timed, ok := e.command.(grammar.Timed); ok {
 		e.command = timed.Command
@@ -84,7 +84,7 @@ func commandEvent(t *replay.Timeline, position uint32) Event {
 	return e
 }
 
-func effectOf(c grammar.RecordedCommand) Effect {
+func effectOf(c grammar.RecordedCommand) CommandEffect {
 	switch {
 	case grammar.Undoes(c.Done()):
 		return Undoes
@@ -105,7 +105,7 @@ func isLargeWrite(c grammar.Command) bool {
 }
 
 // endShutdowns sets the Until of the events that a new one ends.
-func (l *Log) endShutdowns(by Event) {
+func (l *EventLog) endShutdowns(by Event) {
 	if by.Kind != Start && by.Kind != Stop {
 		return
 	}

@@ -57,18 +57,18 @@ func (t *Table) ranked() (all []int) {
 	return all
 }
 
-// severity is what clients noticed in a period.
-type severity int
+// periodSeverity is what clients noticed in a period.
+type periodSeverity int
 
 const (
-	unnoticed severity = iota
+	unnoticed periodSeverity = iota
 	troubled
 	failing
 	stalled
 	damaged
 )
 
-func (p *Period) severity() severity {
+func (p *Period) severity() periodSeverity {
 	switch {
 	case p.LostLater > 0:
 		return damaged

@@ -16,7 +16,7 @@ import (
 func unevenTable(r *rand.Rand) Table {
 	var writes []write
 	var at sm.Time
-	log := new(Log)
+	log := new(EventLog)
 	for phase := range 3 + r.IntN(16) {
 		took := sm.Time(9e6)
 		if phase%2 == 1 {
@@ -25,7 +25,7 @@ func unevenTable(r *rand.Rand) Table {
 		}
 		for range 40 + r.IntN(100) {
 			at += 25e6
-			answer := latency.Answered{At: at + took, Took: took, Status: replay.CallOK}
+			answer := latency.AttemptAnswer{At: at + took, Took: took, Status: replay.CallOK}
 			writes = append(writes, write{answer, latency.Cause{Resource: latency.OnDisk, Node: "n1"}})
 		}
 	}

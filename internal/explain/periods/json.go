@@ -5,15 +5,15 @@ import (
 	"raftscope/sm"
 )
 
-// JSON is a table as JSON. Fields never change their meaning, but there can be new ones.
-type JSON struct {
+// TableJSON is a table as JSON. Fields never change their meaning, but there can be new ones.
+type TableJSON struct {
 	Periods []PeriodJSON `json:"periods"`
 	Events  []EventJSON  `json:"events,omitempty"`
 }
 
 // PeriodJSON is a Period.
 type PeriodJSON struct {
-	latency.Span
+	latency.TimeSpan
 	OK          int                `json:"ok"`
 	Failed      int                `json:"failed"`
 	LostLater   int                `json:"lost_later,omitempty"`
@@ -27,24 +27,24 @@ type PeriodJSON struct {
 	InFlight    float64            `json:"in_flight"`
 	Waits       []latency.WaitJSON `json:"waits,omitempty"`
 	Leaderless  sm.Time            `json:"leaderless,omitempty"`
-	Behind      []Lag              `json:"behind,omitempty"`
+	Behind      []FollowerLag      `json:"behind,omitempty"`
 }
 
 // EventJSON is an Event.
 type EventJSON struct {
-	At   sm.Time `json:"at"`
-	Kind Kind    `json:"kind"`
-	Node string  `json:"node,omitempty"`
-	Text string  `json:"text"`
+	At   sm.Time   `json:"at"`
+	Kind EventKind `json:"kind"`
+	Node string    `json:"node,omitempty"`
+	Text string    `json:"text"`
 }
 
 // JSON returns all periods, also the idle ones, and all events.
-func (t *Table) JSON() JSON {
-	j := JSON{Periods: []PeriodJSON{}}
+func (t *Table) JSON() TableJSON {
+	j := TableJSON{Periods: []PeriodJSON{}}
 	for i := range t.Periods {
 		p := &t.Periods[i]
 		row := PeriodJSON{
-			Span: p.Span, OK: p.OK, Failed: p.Failed, Retried: p.Retried, Twice: p.Twice, Errors: p.Errors,
+			TimeSpan: p.TimeSpan, OK: p.OK, Failed: p.Failed, Retried: p.Retried, Twice: p.Twice, Errors: p.Errors,
 			LostLater: p.LostLater, Reads: p.Reads, FailedReads: p.FailedReads,
 			Median: p.Median(), P99: p.P99(), InFlight: p.InFlight(), Leaderless: p.Leaderless, Behind: p.Behind,
 		}

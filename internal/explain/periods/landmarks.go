@@ -8,8 +8,8 @@ import (
 	"raftscope/sm"
 )
 
-// landmark is a moment at which an incident may begin or end. A needless one only costs memory.
-type landmark struct {
+// incidentBoundary is a moment at which an incident may begin or end. A needless one only costs memory.
+type incidentBoundary struct {
 	at     sm.Time
 	weight sm.Time // the latency of a write that would be as bad
 }
@@ -18,7 +18,7 @@ type landmark struct {
 const stallWeight = 20 * StallMin
 
 // landmarks returns a sheet's landmarks, given the spans of its slices. After calm slices are joined, it still finds the same.
-func (s *Sheet) landmarks(log *Log, spans []latency.Span) []landmark {
+func (s *SliceSums) landmarks(log *EventLog, spans []latency.TimeSpan) []incidentBoundary {
 	all := s.changes(spans)
 	if !s.isInUse {
 		return all
@@ -26,7 +26,7 @@ func (s *Sheet) landmarks(log *Log, spans []latency.Span) []landmark {
 
 	add := func(weight sm.Time, moments ...sm.Time) {
 		for _, at := range moments {
-			all = append(all, landmark{at, weight})
+			all = append(all, incidentBoundary{at, weight})
 		}
 	}
 	for _, stall := range StallsOf(s.Parts(log, s.active), log, s.OpenSince) {
@@ -37,12 +37,12 @@ func (s *Sheet) landmarks(log *Log, spans []latency.Span) []landmark {
 	}
 
 	// Clients of real servers leave no trace while they find no leader.
-	var lastOK Sample
+	var lastOK CallSample
 	for _, x := range s.slices {
 		if x.OK == 0 {
 			continue
 		}
-		gap := latency.Span{From: lastOK.At, To: x.FirstOK.At}
+		gap := latency.TimeSpan{From: lastOK.At, To: x.FirstOK.At}
 		if lastOK.Exists() && gap.To-gap.From >= StallMin && log.changesLeader(gap) {
 			add(stallWeight+gap.To-gap.From, gap.From, gap.To)
 		}
@@ -55,7 +55,7 @@ func (s *Sheet) landmarks(log *Log, spans []latency.Span) []landmark {
 }
 
 // changesLeader reports whether a node begins to lead within a span.
-func (l *Log) changesLeader(span latency.Span) bool {
+func (l *EventLog) changesLeader(span latency.TimeSpan) bool {
 	for _, e := range l.Events[l.eventsUntil(span.From-1):l.eventsUntil(span.To)] {
 		if e.Kind == Leader {
 			return true
@@ -64,29 +64,29 @@ func (l *Log) changesLeader(span latency.Span) bool {
 	return false
 }
 
-// gauges measure the kinds of harm in a slice, each as the weight of a landmark. They are separate, so that lasting harm of one
+// harmLevels measure the kinds of harm in a slice, each as the weight of a landmark. They are separate, so that lasting harm of one
 // kind does not hide a burst of another.
-type gauges [6]sm.Time
+type harmLevels [6]sm.Time
 
 // gauges returns those of a slice, or the highest of those that it has absorbed.
-func (s *slice) gauges() gauges {
+func (s *timeSlice) gauges() harmLevels {
 	if s.joinedTo > 0 {
 		return s.peaks
 	}
 
 	const perEntry = 2e6 // the smallest lag is then Noticeable
 	var lag sm.Time
-	if shape := shapeOf(&Period{To: Step, Counts: s.Counts}); shape.lags() {
+	if shape := shapeOf(&Period{To: Step, PeriodCounts: s.PeriodCounts}); shape.lags() {
 		lag = sm.Time(min(shape.behind, int(stallWeight/perEntry))) * perEntry
 	}
 	ifAny := func(count int, weight sm.Time) sm.Time { return sm.Time(min(count, 1)) * weight }
-	return gauges{
+	return harmLevels{
 		min(s.Slowest.Took, timeMax), min(s.Median(), timeMax), lag,
 		ifAny(s.Failed-s.ByValue, StallMin), ifAny(s.Retried+s.Never+s.FailedReads, StallMin), ifAny(s.ByValue, Noticeable),
 	}
 }
 
-func (g gauges) max(other gauges) gauges {
+func (g harmLevels) max(other harmLevels) harmLevels {
 	for i := range g {
 		g[i] = max(g[i], other[i])
 	}
@@ -94,7 +94,7 @@ func (g gauges) max(other gauges) gauges {
 }
 
 // over returns the highest gauge that stands out against those of some other time, or 0.
-func (g gauges) over(around gauges) (weight sm.Time) {
+func (g harmLevels) over(around harmLevels) (weight sm.Time) {
 	doublings := func(x sm.Time) int { return bits.Len64(uint64(max(x, 0) / Noticeable)) }
 	for i, own := range g {
 		hasJumped := around[i] > 0 && own >= negligible && 2*own >= 3*around[i]
@@ -108,8 +108,8 @@ func (g gauges) over(around gauges) (weight sm.Time) {
 
 // changes returns landmarks for the slices that are worse than the pause before them, or the pause after them. So a long incident
 // has no more of them than a short one.
-func (s *Sheet) changes(spans []latency.Span) (all []landmark) {
-	measured := make([]gauges, len(s.slices))
+func (s *SliceSums) changes(spans []latency.TimeSpan) (all []incidentBoundary) {
+	measured := make([]harmLevels, len(s.slices))
 	for i, x := range s.slices {
 		measured[i] = x.gauges()
 	}
@@ -118,7 +118,7 @@ func (s *Sheet) changes(spans []latency.Span) (all []landmark) {
 		if x.joinedTo > 0 {
 			continue
 		}
-		var before, after gauges
+		var before, after harmLevels
 		for k := i - 1; k >= 0 && spans[i].From-spans[k].To < pause; k-- {
 			before = before.max(measured[k])
 		}
@@ -127,9 +127,9 @@ func (s *Sheet) changes(spans []latency.Span) (all []landmark) {
 		}
 
 		if weight := max(measured[i].over(before), measured[i].over(after)); weight > 0 {
-			all = append(all, landmark{x.from, weight})
+			all = append(all, incidentBoundary{x.from, weight})
 			if x.Slowest.Exists() {
-				all = append(all, landmark{x.Slowest.Began(), weight})
+				all = append(all, incidentBoundary{x.Slowest.Began(), weight})
 			}
 		}
 	}

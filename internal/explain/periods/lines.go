@@ -10,8 +10,8 @@ import (
 	"raftscope/sm"
 )
 
-// Line is a line of the table as every view shows it: a period, or else the events of one moment.
-type Line struct {
+// TableLine is a line of the table as every view shows it: a period, or else the events of one moment.
+type TableLine struct {
 	Period *Period
 	Events []Event
 	More   int // events from here up to the next period that have no room
@@ -22,11 +22,11 @@ type Line struct {
 
 // Lines returns the periods that are not idle, with the events between them. Events that lie within a period follow it.
 // Between two periods, there are at most some lines of events. It keeps those that matter most, and faults first.
-func (t *Table) Lines(between int) (all []Line) {
+func (t *Table) Lines(between int) (all []TableLine) {
 	rest := Folded(t.Events)
-	var vital map[int]Kind
+	var vital map[int]EventKind
 	if t.KeepsLosses {
-		vital = t.Vital()
+		vital = t.VitalKinds()
 	}
 	until := func(end sm.Time) {
 		n := slices.IndexFunc(rest, func(e Event) bool { return e.At > end && !looksSame(e.At, end) })
@@ -40,16 +40,16 @@ func (t *Table) Lines(between int) (all []Line) {
 	for i := range t.Periods {
 		if p := &t.Periods[i]; !p.IsIdle() {
 			until(p.From)
-			all = append(all, Line{Period: p})
+			all = append(all, TableLine{Period: p})
 		}
 	}
 	until(timeMax)
 	return all
 }
 
-// Vital returns the kinds of the events that take a node or writes away, and of the first leader after each crash, by position.
-func (t *Table) Vital() map[int]Kind {
-	all := map[int]Kind{}
+// VitalKinds returns the kinds of the events that take a node or writes away, and of the first leader after each crash, by position.
+func (t *Table) VitalKinds() map[int]EventKind {
+	all := map[int]EventKind{}
 	hasCrashed := false
 	for i := range t.Events {
 		switch e := &t.Events[i]; {
@@ -73,30 +73,30 @@ func looksSame(a, b sm.Time) bool {
 }
 
 // worstFirst is the order in which events keep their place.
-var worstFirst = []Kind{Violation, Restore, Deadlock, Crash, Command, StepDown, Failure, Leader, Stop, Members, Install, Start, Truncation, Unrecorded}
+var worstFirst = []EventKind{Violation, Restore, Deadlock, Crash, Command, StepDown, Failure, Leader, Stop, Members, Install, Start, Truncation, Unrecorded}
 
 // eventLines puts events into at most some lines. Those of the same millisecond share one.
 // Faults and requests keep their place first, because the rest follows from them. Next come the events at the border with the next period.
-func (t *Table) eventLines(events []Event, vital map[int]Kind, most int, border sm.Time) (all []Line) {
+func (t *Table) eventLines(events []Event, vital map[int]EventKind, most int, border sm.Time) (all []TableLine) {
 	const perLine = 3
 	for _, e := range events {
 		last := len(all) - 1
 		if last >= 0 && looksSame(all[last].At(), e.At) && len(all[last].Events) < perLine {
 			all[last].Events = append(all[last].Events, e)
 		} else {
-			all = append(all, Line{Events: []Event{e}})
+			all = append(all, TableLine{Events: []Event{e}})
 		}
 	}
-	isVital := func(l Line) bool {
+	isVital := func(l TableLine) bool {
 		return slices.ContainsFunc(l.Events, func(e Event) bool { return vital[e.Position] == e.Kind })
 	}
-	mayGo := func(l Line) bool { return !isVital(l) && (!t.KeepsFaults || l.faults() == 0 && !l.asks()) }
+	mayGo := func(l TableLine) bool { return !isVital(l) && (!t.KeepsFaults || l.faults() == 0 && !l.asks()) }
 	most = max(1, most, len(slices.DeleteFunc(slices.Clone(all), mayGo)))
 	if len(all) <= most {
 		return all
 	}
 
-	rank := func(l Line) int {
+	rank := func(l TableLine) int {
 		if isVital(l) {
 			return -3
 		}
@@ -118,9 +118,9 @@ func (t *Table) eventLines(events []Event, vital map[int]Kind, most int, border 
 	for i := range all {
 		all[i].rank = rank(all[i])
 	}
-	slices.SortStableFunc(all, func(a, b Line) int { return a.rank - b.rank })
+	slices.SortStableFunc(all, func(a, b TableLine) int { return a.rank - b.rank })
 	kept, hidden := all[:most], all[most:]
-	slices.SortStableFunc(kept, func(a, b Line) int { return cmp.Compare(a.Events[0].Position, b.Events[0].Position) })
+	slices.SortStableFunc(kept, func(a, b TableLine) int { return cmp.Compare(a.Events[0].Position, b.Events[0].Position) })
 	for _, l := range hidden {
 		kept[most-1].More += len(l.Events)
 		kept[most-1].Faults += l.faults()
@@ -128,11 +128,11 @@ func (t *Table) eventLines(events []Event, vital map[int]Kind, most int, border 
 	return kept
 }
 
-func (l Line) asks() bool {
+func (l TableLine) asks() bool {
 	return slices.ContainsFunc(l.Events, func(e Event) bool { return e.Effect == Asks })
 }
 
-func (l Line) faults() (n int) {
+func (l TableLine) faults() (n int) {
 	for _, e := range l.Events {
 		if e.IsFault() {
 			n++
@@ -142,17 +142,17 @@ func (l Line) faults() (n int) {
 }
 
 // At returns the time of a line of events.
-func (l Line) At() sm.Time { return l.Events[0].At }
+func (l TableLine) At() sm.Time { return l.Events[0].At }
 
-func (l Line) has(kind Kind) bool {
+func (l TableLine) has(kind EventKind) bool {
 	return slices.ContainsFunc(l.Events, func(e Event) bool { return e.Kind == kind })
 }
 
 // When returns that in seconds.
-func (l Line) When() string { return Seconds(l.At()) }
+func (l TableLine) When() string { return Seconds(l.At()) }
 
 // Text words a line of events.
-func (l Line) Text() string {
+func (l TableLine) Text() string {
 	var all []string
 	for _, e := range l.Events {
 		all = append(all, e.String())
@@ -171,11 +171,11 @@ func (l Line) Text() string {
 // Column is a column of the table.
 type Column struct {
 	Header string
-	Of     func(Cells) string
+	Of     func(PeriodCells) string
 	IsText bool // else it is aligned to the right
 }
 
-// WaitedFor introduces Cells.Waits.
+// WaitedFor introduces PeriodCells.Waits.
 const WaitedFor = "waited for"
 
 // Columns returns the columns that have something to say. The first one is the time, and the last one has the Remarks.
@@ -184,28 +184,28 @@ func (t *Table) Columns() []Column {
 		return slices.ContainsFunc(t.Periods, func(p Period) bool { return test(&p) })
 	}
 	all := []Column{
-		{Header: "when (s)", Of: func(c Cells) string { return c.When }},
-		{Header: "ok", Of: func(c Cells) string { return c.OK }},
-		{Header: "failed", Of: func(c Cells) string { return c.Failed }},
+		{Header: "when (s)", Of: func(c PeriodCells) string { return c.When }},
+		{Header: "ok", Of: func(c PeriodCells) string { return c.OK }},
+		{Header: "failed", Of: func(c PeriodCells) string { return c.Failed }},
 	}
 	if has(func(p *Period) bool { return p.LostLater > 0 }) {
-		all = append(all, Column{Header: "lost later", Of: func(c Cells) string { return c.LostLater }})
+		all = append(all, Column{Header: "lost later", Of: func(c PeriodCells) string { return c.LostLater }})
 	}
 	if has(func(p *Period) bool { return p.Retried > 0 }) {
-		all = append(all, Column{Header: "retried", Of: func(c Cells) string { return c.Retried }})
+		all = append(all, Column{Header: "retried", Of: func(c PeriodCells) string { return c.Retried }})
 	}
 	if has(func(p *Period) bool { return p.Reads+p.FailedReads > 0 }) {
-		all = append(all, Column{Header: "reads", Of: func(c Cells) string { return c.Reads }})
+		all = append(all, Column{Header: "reads", Of: func(c PeriodCells) string { return c.Reads }})
 	}
 	if !t.hasFew {
-		all = append(all, Column{Header: "median", Of: func(c Cells) string { return c.Median }})
-		all = append(all, Column{Header: "in flight", Of: func(c Cells) string { return c.InFlight }})
+		all = append(all, Column{Header: "median", Of: func(c PeriodCells) string { return c.Median }})
+		all = append(all, Column{Header: "in flight", Of: func(c PeriodCells) string { return c.InFlight }})
 	}
 	if has(func(p *Period) bool { return !p.IsIdle() && p.Lags() }) {
-		all = append(all, Column{Header: "behind", Of: func(c Cells) string { return c.Behind }})
+		all = append(all, Column{Header: "behind", Of: func(c PeriodCells) string { return c.Behind }})
 	}
 
-	remarks := Column{Of: Cells.Remarks, IsText: true}
+	remarks := Column{Of: PeriodCells.Remarks, IsText: true}
 	if t.HasCauses && has(func(p *Period) bool { return p.Slow }) {
 		remarks.Header = "writes " + WaitedFor
 	}

@@ -7,22 +7,22 @@ import (
 
 // join joins the neighbors that differ least, until all are unlike, and no more than some are left. Of equal borders, the earliest
 // goes first.
-func join(all []shape, most int, difference func(a, b shape) float64) (joined []shape) {
-	rows := make([]row, len(all))
+func join(all []periodShape, most int, difference func(a, b periodShape) float64) (joined []periodShape) {
+	rows := make([]linkedShape, len(all))
 	var borders borderHeap
 	measure := func(i int) {
 		if i > 0 && i < len(rows) {
 			rows[i].version++
-			heap.Push(&borders, border{difference(all[rows[i].before], all[i]), i, rows[i].version})
+			heap.Push(&borders, rowBorder{difference(all[rows[i].before], all[i]), i, rows[i].version})
 		}
 	}
 	for i := range rows {
-		rows[i] = row{before: i - 1, after: i + 1}
+		rows[i] = linkedShape{before: i - 1, after: i + 1}
 		measure(i)
 	}
 
 	for left := len(rows); left > 1; {
-		weakest := heap.Pop(&borders).(border)
+		weakest := heap.Pop(&borders).(rowBorder)
 		gone := rows[weakest.row]
 		if weakest.version != gone.version {
 			continue
@@ -47,24 +47,24 @@ func join(all []shape, most int, difference func(a, b shape) float64) (joined []
 	return joined
 }
 
-// row links a shape to its neighbors, by their indexes.
-type row struct {
+// linkedShape links a shape to its neighbors, by their indexes.
+type linkedShape struct {
 	before, after int
 	version       int // of its only valid border
 }
 
-// border has the difference between a row and the one before it.
-type border struct {
+// rowBorder has the difference between a row and the one before it.
+type rowBorder struct {
 	difference   float64
 	row, version int
 }
 
 // borderHeap implements heap.Interface. The weakest border comes first.
-type borderHeap []border
+type borderHeap []rowBorder
 
 func (h borderHeap) Len() int      { return len(h) }
 func (h borderHeap) Swap(i, k int) { h[i], h[k] = h[k], h[i] }
-func (h *borderHeap) Push(b any)   { *h = append(*h, b.(border)) }
+func (h *borderHeap) Push(b any)   { *h = append(*h, b.(rowBorder)) }
 
 func (h borderHeap) Less(i, k int) bool {
 	return cmp.Or(cmp.Compare(h[i].difference, h[k].difference), h[i].row-h[k].row) < 0

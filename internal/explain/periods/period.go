@@ -11,19 +11,19 @@ import (
 // Period is a row of the table: what happened from its From on, and before its To. The last row also has what happened at its To.
 // An answer at the very time of an event belongs to the earlier row if it came before that event.
 type Period struct {
-	latency.Span
-	Counts
-	Waits      []latency.Wait // of all writes together, with or without an answer; the longest first
-	Open       int            // writes that still wait at its end
-	Leaderless sm.Time        // for how long no node led
+	latency.TimeSpan
+	PeriodCounts
+	Waits      []latency.CauseWait // of all writes together, with or without an answer; the longest first
+	Open       int                 // writes that still wait at its end
+	Leaderless sm.Time             // for how long no node led
 
 	// Slow says that writes waited much longer than is usual in the run, or than any healthy cluster needs. It is a heuristic, which
 	// only decides what a view points out.
 	Slow bool
 }
 
-// Counts are the figures of a period that need no critical paths.
-type Counts struct {
+// PeriodCounts are the figures of a period that need no critical paths.
+type PeriodCounts struct {
 	OK, Failed int          // the final answers to writes
 	LostLater  int          // those of the OK that are lost at the end of the run
 	ByValue    int          // those of the Failed that their key's value has caused
@@ -35,9 +35,9 @@ type Counts struct {
 	Reads, FailedReads int // by their final answer
 
 	// Behind has the most entries that each follower lacked of its leader's. The furthest behind comes first.
-	Behind []Lag
+	Behind []FollowerLag
 
-	Samples
+	CallSamples
 	took latency.Histogram // of the OK
 }
 
@@ -47,14 +47,14 @@ type ErrorCount struct {
 	Writes int    `json:"writes"`
 	Final  int    `json:"-"` // those of them that were not retried
 
-	isByValue bool // see Counts.ByValue
+	isByValue bool // see PeriodCounts.ByValue
 }
 
 // errorsMax is how many errors a period tells apart. A store can put anything into its errors.
 const errorsMax = 16
 
-// Lag is how many entries a follower lacked.
-type Lag struct {
+// FollowerLag is how many entries a follower lacked.
+type FollowerLag struct {
 	Node    string  `json:"node"`
 	Entries int     `json:"entries"`
 	At      sm.Time `json:"-"` // when it first lacked that many
@@ -81,10 +81,10 @@ func (p *Period) PerWrite() sm.Time { return shapeOf(p).perWrite() }
 func (p *Period) PerSecond(n int) float64 { return float64(n) * 1e9 / float64(max(1, p.Took())) }
 
 // Median returns how long the successful writes took, cut to three digits. It is 0 without any.
-func (c *Counts) Median() sm.Time { return c.took.Percentile(50) }
+func (c *PeriodCounts) Median() sm.Time { return c.took.Percentile(50) }
 
 // P99 is Median for the 99th percentile.
-func (c *Counts) P99() sm.Time { return c.took.Percentile(99) }
+func (c *PeriodCounts) P99() sm.Time { return c.took.Percentile(99) }
 
 // Lags reports whether a follower lacked more than the entries that are usually on their way to it. Like Slow, it is a heuristic.
 func (p *Period) Lags() bool { return shapeOf(p).lags() }
@@ -98,7 +98,7 @@ func (p *Period) IsIdle() bool {
 }
 
 // add adds the counts of another time.
-func (c *Counts) add(other *Counts) {
+func (c *PeriodCounts) add(other *PeriodCounts) {
 	c.OK += other.OK
 	c.Failed += other.Failed
 	c.LostLater += other.LostLater
@@ -108,7 +108,7 @@ func (c *Counts) add(other *Counts) {
 	c.Twice += other.Twice
 	c.Reads += other.Reads
 	c.FailedReads += other.FailedReads
-	c.Samples.add(&other.Samples)
+	c.CallSamples.add(&other.CallSamples)
 	for _, e := range other.Errors {
 		c.addError(e)
 	}
@@ -118,7 +118,7 @@ func (c *Counts) add(other *Counts) {
 	c.took.Merge(&other.took)
 }
 
-func (c *Counts) addError(e ErrorCount) {
+func (c *PeriodCounts) addError(e ErrorCount) {
 	isSame := func(other ErrorCount) bool { return other.Error == e.Error }
 	if len(c.Errors) >= errorsMax && !slices.ContainsFunc(c.Errors, isSame) {
 		e.Error = ""
@@ -127,15 +127,15 @@ func (c *Counts) addError(e ErrorCount) {
 		c.Errors[i].Writes += e.Writes
 		c.Errors[i].Final += e.Final
 	} else {
-		e.Error = detached(e.Error)
+		e.Error = cloneText(e.Error)
 		c.Errors = append(c.Errors, e)
 	}
 }
 
-func (c *Counts) addLag(lag Lag) {
-	i := slices.IndexFunc(c.Behind, func(other Lag) bool { return other.Node == lag.Node })
+func (c *PeriodCounts) addLag(lag FollowerLag) {
+	i := slices.IndexFunc(c.Behind, func(other FollowerLag) bool { return other.Node == lag.Node })
 	if i < 0 {
-		lag.Node = detached(lag.Node)
+		lag.Node = cloneText(lag.Node)
 		c.Behind = append(c.Behind, lag)
 		return
 	}
@@ -148,8 +148,8 @@ func (c *Counts) addLag(lag Lag) {
 }
 
 // addWait adds to the time of a cause.
-func addWait(all []latency.Wait, w latency.Wait) []latency.Wait {
-	if i := slices.IndexFunc(all, func(other latency.Wait) bool { return other.Cause == w.Cause }); i >= 0 {
+func addWait(all []latency.CauseWait, w latency.CauseWait) []latency.CauseWait {
+	if i := slices.IndexFunc(all, func(other latency.CauseWait) bool { return other.Cause == w.Cause }); i >= 0 {
 		all[i].Took += w.Took
 		return all
 	}
@@ -164,15 +164,15 @@ func Join(all ...Period) Period {
 	last := &all[len(all)-1]
 	sum := Period{From: all[0].From, To: last.To, Open: last.Open}
 	for i := range all {
-		sum.add(&all[i].Counts)
+		sum.add(&all[i].PeriodCounts)
 		sum.Leaderless += all[i].Leaderless
 		for _, w := range all[i].Waits {
 			sum.Waits = addWait(sum.Waits, w)
 		}
 	}
 
-	slices.SortFunc(sum.Waits, func(a, b latency.Wait) int { return cmp.Or(cmp.Compare(b.Took, a.Took), a.Compare(b.Cause)) })
+	slices.SortFunc(sum.Waits, func(a, b latency.CauseWait) int { return cmp.Or(cmp.Compare(b.Took, a.Took), a.Compare(b.Cause)) })
 	slices.SortFunc(sum.Errors, func(a, b ErrorCount) int { return cmp.Or(b.Writes-a.Writes, cmp.Compare(a.Error, b.Error)) })
-	slices.SortFunc(sum.Behind, func(a, b Lag) int { return cmp.Or(b.Entries-a.Entries, cmp.Compare(a.Node, b.Node)) })
+	slices.SortFunc(sum.Behind, func(a, b FollowerLag) int { return cmp.Or(b.Entries-a.Entries, cmp.Compare(a.Node, b.Node)) })
 	return sum
 }

@@ -17,7 +17,7 @@ import (
 
 // write waits for one cause until its answer.
 type write struct {
-	latency.Answered
+	latency.AttemptAnswer
 	cause latency.Cause
 }
 
@@ -39,12 +39,12 @@ func randomWrites(r *rand.Rand, n int, within sm.Time) []write {
 	return all
 }
 
-func sheetOf(writes []write, log *Log) *Sheet {
-	sheet := new(Sheet)
+func sheetOf(writes []write, log *EventLog) *SliceSums {
+	sheet := new(SliceSums)
 	pen := sheet.Observer(log)
 	for _, w := range writes {
-		pen.Waited(w.cause, latency.Span{From: w.At - w.Took, To: w.At}, 1)
-		pen.Answered(w.Answered)
+		pen.Waited(w.cause, latency.TimeSpan{From: w.At - w.Took, To: w.At}, 1)
+		pen.Answered(w.AttemptAnswer)
 	}
 	return sheet
 }
@@ -63,7 +63,7 @@ func percentile(all []sm.Time, percent int) int {
 }
 
 // naiveFigures computes a row write by write. Only the last row has the answers at its end.
-func naiveFigures(writes []write, span latency.Span, isLast bool) map[string]int {
+func naiveFigures(writes []write, span latency.TimeSpan, isLast bool) map[string]int {
 	figures := map[string]int{}
 	var took []sm.Time
 	for _, w := range writes {
@@ -127,7 +127,7 @@ func TestRowsEqualANaiveCount(t *testing.T) {
 		coarsens bool
 	}{{1, 1e9, false}, {2, 1e9, false}, {120, 3e9, false}, {2000, 5e9, false}, {3 * cellsMax, 480e9, true}} {
 		writes := randomWrites(rand.New(rand.NewPCG(1, uint64(c.writes))), c.writes, c.within)
-		log := &Log{Events: []Event{{At: c.within / 3, Kind: Crash}}}
+		log := &EventLog{Events: []Event{{At: c.within / 3, Kind: Crash}}}
 		sheet := sheetOf(writes[:c.writes/2], log)
 		sheet.Merge(sheetOf(writes[c.writes/2:], log), log)
 		sheet.Finish(log)
@@ -138,21 +138,21 @@ func TestRowsEqualANaiveCount(t *testing.T) {
 		span, _ := sheet.Active()
 		rows := sheet.Table(log, span, span.To, 6).Periods
 		sum := Join(rows...)
-		if sum.Span != span {
-			t.Errorf("%d writes: the rows cover %v, want %v", c.writes, sum.Span, span)
+		if sum.TimeSpan != span {
+			t.Errorf("%d writes: the rows cover %v, want %v", c.writes, sum.TimeSpan, span)
 		}
 		total := sum
-		total.Counts = sheet.Total()
+		total.PeriodCounts = sheet.Total()
 		for _, p := range append(rows, sum, total) {
-			if got, want := figuresOf(p), naiveFigures(writes, p.Span, p.To == span.To); !maps.Equal(got, want) {
-				t.Errorf("%d writes, in %v:\n got %v\nwant %v", c.writes, p.Span, got, want)
+			if got, want := figuresOf(p), naiveFigures(writes, p.TimeSpan, p.To == span.To); !maps.Equal(got, want) {
+				t.Errorf("%d writes, in %v:\n got %v\nwant %v", c.writes, p.TimeSpan, got, want)
 			}
 		}
 	}
 }
 
 func TestPercentilesOfEveryCount(t *testing.T) {
-	var c Counts
+	var c PeriodCounts
 	var all []sm.Time
 	for took := sm.Time(300); took > 0; took-- {
 		if int(c.Median()) != percentile(all, 50) || int(c.P99()) != percentile(all, 99) {
@@ -165,10 +165,10 @@ func TestPercentilesOfEveryCount(t *testing.T) {
 }
 
 func TestJoinAddsCountsAndKeepsTheLargestLags(t *testing.T) {
-	first := Period{From: 1e9, To: 2e9, Leaderless: 5, Waits: []latency.Wait{{Took: 4e9}}}
-	first.Counts = Counts{Reads: 4, FailedReads: 1, Behind: []Lag{{"n2", 40, 1e9}, {"n3", 30, 1e9}}}
-	second := Period{From: 2e9, To: 5e9, Leaderless: 6, Waits: []latency.Wait{{Took: 2e9}}}
-	second.Counts = Counts{Reads: 6, FailedReads: 2, Behind: []Lag{{"n3", 90, 4e9}, {"n2", 3, 4e9}, {"n4", 2, 4e9}}}
+	first := Period{From: 1e9, To: 2e9, Leaderless: 5, Waits: []latency.CauseWait{{Took: 4e9}}}
+	first.PeriodCounts = PeriodCounts{Reads: 4, FailedReads: 1, Behind: []FollowerLag{{"n2", 40, 1e9}, {"n3", 30, 1e9}}}
+	second := Period{From: 2e9, To: 5e9, Leaderless: 6, Waits: []latency.CauseWait{{Took: 2e9}}}
+	second.PeriodCounts = PeriodCounts{Reads: 6, FailedReads: 2, Behind: []FollowerLag{{"n3", 90, 4e9}, {"n2", 3, 4e9}, {"n4", 2, 4e9}}}
 
 	sum := Join(first, second)
 	if sum.PerSecond(sum.Reads) != 2.5 || sum.FailedReads != 3 || sum.Leaderless != 11 || sum.InFlight() != 1.5 {

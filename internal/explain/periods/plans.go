@@ -10,12 +10,12 @@ import (
 
 // markPlanned sets IsPlanned in the events of a part, which has some commands. A run does not record the command truncate, but a
 // note with its plan, and then the commands of that.
-func (l *Log) markPlanned(t *replay.Timeline, commands []uint32, events []Event) {
+func (l *EventLog) markPlanned(t *replay.Timeline, commands []uint32, events []Event) {
 	planned := make([]*catalog.Plan, len(commands))
 	for i, position := range commands {
 		if plan, ok := t.CommandAt(int(position)).Plan(); ok {
 			l.plan = plan
-			l.plan.Loser = detached(plan.Loser)
+			l.plan.Loser = cloneText(plan.Loser)
 		} else if len(l.plan.Lines) > 0 && l.plan.Lines[0] == t.Event(int(position)).Text {
 			l.plan.Lines = l.plan.Lines[1:]
 			if !breaksAssumption(t.CommandAt(int(position)).Typed) {

@@ -29,7 +29,7 @@ func appendPowerCuts(all []Event, v replay.View, from int) []Event {
 }
 
 // crashBy returns the event in which a power cut has crashed its node, or nil if the node was down already.
-func (l *Log) crashBy(cut Event) *Event {
+func (l *EventLog) crashBy(cut Event) *Event {
 	if cut.CutBy == 0 {
 		return nil
 	}

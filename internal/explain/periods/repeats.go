@@ -8,10 +8,10 @@ import (
 // seriesMin is the number of events from which a view only has the first.
 const seriesMin = 3
 
-// series is what repeated events have in common.
-type series struct {
+// repeatKey is what repeated events have in common.
+type repeatKey struct {
 	after               int // counts the earlier events that never fold
-	kind                Kind
+	kind                EventKind
 	node, text, request string
 	stall               facts.HeldStall
 }
@@ -19,8 +19,8 @@ type series struct {
 // Folded returns events as a view lists them: the first of a series has the others as its Repeats. Only violations, installs and
 // failed requests fold. Any other event ends all series, so a reader sees whether they outlast a repair or an election.
 func Folded(events []Event) []Event {
-	all := make([]series, len(events))
-	lengths := map[series]int{}
+	all := make([]repeatKey, len(events))
+	lengths := map[repeatKey]int{}
 	after := 0
 	for i := range events {
 		e := &events[i]
@@ -28,7 +28,7 @@ func Folded(events []Event) []Event {
 			after++
 			continue
 		}
-		all[i] = series{after, e.Kind, e.Node, e.Text, e.Operation.Kind, e.HeldStall}
+		all[i] = repeatKey{after, e.Kind, e.Node, e.Text, e.Operation.Kind, e.HeldStall}
 		lengths[all[i]]++
 	}
 	if len(lengths) == 0 {
@@ -36,7 +36,7 @@ func Folded(events []Event) []Event {
 	}
 
 	var kept []Event
-	firsts := map[series]int{}
+	firsts := map[repeatKey]int{}
 	for i, e := range events {
 		first, hasBegun := firsts[all[i]]
 		if hasBegun && lengths[all[i]] >= seriesMin {

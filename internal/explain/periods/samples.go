@@ -2,32 +2,32 @@ package periods
 
 import "raftscope/sm"
 
-// Sample is the answer to one call. The zero value is none.
-type Sample struct {
+// CallSample is the answer to one call. The zero value is none.
+type CallSample struct {
 	ID       sm.ID // of the attempt
 	Position int   // of the event
 	At, Took sm.Time
 }
 
 // Exists reports whether there was such a call.
-func (s Sample) Exists() bool { return s.ID != 0 }
+func (s CallSample) Exists() bool { return s.ID != 0 }
 
 // Began returns when its first attempt began.
-func (s Sample) Began() sm.Time { return s.At - s.Took }
+func (s CallSample) Began() sm.Time { return s.At - s.Took }
 
-// Samples are single calls of a period. They give exact times where a slice only has sums, and a view can open them.
-type Samples struct {
-	FirstOK, LastOK         Sample
-	FirstFailed, LastFailed Sample
-	Slowest                 Sample // of the writes with a final answer
-	SlowestFailed           Sample
-	Oldest                  Sample // of all attempts of writes: the one that Began first
-	FirstTwice              Sample
-	SlowestTwice            Sample
-	FirstFailedRead         Sample
+// CallSamples are single calls of a period. They give exact times where a slice only has sums, and a view can open them.
+type CallSamples struct {
+	FirstOK, LastOK         CallSample
+	FirstFailed, LastFailed CallSample
+	Slowest                 CallSample // of the writes with a final answer
+	SlowestFailed           CallSample
+	Oldest                  CallSample // of all attempts of writes: the one that Began first
+	FirstTwice              CallSample
+	SlowestTwice            CallSample
+	FirstFailedRead         CallSample
 }
 
-func (s *Samples) add(other *Samples) {
+func (s *CallSamples) add(other *CallSamples) {
 	s.FirstOK.keepFirst(other.FirstOK)
 	s.LastOK.keepLast(other.LastOK)
 	s.FirstFailed.keepFirst(other.FirstFailed)
@@ -40,25 +40,25 @@ func (s *Samples) add(other *Samples) {
 	s.FirstFailedRead.keepFirst(other.FirstFailedRead)
 }
 
-func (s *Sample) keepFirst(other Sample) {
+func (s *CallSample) keepFirst(other CallSample) {
 	if !s.Exists() || other.Exists() && other.Position < s.Position {
 		*s = other
 	}
 }
 
-func (s *Sample) keepLast(other Sample) {
+func (s *CallSample) keepLast(other CallSample) {
 	if other.Exists() && other.Position >= s.Position {
 		*s = other
 	}
 }
 
-func (s *Sample) keepOldest(other Sample) {
+func (s *CallSample) keepOldest(other CallSample) {
 	if !s.Exists() || other.Exists() && other.Began() < s.Began() {
 		*s = other
 	}
 }
 
-func (s *Sample) keepSlowest(other Sample) {
+func (s *CallSample) keepSlowest(other CallSample) {
 	if other.Took == s.Took {
 		s.keepFirst(other)
 	} else if other.Took > s.Took {

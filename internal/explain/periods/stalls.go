@@ -19,11 +19,11 @@ import (
 // StallMin is the length of the shortest stall.
 const StallMin sm.Time = 500e6
 
-// StallsOf returns Episodes.Stalls for the result of Sheet.Parts. openSince is Sheet.OpenSince.
-func StallsOf(parts []Period, log *Log, openSince sm.Time) (all []Period) {
+// StallsOf returns Episodes.Stalls for the result of SliceSums.Parts. openSince is SliceSums.OpenSince.
+func StallsOf(parts []Period, log *EventLog, openSince sm.Time) (all []Period) {
 	succeeds := func(p *Period) bool { return p.OK > 0 }
 	isTroubled := func(p *Period) bool { return len(p.Waits) > 0 || p.Failed+p.Retried > 0 || p.Leaderless > 0 }
-	for _, r := range clusters(parts, isTroubled, succeeds) {
+	for _, r := range groupParts(parts, isTroubled, succeeds) {
 		if stall, ok := stallOf(parts, r, log, openSince); ok {
 			all = append(all, stall)
 		}
@@ -32,7 +32,7 @@ func StallsOf(parts []Period, log *Log, openSince sm.Time) (all []Period) {
 }
 
 // stallOf finds the limits of some parts without a success. ok is false if they are no stall.
-func stallOf(parts []Period, r indexes, log *Log, openSince sm.Time) (stall Period, ok bool) {
+func stallOf(parts []Period, r partRange, log *EventLog, openSince sm.Time) (stall Period, ok bool) {
 	stall = Join(parts[r.first:r.end]...)
 	earliest := stall.From
 	first := r.first
@@ -50,7 +50,7 @@ func stallOf(parts []Period, r indexes, log *Log, openSince sm.Time) (stall Peri
 		return stall, false
 	}
 	stall.From = max(earliest, beginOfStall(parts[first:], stall.LastOK, openSince))
-	stall.Leaderless = log.Leaderless(stall.Span)
+	stall.Leaderless = log.Leaderless(stall.TimeSpan)
 
 	const several = 3
 	keptTrying := stall.Failed+stall.Retried >= several || stall.Waited() >= stall.Took()/2
@@ -59,7 +59,7 @@ func stallOf(parts []Period, r indexes, log *Log, openSince sm.Time) (stall Peri
 
 // beginOfStall returns when the first write began that had no response at the last success, or when the leader was lost if that is
 // earlier. The parts reach from that success, if there is one, to the end of the run.
-func beginOfStall(parts []Period, lastOK Sample, openSince sm.Time) sm.Time {
+func beginOfStall(parts []Period, lastOK CallSample, openSince sm.Time) sm.Time {
 	begin := facts.Forever
 	if openSince > 0 {
 		begin = openSince
@@ -95,7 +95,7 @@ func beginOfStall(parts []Period, lastOK Sample, openSince sm.Time) sm.Time {
 
 // endOfStall returns the time of the success that ends some parts without one. If clients have paused before it, or it never
 // comes, the stall ends with its last trouble, and there is no such success.
-func endOfStall(parts []Period, r indexes) (end sm.Time, firstOK Sample) {
+func endOfStall(parts []Period, r partRange) (end sm.Time, firstOK CallSample) {
 	last := &parts[r.end-1]
 	end = last.To
 	if endsWithError := last.Open == 0 && last.Leaderless == 0 && last.LastFailed.Exists(); endsWithError && r.end < len(parts) {
@@ -108,5 +108,5 @@ func endOfStall(parts []Period, r indexes) (end sm.Time, firstOK Sample) {
 			return next.At, next
 		}
 	}
-	return end, Sample{}
+	return end, CallSample{}
 }

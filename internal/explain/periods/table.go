@@ -15,7 +15,7 @@ type Table struct {
 	Events  []Event  // in order, also those before the first period and after the last
 	Earlier []Event  // the faults before a chosen span. They can still do harm in it
 	Since   sm.Time  // when that span begins
-	Origin
+	RunOrigin
 
 	KeepsFaults bool // Lines has every fault and request, however many lines that takes
 	KeepsLosses bool // Lines has each of the Vital events, and Fit each period with lost writes
@@ -32,8 +32,8 @@ const Handful = 8
 // Table divides a span into at most some periods, and idle ones. The span must not begin within a slice that has anything before it, and
 // the sheet must have nothing after it. So it can begin at the start of Active, at the log's Since, or at a multiple of Step.
 // The table has the events up to a time, which may be after the span.
-func (s *Sheet) Table(log *Log, span latency.Span, until sm.Time, periods int) Table {
-	t := Table{Origin: log.Origin, Events: log.listed(span.From, until), Earlier: log.earlier, Since: log.Since}
+func (s *SliceSums) Table(log *EventLog, span latency.TimeSpan, until sm.Time, periods int) Table {
+	t := Table{RunOrigin: log.RunOrigin, Events: log.listed(span.From, until), Earlier: log.earlier, Since: log.Since}
 	t.IsCrowded = log.Unlisted > 0 && len(log.Events) == eventsMax
 	if !s.isInUse {
 		return t
@@ -98,8 +98,8 @@ func withoutSilence(row []Period) [][]Period {
 
 // Parts returns the shortest periods into which a span can be divided, in order. They end at each event, and at each multiple of
 // Step unless nothing changes there, or the sheet has joined its slices. Their lists are not sorted: use Join.
-func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
-	var waiting []edge // the writes that wait at the end of the last slice
+func (s *SliceSums) Parts(log *EventLog, span latency.TimeSpan) (all []Period) {
+	var waiting []waitEdge // the writes that wait at the end of the last slice
 	rest := s.slices
 	for len(rest) > 0 && rest[0].span(log).To <= span.From {
 		waiting = carried(waiting, rest[0].edges)
@@ -108,7 +108,7 @@ func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
 
 	for from := span.From; ; {
 		p := Period{From: from, To: min(span.To, log.after(from))}
-		current := &slice{from: from}
+		current := &timeSlice{from: from}
 		if len(rest) > 0 && rest[0].from <= from {
 			current, rest = rest[0], rest[1:]
 			p.To = min(p.To, current.span(log).To)
@@ -117,9 +117,9 @@ func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
 			p.To = min(p.To, rest[0].from)
 		}
 
-		p.Counts = current.Counts
+		p.PeriodCounts = current.PeriodCounts
 		p.Waits = current.waitsUntil(p.To, waiting)
-		p.Leaderless = log.Leaderless(p.Span)
+		p.Leaderless = log.Leaderless(p.TimeSpan)
 		waiting = carried(waiting, current.edges)
 		for _, e := range waiting {
 			p.Open += e.writes
@@ -133,32 +133,32 @@ func (s *Sheet) Parts(log *Log, span latency.Span) (all []Period) {
 
 	if len(rest) > 0 && rest[0].from <= span.To { // it begins at the very end, so it only has answers
 		last := &all[len(all)-1]
-		last.Counts = Join(*last, Period{Counts: rest[0].Counts}).Counts
+		last.PeriodCounts = Join(*last, Period{PeriodCounts: rest[0].PeriodCounts}).PeriodCounts
 	}
 	return all
 }
 
 // carried returns the writes that wait after a slice.
-func carried(waiting, edges []edge) []edge {
-	sum := slice{edges: waiting}
+func carried(waiting, edges []waitEdge) []waitEdge {
+	sum := timeSlice{edges: waiting}
 	for _, e := range edges {
-		sum.addEdge(edge{cause: e.cause, writes: e.writes})
+		sum.addEdge(waitEdge{cause: e.cause, writes: e.writes})
 	}
-	return slices.DeleteFunc(sum.edges, func(e edge) bool { return e.writes == 0 })
+	return slices.DeleteFunc(sum.edges, func(e waitEdge) bool { return e.writes == 0 })
 }
 
 // waitsUntil returns the waiting time in a slice up to its end, or up to a time after its last edge.
-func (s *slice) waitsUntil(end sm.Time, waiting []edge) (all []latency.Wait) {
-	for _, edges := range [...][]edge{waiting, s.edges} {
+func (s *timeSlice) waitsUntil(end sm.Time, waiting []waitEdge) (all []latency.CauseWait) {
+	for _, edges := range [...][]waitEdge{waiting, s.edges} {
 		for _, e := range edges {
-			all = addWait(all, latency.Wait{Cause: e.cause, Took: sm.Time(e.writes)*(end-s.from) - e.late})
+			all = addWait(all, latency.CauseWait{Cause: e.cause, Took: sm.Time(e.writes)*(end-s.from) - e.late})
 		}
 	}
-	return slices.DeleteFunc(all, func(w latency.Wait) bool { return w.Took <= 0 })
+	return slices.DeleteFunc(all, func(w latency.CauseWait) bool { return w.Took <= 0 })
 }
 
-// Loaded returns for how long clients did something.
-func (t *Table) Loaded() (sum sm.Time) {
+// TimeUnderLoad returns for how long clients did something.
+func (t *Table) TimeUnderLoad() (sum sm.Time) {
 	for i := range t.Periods {
 		if p := &t.Periods[i]; !p.IsIdle() {
 			sum += p.Took()
@@ -168,7 +168,7 @@ func (t *Table) Loaded() (sum sm.Time) {
 }
 
 // During returns the periods and the events that overlap a span.
-func (t Table) During(span latency.Span) Table {
+func (t Table) During(span latency.TimeSpan) Table {
 	t.Periods = slices.DeleteFunc(slices.Clone(t.Periods), func(p Period) bool { return p.To <= span.From || p.From > span.To })
 	if len(t.Periods) > 0 {
 		span.From = min(span.From, t.Periods[0].From)

@@ -21,7 +21,7 @@ func (t *Table) TextIn(width, between int) string {
 	}
 
 	columns := t.Columns()
-	if !slices.ContainsFunc(lines, func(l Line) bool { return l.Period != nil }) {
+	if !slices.ContainsFunc(lines, func(l TableLine) bool { return l.Period != nil }) {
 		columns = columns[:1]
 	}
 	var grid human.Table
@@ -67,7 +67,7 @@ func (t *Table) TextIn(width, between int) string {
 }
 
 // rowOf returns the cells of a line. A line of events only has its time.
-func (t *Table) rowOf(l Line, columns []Column) (row []string) {
+func (t *Table) rowOf(l TableLine, columns []Column) (row []string) {
 	if l.Period == nil {
 		return []string{l.When()}
 	}

@@ -16,19 +16,19 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Share is a part of a period's waiting: one resource, on one node or on those that took turns. If any of several followers
+// WaitShare is a part of a period's waiting: one resource, on one node or on those that took turns. If any of several followers
 // would have done, it has the cause of each.
-type Share struct {
+type WaitShare struct {
 	Resource latency.Resource // of its longest wait
 	Causes   []latency.Cause  // each without alternatives
 	Percent  int
 }
 
 // Name returns the share as a noun: "n1's disk", "the network to n1 or n3", "the offline node n2 or n1's disk".
-func (s Share) Name() string { return human.Clean(latency.AnyOf(s.Causes)) }
+func (s WaitShare) Name() string { return human.Clean(latency.AnyOf(s.Causes)) }
 
 // isAbout reports whether some causes have the same resources as the share.
-func (s Share) isAbout(causes []latency.Cause) bool {
+func (s WaitShare) isAbout(causes []latency.Cause) bool {
 	resources := func(all []latency.Cause) (set uint64) {
 		for _, c := range all {
 			set |= 1 << c.Resource
@@ -39,7 +39,7 @@ func (s Share) isAbout(causes []latency.Cause) bool {
 }
 
 // Shares returns the one or two things that writes waited for most. It has none if the waiting is spread over many.
-func (p *Period) Shares() (all []Share) {
+func (p *Period) Shares() (all []WaitShare) {
 	const sharesMax, percentMin = 2, 15
 	total := float64(max(1, p.Waited()))
 	var sums []sm.Time
@@ -56,7 +56,7 @@ func (p *Period) Shares() (all []Share) {
 			i++
 		}
 		if i == len(all) {
-			all = append(all, Share{Resource: w.Resource})
+			all = append(all, WaitShare{Resource: w.Resource})
 			sums = append(sums, 0)
 		}
 		all[i].addCauses(causes)
@@ -66,14 +66,14 @@ func (p *Period) Shares() (all []Share) {
 	for i := range all {
 		all[i].Percent = int(math.Round(100 * float64(sums[i]) / total))
 	}
-	all = withEachCauseOnce(slices.DeleteFunc(all, func(s Share) bool { return s.Percent < percentMin }))
+	all = withEachCauseOnce(slices.DeleteFunc(all, func(s WaitShare) bool { return s.Percent < percentMin }))
 	return all[:min(len(all), sharesMax)]
 }
 
 // withEachCauseOnce adds up the shares that have a cause in common, such as "n2's or n3's disk" and "n3's disk". The sum keeps the
 // name of the larger one, which is true of both. The largest comes first.
-func withEachCauseOnce(all []Share) []Share {
-	slices.SortStableFunc(all, func(a, b Share) int { return b.Percent - a.Percent })
+func withEachCauseOnce(all []WaitShare) []WaitShare {
+	slices.SortStableFunc(all, func(a, b WaitShare) int { return b.Percent - a.Percent })
 	for i := range all {
 		isNamed := func(c latency.Cause) bool { return slices.ContainsFunc(all[i].Causes, c.IsSame) }
 		for k := i + 1; k < len(all); k++ {
@@ -86,7 +86,7 @@ func withEachCauseOnce(all []Share) []Share {
 	return all
 }
 
-func (s *Share) addCauses(causes []latency.Cause) {
+func (s *WaitShare) addCauses(causes []latency.Cause) {
 	for _, c := range causes {
 		if !slices.Contains(s.Causes, c) {
 			s.Causes = append(s.Causes, c)
@@ -97,8 +97,8 @@ func (s *Share) addCauses(causes []latency.Cause) {
 // briefest is the shortest time that a table shows. The events of one moment can be microseconds apart.
 const briefest sm.Time = 500e3
 
-// Cells are the words of a period. Each is empty if there is nothing to say.
-type Cells struct {
+// PeriodCells are the words of a period. Each is empty if there is nothing to say.
+type PeriodCells struct {
 	When                  string // in seconds
 	OK, Failed, Retried   string
 	LostLater, Reads      string
@@ -108,8 +108,8 @@ type Cells struct {
 }
 
 // CellsOf words a period of the table. Only a slow one names its waits.
-func (t *Table) CellsOf(p *Period) Cells {
-	c := Cells{When: Seconds(p.From) + "–" + Seconds(p.To), OK: human.Thousands(p.OK), Failed: human.Thousands(p.Failed), Median: "–"}
+func (t *Table) CellsOf(p *Period) PeriodCells {
+	c := PeriodCells{When: Seconds(p.From) + "–" + Seconds(p.To), OK: human.Thousands(p.OK), Failed: human.Thousands(p.Failed), Median: "–"}
 	c.InFlight = inFlight(p)
 	c.LostLater = human.Thousands(p.LostLater)
 	c.Retried = human.Thousands(p.Retried)
@@ -142,13 +142,13 @@ func (t *Table) CellsOf(p *Period) Cells {
 }
 
 // Remarks returns the last column: the waits, and what else went wrong.
-func (c Cells) Remarks() string {
+func (c PeriodCells) Remarks() string {
 	all := []string{c.Waits, c.Leader, c.Errors}
 	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), "; ")
 }
 
 // behindText names the follower that lacked most entries, and the next one if it lacked nearly as many.
-func behindText(all []Lag) string {
+func behindText(all []FollowerLag) string {
 	text := all[0].Node + " " + human.Thousands(all[0].Entries)
 	if len(all) > 1 && all[1].Entries > all[0].Entries/2 {
 		text += ", " + all[1].Node + " " + human.Thousands(all[1].Entries)
@@ -179,7 +179,7 @@ func sharesText(p *Period, before, after, between string) string {
 	return strings.Join(all, between)
 }
 
-// ByValue follows "failed" for several writes of Counts.ByValue. Each of their errors names another key or value.
+// ByValue follows "failed" for several writes of PeriodCounts.ByValue. Each of their errors names another key or value.
 const ByValue = "because of their key's value"
 
 // errorsText has the most frequent error, and the writes that were applied more than once.
@@ -236,8 +236,8 @@ func (p *Period) LagClause() string {
 }
 
 // Lagging returns the followers that LagClause names: the one that is furthest behind, and the others that lag.
-func (p *Period) Lagging() []Lag {
-	all := []Lag{p.Behind[0]}
+func (p *Period) Lagging() []FollowerLag {
+	all := []FollowerLag{p.Behind[0]}
 	for _, lag := range p.Behind[1:] {
 		own := shapeOf(p)
 		own.behind = lag.Entries

@@ -14,8 +14,8 @@ import (
 // special matches what a shell may not take as a part of a file's name.
 var special = regexp.MustCompile(`[^0-9A-Za-z._-]+`)
 
-// again writes how to get the same run, and how to find the machine in it.
-func again(b *strings.Builder, m *replay.Machine, src Source) {
+// writeHowToRepeat writes how to get the same run, and how to find the machine in it.
+func writeHowToRepeat(b *strings.Builder, m *replay.Machine, src RunSource) {
 	root := code(":root " + m.Name())
 	if len(src.Commands) == 0 {
 		recording := cmp.Or(code(src.File), "a recording of this run")

@@ -57,7 +57,7 @@ advance 2s`, 202, "the full FSM queue (fsmMutateCh, 128 batches), behind n2's FS
 			if c.exec > 0 {
 				m = v.Exec(c.exec).Machine
 			}
-			title, rest := cutTitle(Page(v, m, Source{}))
+			title, rest := cutTitle(Page(v, m, RunSource{}))
 			if !strings.Contains(title, c.title) || !strings.Contains(rest, c.rest) {
 				t.Errorf("want %q in the title, and %q below:\n%s\n%s", c.title, c.rest, title, rest)
 			}
@@ -69,7 +69,7 @@ func TestTimedOutRowNamesItsCause(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster leader=n2\nrun until leader; run until idle; hold append n2; write n2 set a 1; advance 10ms; write n2 set b 1 timeout=1s; advance 2s").View()
 	write := v.Exec(2)
 	var b strings.Builder
-	if err := v.Tree(write.Machine, replay.Options{Waits: latency.TreeWaits(v, write.Machine)}).Text(&b, replay.Style{}); err != nil {
+	if err := v.Tree(write.Machine, replay.Options{Waits: latency.TreeWaits(v, write.Machine)}).Text(&b, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	const want = "timed out waiting for n2's disk"
@@ -95,7 +95,7 @@ func TestPageHidesNothing(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			v := scenariotest.Lines(t, "cluster leader=n2\nrun until leader; run until idle; "+c.commands).View()
 			m, _ := pick(t, v)
-			if page := Page(v, m, Source{}); !strings.Contains(page, c.want) {
+			if page := Page(v, m, RunSource{}); !strings.Contains(page, c.want) {
 				t.Errorf("want %q in\n%s", c.want, page)
 			}
 		})
@@ -111,7 +111,7 @@ fail append n1 with=ETIMEDOUT count=1
 write n2 set b 2 wait
 advance 1s`).View()
 	var b strings.Builder
-	if err := v.Tree(v.Exec(1).Machine, replay.Options{}).Text(&b, replay.Style{}); err != nil {
+	if err := v.Tree(v.Exec(1).Machine, replay.Options{}).Text(&b, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	const want = "n1's store failed: connection timed out"

@@ -16,36 +16,36 @@ import (
 // stepsMax is the largest number of steps of a page. If there are more, it has the first and the last ones.
 const stepsMax = 14
 
-// Course is what happened to a machine, with a step for each time.
-type Course struct {
-	Steps   []Step
+// MachineStory is what happened to a machine, with a step for each time.
+type MachineStory struct {
+	Steps   []StoryStep
 	Notable bool // more happened than what every write does
 	skipped int  // steps that are left out in the middle
 }
 
-// Step is what happened at one time, in plain text.
-type Step struct {
+// StoryStep is what happened at one time, in plain text.
+type StoryStep struct {
 	At      string // on the clock of the picture
 	Text    string
 	Skipped int // how many steps are left out before this one
 }
 
-func (s *Course) add(at, text string) {
+func (s *MachineStory) add(at, text string) {
 	if last := len(s.Steps) - 1; last >= 0 && s.Steps[last].At == at {
 		if !strings.Contains(s.Steps[last].Text, text) {
 			s.Steps[last].Text += " " + text
 		}
 		return
 	}
-	if s.Steps = append(s.Steps, Step{At: at, Text: text}); len(s.Steps) > stepsMax {
+	if s.Steps = append(s.Steps, StoryStep{At: at, Text: text}); len(s.Steps) > stepsMax {
 		s.Steps = slices.Delete(s.Steps, stepsMax/2, stepsMax/2+1)
 		s.skipped++
 		s.Steps[stepsMax/2].Skipped = s.skipped
 	}
 }
 
-// happened writes the story of a machine. If nothing happened except what every write does, it writes nothing.
-func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
+// writeStory writes the story of a machine. If nothing happened except what every write does, it writes nothing.
+func writeStory(b *strings.Builder, v replay.View, m *replay.Machine) {
 	s := CourseOf(v, m, v.Events())
 	if !s.Notable || len(s.Steps) < 2 { // a single step would repeat the title
 		return
@@ -61,7 +61,7 @@ func happened(b *strings.Builder, v replay.View, m *replay.Machine) {
 
 // CourseOf returns what happened until it was decided what became of a machine. The course is empty if it would have to read more than
 // eventsMax events, or some that the timeline lacks.
-func CourseOf(v replay.View, m *replay.Machine, eventsMax int) (s Course) {
+func CourseOf(v replay.View, m *replay.Machine, eventsMax int) (s MachineStory) {
 	t, clock := v.Timeline(), clockOf(v, m)
 	about, first, last := subjects(v, m)
 	if last-first > eventsMax || !isLoaded(v, first, last) {
@@ -70,7 +70,7 @@ func CourseOf(v replay.View, m *replay.Machine, eventsMax int) (s Course) {
 	for i := first; i < last; i++ {
 		e := t.Event(i)
 		other := v.Machine(e.Machine)
-		needed := slices.ContainsFunc(about, func(s subject) bool { return concerns(other, s.machine, s.entry) })
+		needed := slices.ContainsFunc(about, func(s storySubject) bool { return concerns(other, s.machine, s.entry) })
 		if e.Type != sm.Command && (!needed || !v.SameCluster(e.Node, m.Node())) {
 			continue
 		}
@@ -78,7 +78,7 @@ func CourseOf(v replay.View, m *replay.Machine, eventsMax int) (s Course) {
 		if text == "" {
 			continue
 		}
-		s.Notable = s.Notable || other.Machine != m && (!facts.Is(other, catalog.Entry))
+		s.Notable = s.Notable || other.Machine != m && (!facts.IsKind(other, catalog.Entry))
 		at := clock(e.At)
 		s.add(at, narrate.Sentence(v, text))
 		if i == m.BornEvent() {
@@ -96,16 +96,16 @@ func isLoaded(v replay.View, first, last int) bool {
 	return t.IsLoaded(first) && t.IsLoaded(max(first, min(last, t.FirstEvent())-1))
 }
 
-// subject is a machine that a story is about, with its entry if it has one.
-type subject struct{ machine, entry *replay.Machine }
+// storySubject is a machine that a story is about, with its entry if it has one.
+type storySubject struct{ machine, entry *replay.Machine }
 
 // subjects returns a machine and its retries, and the range of their events. It leaves out the retries that only failed.
-func subjects(v replay.View, m *replay.Machine) (all []subject, first, last int) {
+func subjects(v replay.View, m *replay.Machine) (all []storySubject, first, last int) {
 	entry, first := beginning(v, m)
-	all, last = []subject{{m, entry}}, end(v, m)
+	all, last = []storySubject{{m, entry}}, end(v, m)
 	for retry := v.RetriedAs(m); retry.Known(); retry = v.RetriedAs(retry.Machine) {
 		if entry := v.Outcome(retry.Machine).Entry; entry != nil || !facts.IsRetried(retry) {
-			all, last = append(all, subject{retry.Machine, entry}), max(last, end(v, retry.Machine))
+			all, last = append(all, storySubject{retry.Machine, entry}), max(last, end(v, retry.Machine))
 		}
 	}
 	return all, first, last
@@ -115,7 +115,7 @@ func subjects(v replay.View, m *replay.Machine) (all []subject, first, last int)
 // The story of a removal begins when a node first had the entry.
 func beginning(v replay.View, m *replay.Machine) (entry *replay.Machine, event int) {
 	w := v.Of(m)
-	if !facts.Is(w, catalog.Truncate) || !v.Records().Roles {
+	if !facts.IsKind(w, catalog.Truncate) || !v.Records().Roles {
 		return v.Outcome(m).Entry, m.BornEvent()
 	}
 	if removed := facts.FirstRemoved(v, w); removed.Known() {

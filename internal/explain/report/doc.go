@@ -4,7 +4,7 @@
 //	var survey report.Survey
 //	err := survey.Add(ctx, window.OnlyPart(v))
 //	m := v.Find(survey.Picked.Operation).Machine
-//	page := report.Page(v, m, report.Source{File: "run.rsc", Survey: &survey})
+//	page := report.Page(v, m, report.RunSource{File: "run.rsc", Survey: &survey})
 //
 // The page is Markdown as GitHub shows it. The words come from package narrate. Texts from a recording
 // cannot become links, images or mentions. Package markdown adds the pictures, and writes the files.

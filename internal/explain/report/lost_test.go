@@ -30,7 +30,7 @@ func paidOrder(v replay.View) *replay.Machine {
 	return all[slices.IndexFunc(all, func(m *replay.Machine) bool { return strings.Contains(v.Of(m).Label(), "order") })]
 }
 
-func verdictAt(v replay.View, write *replay.Machine) facts.Verdict {
+func verdictAt(v replay.View, write *replay.Machine) facts.LossVerdict {
 	call := facts.CallOf(v, write)
 	p, _, _ := facts.ProgressOfCall(v, call)
 	return facts.VerdictOf(v, call, &p)
@@ -67,7 +67,7 @@ func TestLostWriteNamesItsCauseOnce(t *testing.T) {
 			}
 		}
 
-		page := Page(v, paidOrder(v), Source{})
+		page := Page(v, paidOrder(v), RunSource{})
 		endsReason := strings.Contains(page, " "+blameless+". "+adviceFor(w)+".\n")
 		if !endsReason || strings.Count(page, blameless) != 1 || strings.Count(page, adviceFor(w)) != 1 || strings.Contains(page, "…") {
 			t.Errorf("the page is:\n%s", page)
@@ -80,15 +80,15 @@ func TestVerdictsOfALostWrite(t *testing.T) {
 		run := scenariotest.Breaking(t, w.Whole())
 		write := paidOrder(run.View())
 
-		var got []facts.Verdict
+		var got []facts.LossVerdict
 		for i := write.BornEvent(); i < run.Events(); i = max(i+1, run.EndOfInstant(i)) {
 			got = append(got, verdictAt(run.At(run.EndOfInstant(i)), write))
 		}
 		got = slices.Compact(got)
 
 		// A voter that is wiped in the instant of the ok leaves no moment at which the write is committed and safe.
-		want := []facts.Verdict{facts.VerdictAtRisk, facts.VerdictCommittedAtRisk, facts.VerdictLost}
-		isBeforeLoss := func(is facts.Verdict) bool {
+		want := []facts.LossVerdict{facts.VerdictAtRisk, facts.VerdictCommittedAtRisk, facts.VerdictLost}
+		isBeforeLoss := func(is facts.LossVerdict) bool {
 			return w.ByWipe && (is == facts.VerdictSafe || is == facts.VerdictCommitted) || !w.ByWipe && is == facts.VerdictCached
 		}
 		lossAt := max(0, slices.Index(got, facts.VerdictCommittedAtRisk))

@@ -44,7 +44,7 @@ func electionAgainst(v replay.View, m *replay.Machine) (event int, ok bool) {
 		return 0, false
 	}
 
-	next, ok := facts.SuccessorOf(facts.Decision(v, entry), entry)
+	next, ok := facts.SuccessorOf(facts.ViewAtDecision(v, entry), entry)
 	return next.Event, ok && !next.HadEntry
 }
 
@@ -56,7 +56,7 @@ func beforeAndAfter(v replay.View, m *replay.Machine) []replay.View {
 	if !t.Records().Roles { // a trace without logs
 		return nil
 	}
-	if event, at, _ := w.Entered(w.State()); w.Removed() || facts.Is(w, catalog.Truncate) && w.StateName() == catalog.Done {
+	if event, at, _ := w.Entered(w.State()); w.Removed() || facts.IsKind(w, catalog.Truncate) && w.StateName() == catalog.Done {
 		return []replay.View{t.AtTime(at - 1), after(event)}
 	}
 	o := v.Outcome(m)
@@ -65,7 +65,7 @@ func beforeAndAfter(v replay.View, m *replay.Machine) []replay.View {
 	case o.Told == catalog.ToldOK && (o.IsGone() || wasTakenBack(v, m)):
 		// A power cut can take a copy in the instant of the ok. A node that is cut off keeps its copy, so a rival decides.
 		if !o.IsGone() || !ok {
-			decided = facts.Decision(v, o.Entry).Events() - 1
+			decided = facts.ViewAtDecision(v, o.Entry).Events() - 1
 		}
 		return []replay.View{t.At(facts.LastMove(w) + 1), after(decided)}
 	case !ok || o.Told == catalog.ToldOK:

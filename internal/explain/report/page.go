@@ -21,8 +21,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Source says where a run comes from, and how to get it again.
-type Source struct {
+// RunSource says where a run comes from, and how to get it again.
+type RunSource struct {
 	File     string            // of the recording; empty if there is none
 	Picture  Picture           // of the machine
 	Versions map[string]string // of the programs and libraries in the run
@@ -36,7 +36,7 @@ type Source struct {
 
 // Page returns the outcome of a run, and a page about one machine: what became of it and why, what kind of run it is from, where the time went,
 // what happened, the user's notes, and how to get the same run.
-func Page(v replay.View, m *replay.Machine, src Source) string {
+func Page(v replay.View, m *replay.Machine, src RunSource) string {
 	if src.Survey == nil {
 		src.Survey = new(Survey)
 		src.Survey.Add(context.Background(), window.OnlyPart(v)) // one part needs no loading
@@ -44,7 +44,7 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	isTakenBack := wasTakenBack(v, m)
 	var b strings.Builder
 	run := &src.Survey.run
-	said := &told{nodes: v.Roster()}
+	said := &toldSentences{nodes: v.Roster()}
 	writeOutcome(&b, said, &run.Outcome)
 
 	h, why := narrate.DescribeSpelledOut(v, m, nil)
@@ -66,19 +66,19 @@ func Page(v replay.View, m *replay.Machine, src Source) string {
 	if !isTakenBack { // its latency has nothing to do with that
 		times(&b, v, m)
 	}
-	happened(&b, v, m)
+	writeStory(&b, v, m)
 	for _, rule := range legendOf(v, m, run) {
 		paragraph(&b, prose(human.Capital(rule)))
 	}
 	writeNotes(&b, src.Notes)
 	writeSlides(&b, src.Slides)
-	again(&b, m, src)
+	writeHowToRepeat(&b, m, src)
 	return b.String()
 }
 
 // titleOf returns the title of a page, and what that lacks of the machine's headline. If the outcome has already told the headline's
 // first sentence, the title only names the topic.
-func titleOf(v replay.View, m *replay.Machine, headline string, said *told) (title, rest string) {
+func titleOf(v replay.View, m *replay.Machine, headline string, said *toldSentences) (title, rest string) {
 	if first, _ := said.cut(headline); !said.has(first) {
 		return said.fresh(headline), ""
 	}
@@ -127,7 +127,7 @@ func answer(v replay.View, m *replay.Machine) string {
 }
 
 // answers lists what the attempts of a call were told.
-func answers(c facts.Call) string {
+func answers(c facts.ClientCall) string {
 	var all []string
 	for _, m := range c.Attempts {
 		if told := m.Text(catalog.AttrTold); told != "" {
@@ -138,7 +138,7 @@ func answers(c facts.Call) string {
 }
 
 // Origin says in plain text what kind of run this is, and what raftscope is.
-func Origin(v replay.View, src Source) string {
+func Origin(v replay.View, src RunSource) string {
 	t := v.Timeline()
 	raft := strings.TrimSpace("hashicorp/raft " + human.Clip(src.Versions[source.RaftModule], textMax))
 	switch {
@@ -175,7 +175,7 @@ func inferredLinks(v replay.View) string {
 const brokenMax = 3
 
 // brokenRules writes which of raft's rules the run breaks. raft is the version that has made it.
-func brokenRules(b *strings.Builder, said *told, run *health.Survey, raft string) {
+func brokenRules(b *strings.Builder, said *toldSentences, run *health.Survey, raft string) {
 	all := run.Violations
 	if len(all) == 0 {
 		return
@@ -205,7 +205,7 @@ func brokenRules(b *strings.Builder, said *told, run *health.Survey, raft string
 }
 
 // brokenRow returns a violation with the name of its rule. It only refers to one that the page has told.
-func brokenRow(broken rules.Violation, said *told) string {
+func brokenRow(broken rules.Violation, said *toldSentences) string {
 	if first, causes := said.cut(broken.Sentence); said.mentions(first) {
 		return broken.Rule + ", as described above. " + human.Sentence(causes)
 	}
@@ -242,7 +242,7 @@ func times(b *strings.Builder, v replay.View, m *replay.Machine) {
 }
 
 // waits writes what blocked a write, unless the page has said that. It names each operation so that a reader can open it.
-func waits(b *strings.Builder, path []latency.Stretch) {
+func waits(b *strings.Builder, path []latency.PathStretch) {
 	var items string
 	for _, w := range latency.WaitRows(path) {
 		text, op := prose(w.Sentence()), w.Operation()

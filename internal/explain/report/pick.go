@@ -15,8 +15,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Choice is the operation that a reader should look at first. It is zero if there is none.
-type Choice struct {
+// PickedOperation is the operation that a reader should look at first. It is zero if there is none.
+type PickedOperation struct {
 	Operation cond.Ref
 	Why       string // as a noun: "the slowest write"
 }
@@ -24,7 +24,7 @@ type Choice struct {
 // Pick returns the operation that shows the worst harm of an outcome. Without harm, it returns the newest truncation, a failed
 // request of an administrator, or the slowest write. The survey must be complete at the view, and list its slowest write.
 // Pick fails like window.VisitMachines.
-func Pick(ctx context.Context, end replay.View, run *health.Survey) (Choice, error) {
+func Pick(ctx context.Context, end replay.View, run *health.Survey) (PickedOperation, error) {
 	items := slices.DeleteFunc(slices.Clone(run.Outcome.Items), func(x outcome.Item) bool { return x.Operation.ID == 0 })
 	if i := slices.IndexFunc(items, func(x outcome.Item) bool { return x.Kind.IsHarm() }); i >= 0 {
 		return exampleOf(ctx, end, run, items[i])
@@ -33,23 +33,23 @@ func Pick(ctx context.Context, end replay.View, run *health.Survey) (Choice, err
 	removal, err := newestRemoval(ctx, end, run.Outcome.Events)
 	switch slowest := run.Writes.WithPending(run.Slowest); {
 	case err != nil || removal.ID != 0:
-		return Choice{removal, "the newest truncation"}, err
+		return PickedOperation{removal, "the newest truncation"}, err
 	case len(items) > 0 && items[0].Kind == outcome.Other && items[0].Operation.Kind != catalog.Node.Name():
 		return exampleOf(ctx, end, run, items[0])
 	case len(slowest) > 0:
-		return Choice{cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(slowest[0].ID)}, "the slowest write"}, nil
+		return PickedOperation{cond.Ref{Form: cond.ByID, Kind: catalog.Exec.Name(), ID: uint64(slowest[0].ID)}, "the slowest write"}, nil
 	}
-	return Choice{}, nil
+	return PickedOperation{}, nil
 }
 
 // exampleOf returns the operation of an item, unless another one says more about the same harm.
-func exampleOf(ctx context.Context, end replay.View, run *health.Survey, x outcome.Item) (Choice, error) {
+func exampleOf(ctx context.Context, end replay.View, run *health.Survey, x outcome.Item) (PickedOperation, error) {
 	// The page of a write names what blocks it, and also has its time.
 	if open := stuck.End(end).Unfinished(catalog.Exec); x.Kind == outcome.Stuck && run.Overdue > 0 && len(open) > 0 {
-		return Choice{open[0].Ref(), "the oldest write without a response"}, nil
+		return PickedOperation{open[0].Ref(), "the oldest write without a response"}, nil
 	}
 
-	choice := Choice{x.Operation, "an example of the " + x.Kind.Topic()}
+	choice := PickedOperation{x.Operation, "an example of the " + x.Kind.Topic()}
 	if x.Kind == outcome.Stall && x.Operation.Kind == catalog.Election.Name() {
 		choice.Why = "the election that ended the time without a leader"
 	}

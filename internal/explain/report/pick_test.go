@@ -47,7 +47,7 @@ func TestPageIsAboutTheWorstHarm(t *testing.T) {
 		if m.Kind().Model() != c.kind || !strings.Contains(why, c.why) {
 			t.Errorf("%s: the page is about %s, %s", c.commands, m.Name(), why)
 		}
-		if page := Page(v, m, Source{}); !strings.Contains(page, c.has) || strings.Contains(page, c.lacks) {
+		if page := Page(v, m, RunSource{}); !strings.Contains(page, c.has) || strings.Contains(page, c.lacks) {
 			t.Errorf("%s: want %q without %q in\n%s", c.commands, c.has, c.lacks, page)
 		}
 	}

@@ -45,7 +45,7 @@ func TestPages(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			tier.SlowAfterFirst(t)
 			v := scenariotest.Run(t, p.scenario).View()
-			src := Source{File: "run.rsc", Picture: Picture{"run.png", "The picture"}, Commands: []string{"write leader set x 1"}, Versions: map[string]string{"github.com/hashicorp/raft": "v1"}}
+			src := RunSource{File: "run.rsc", Picture: Picture{"run.png", "The picture"}, Commands: []string{"write leader set x 1"}, Versions: map[string]string{"github.com/hashicorp/raft": "v1"}}
 			m, _ := pick(t, v)
 			if p.root != nil {
 				m = p.root(v)
@@ -70,7 +70,7 @@ func TestEveryMachine(t *testing.T) {
 	tl := scenariotest.Run(t, "snapshot-errors")
 	for i, m := range tl.View().Machines() {
 		v := tl.At(m.BornEvent() + 1 + i*i%tl.Events())
-		page := Page(v, m, Source{})
+		page := Page(v, m, RunSource{})
 		if title, _ := cutTitle(page); !strings.HasPrefix(title, "## ") {
 			t.Errorf("%s: %s", m.Name(), page)
 		}
@@ -93,7 +93,7 @@ func TestNoFuture(t *testing.T) {
 		if !write.Known() || i%5 > 0 {
 			continue
 		}
-		got, want := Page(tl.At(i+1), write.Machine, Source{}), Page(past.View(), same.Machine, Source{})
+		got, want := Page(tl.At(i+1), write.Machine, RunSource{}), Page(past.View(), same.Machine, RunSource{})
 		if got != want {
 			t.Fatalf("after %d events, the page is\n%s\nexpected\n%s", i+1, got, want)
 		}
@@ -110,7 +110,7 @@ func TestHostilePage(t *testing.T) {
 	s.Fail(exec, catalog.Failed, 1, evil)
 	v := timelinetest.Of(t, s.Events).View()
 	m, _ := pick(t, v)
-	golden.Same(t, "testdata/hostile.md", Page(v, m, Source{
+	golden.Same(t, "testdata/hostile.md", Page(v, m, RunSource{
 		File: "a`b @all.rsc", Picture: Picture{"a (1).png", evil}, Versions: map[string]string{evil: evil}, Commands: []string{"write n1 set x \"```\""},
 	}))
 }
@@ -145,7 +145,7 @@ func TestPick(t *testing.T) {
 // A recording ends with its last event, although the write may have waited for a long time after it.
 func TestUnansweredWrite(t *testing.T) {
 	v := scenariotest.Lines(t, "cluster\nrun until leader ; advance 200ms ; hold append all ; write leader set x 1 ; advance 1s").View()
-	page := Page(v, v.Exec(1).Machine, Source{})
+	page := Page(v, v.Exec(1).Machine, RunSource{})
 	if strings.Contains(page, "total") || !strings.Contains(page, "It may have waited much longer.") {
 		t.Errorf("the page takes the time so far for the total:\n%s", page)
 	}

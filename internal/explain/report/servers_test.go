@@ -59,9 +59,9 @@ func TestServers(t *testing.T) {
 		part("slow", err)
 		part("history", history.CheckRun(context.Background(), v).WriteLines(&b))
 		if w := v.SlowestWrite(); w.Known() {
-			part("tree", v.Tree(w.Machine, replay.Options{}).Text(&b, replay.Style{}))
-			b.WriteString(report.Page(v, w.Machine, report.Source{File: "servers", Picture: report.Picture{Path: "write.png", Shows: "The write"}}))
-			b.WriteString(report.Page(v, v.LastExec().Machine, report.Source{File: "servers", Picture: report.Picture{Path: "write.png", Shows: "The write"}}))
+			part("tree", v.Tree(w.Machine, replay.Options{}).Text(&b, replay.TreeStyle{}))
+			b.WriteString(report.Page(v, w.Machine, report.RunSource{File: "servers", Picture: report.Picture{Path: "write.png", Shows: "The write"}}))
+			b.WriteString(report.Page(v, v.LastExec().Machine, report.RunSource{File: "servers", Picture: report.Picture{Path: "write.png", Shows: "The write"}}))
 		}
 		golden.Same(t, "testdata/servers-"+numbers+".txt", b.String())
 	}
@@ -160,7 +160,7 @@ func TestLaterShutdownExplainsNothing(t *testing.T) {
 		if !m.Known() {
 			t.Fatal("the write or the election is missing")
 		}
-		if page := report.Page(v, m.Machine, report.Source{}); strings.Contains(page, "can be elected") {
+		if page := report.Page(v, m.Machine, report.RunSource{}); strings.Contains(page, "can be elected") {
 			t.Error(page)
 		}
 	}
@@ -203,7 +203,7 @@ func TestRestartedServerWaitsForBackoff(t *testing.T) {
 		t.Fatalf("no catch-up after a start: %+v", c)
 	}
 	waiting := run.AtTime((c.Start.Born() + c.First.Born()) / 2)
-	if got, want := narrate.Doing(waiting, node).Text, "5 behind, leader in backoff"; got != want {
+	if got, want := narrate.ActivityOf(waiting, node).Text, "5 behind, leader in backoff"; got != want {
 		t.Errorf("got %q, expected %q", got, want)
 	}
 	if c.SinceStart() <= c.Took() {

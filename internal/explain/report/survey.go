@@ -19,7 +19,7 @@ import (
 
 // Survey has what a page says about the whole run, whichever machine it is about. It only keeps values. The zero value is ready.
 type Survey struct {
-	Picked Choice // after the last part
+	Picked PickedOperation // after the last part
 	run    health.Survey
 }
 
@@ -51,7 +51,7 @@ func (s *Survey) meanwhile(b *strings.Builder, v replay.View, m *replay.Machine,
 	if m.Kind().Model() == catalog.Exec && m.Ref() != s.Picked.Operation && !isTakenBack {
 		_, _, last := subjects(v, m)
 		title = "At that time"
-		table = table.During(latency.Span{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()})
+		table = table.During(latency.TimeSpan{From: facts.FirstAttempt(v, m).Born(), To: v.Timeline().At(last).Now()})
 	}
 
 	const several = 3 // the page itself tells of fewer writes
@@ -64,7 +64,7 @@ func (s *Survey) meanwhile(b *strings.Builder, v replay.View, m *replay.Machine,
 }
 
 // writeOutcome writes what happened in the whole run.
-func writeOutcome(b *strings.Builder, said *told, o *outcome.Outcome) {
+func writeOutcome(b *strings.Builder, said *toldSentences, o *outcome.Outcome) {
 	if o.IsEmpty() {
 		return
 	}

@@ -14,23 +14,23 @@ import (
 //	- set x 4 failed, after "cut n3 | n1 n2". At 2.268 s, n3 stepped down.
 //	- 1 read failed at 3.340 s, after "cut n3 | n1 n2".                       without the step-down
 
-// told has the sentences of a page so far, in plain text and without their periods.
-type told struct {
+// toldSentences has the sentences of a page so far, in plain text and without their periods.
+type toldSentences struct {
 	nodes     []string // a sentence can begin with their names
 	sentences []string
 }
 
-func (t *told) has(sentence string) bool {
+func (t *toldSentences) has(sentence string) bool {
 	return slices.Contains(t.sentences, strings.TrimSuffix(sentence, "."))
 }
 
 // mentions reports whether some sentence contains a clause. For example, a violation follows "An invariant is broken: ".
-func (t *told) mentions(clause string) bool {
+func (t *toldSentences) mentions(clause string) bool {
 	clause = strings.TrimSuffix(clause, ".")
 	return slices.ContainsFunc(t.sentences, func(s string) bool { return strings.Contains(s, clause) })
 }
 
-func (t *told) add(sentences ...string) {
+func (t *toldSentences) add(sentences ...string) {
 	for _, s := range sentences {
 		t.sentences = append(t.sentences, strings.TrimSuffix(s, "."))
 	}
@@ -40,7 +40,7 @@ func (t *told) add(sentences ...string) {
 var sequel = regexp.MustCompile(`^[\d,]+ more .* followed\.$`)
 
 // fresh returns a text without the sentences that are told, and adds the others. A text may repeat itself, since a node can crash twice.
-func (t *told) fresh(text string) string {
+func (t *toldSentences) fresh(text string) string {
 	var kept []string
 	isDropped := false
 	for first, rest := t.cut(text); first != ""; first, rest = t.cut(rest) {
@@ -56,7 +56,7 @@ func (t *told) fresh(text string) string {
 
 // cut returns the first sentence of a text, and the others. Keys and values can have periods too. In doubt, a sentence continues, since
 // half of one must never be left out.
-func (t *told) cut(text string) (first, rest string) {
+func (t *toldSentences) cut(text string) (first, rest string) {
 	const wordsMin = 3 // "set a." is none
 
 	words := strings.Fields(text)
@@ -71,7 +71,7 @@ func (t *told) cut(text string) (first, rest string) {
 	return strings.Join(words, " "), ""
 }
 
-func (t *told) beginsSentence(word string) bool {
+func (t *toldSentences) beginsSentence(word string) bool {
 	letter, _ := utf8.DecodeRuneInString(word)
 	name := strings.TrimSuffix(strings.TrimSuffix(word, ","), "'s")
 	return !unicode.IsLower(letter) || name == "raftscope" || slices.Contains(t.nodes, name)

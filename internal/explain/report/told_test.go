@@ -56,7 +56,7 @@ func TestFlawsOf(t *testing.T) {
 // checkSentences checks the page about the worst problem, and those about the newest operations of some kinds.
 func checkSentences(t *testing.T, v replay.View) {
 	t.Helper()
-	src := Source{File: "run.rsc", Picture: Picture{"run.png", "The picture"}}
+	src := RunSource{File: "run.rsc", Picture: Picture{"run.png", "The picture"}}
 	worst, _ := pick(t, v)
 	for _, m := range []*replay.Machine{worst, v.LastExec().Machine, v.Newest(catalog.Truncate, "").Machine, v.Newest(catalog.Vote, "").Machine} {
 		if m == nil {
@@ -105,7 +105,7 @@ func TestSentencesOfAllScenarios(t *testing.T) {
 }
 
 func TestFresh(t *testing.T) {
-	said := told{nodes: []string{"n1"}}
+	said := toldSentences{nodes: []string{"n1"}}
 	for _, c := range []struct{ text, want string }{
 		{"At 1 s, n1 stepped down. 2 more step-downs followed.", "At 1 s, n1 stepped down. 2 more step-downs followed."},
 		{"A read has failed. At 1 s, n1 stepped down. 3 more step-downs followed. n1's disk was full.", "A read has failed. n1's disk was full."},

@@ -17,9 +17,9 @@ func randomKeys(r *rand.Rand, n, kinds int) []int {
 }
 
 // valid checks that matches are in order, and have equal keys.
-func valid(t *testing.T, a, b []int, matches []match) {
+func valid(t *testing.T, a, b []int, matches []matchedPositions) {
 	t.Helper()
-	last := match{-1, -1}
+	last := matchedPositions{-1, -1}
 	for _, m := range matches {
 		if m.a <= last.a || m.b <= last.b || a[m.a] != b[m.b] {
 			t.Fatalf("%v follows %v", m, last)
@@ -41,7 +41,7 @@ func TestMyersFindsTheMost(t *testing.T) {
 				}
 			}
 		}
-		matches, _ := myers(nil, a, b, match{})
+		matches, _ := myers(nil, a, b, matchedPositions{})
 		valid(t, a, b, matches)
 		valid(t, a, b, align(a, b))
 		if len(matches) != most[len(a)][len(b)] {

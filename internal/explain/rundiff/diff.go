@@ -14,8 +14,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Run is one of the two runs.
-type Run struct {
+// NamedRun is one of the two runs.
+type NamedRun struct {
 	Name string // like "branch 2" or "a.rsc"
 	View replay.View
 
@@ -25,9 +25,9 @@ type Run struct {
 // nameMax is how many characters of a run's name are shown.
 const nameMax = 60
 
-// ready returns the runs with names that are safe to print. A zero view becomes an empty run.
-func ready(a, b Run) [2]Run {
-	runs := [2]Run{a, b}
+// withSafeNames returns the runs with names that are safe to print. A zero view becomes an empty run.
+func withSafeNames(a, b NamedRun) [2]NamedRun {
+	runs := [2]NamedRun{a, b}
 	for s, r := range runs {
 		runs[s].Name = human.Clip(human.Clean(r.Name), nameMax)
 		if r.View.Timeline() == nil {
@@ -39,22 +39,22 @@ func ready(a, b Run) [2]Run {
 
 // Diff is the comparison of two runs. It never changes, even if their timelines grow.
 type Diff struct {
-	runs      [2]Run // at the end of the span
-	span      span
-	parting   parting // at the first command or event that differs
-	effect    parting // at the first event that differs and is no command
-	sides     [2]side
-	items     [2]*items
+	runs      [2]NamedRun // at the end of the span
+	span      comparedSpan
+	parting   divergence // at the first command or event that differs
+	effect    divergence // at the first event that differs and is no command
+	sides     [2]divergingSide
+	items     [2]*runItems
 	figures   [2]health.RunFigures
-	summaries [2]summary
+	summaries [2]runSummary
 	omissions [2]omission.List
-	calls     pairing
-	entries   pairing
-	leaders   pairing
+	calls     listingComparison
+	entries   listingComparison
+	leaders   listingComparison
 }
 
-// side is what one run does at the parting.
-type side struct {
+// divergingSide is what one run does at the parting.
+type divergingSide struct {
 	command, event     *replay.EventJSON // see RunJSON
 	sentence, verbatim string            // about that event
 	since              sm.Time           // see listedSince
@@ -62,24 +62,26 @@ type side struct {
 
 // Of compares two whole runs. The time that it takes grows in proportion to their length. It reads a long run again, and fails like
 // window.Scan.
-func Of(ctx context.Context, a, b Run) (*Diff, error) { return compare(ctx, ready(a, b), span{}) }
+func Of(ctx context.Context, a, b NamedRun) (*Diff, error) {
+	return compare(ctx, withSafeNames(a, b), comparedSpan{})
+}
 
 // OfBranches is Of for the time from a fork to the end of the shorter branch.
-func OfBranches(ctx context.Context, a, b Run, fork Fork) (*Diff, error) {
-	runs := ready(a, b)
+func OfBranches(ctx context.Context, a, b NamedRun, fork ForkPoint) (*Diff, error) {
+	runs := withSafeNames(a, b)
 	return compare(ctx, runs, sharedSpan(runs, fork))
 }
 
-func compare(ctx context.Context, ends [2]Run, within span) (d *Diff, err error) {
+func compare(ctx context.Context, ends [2]NamedRun, within comparedSpan) (d *Diff, err error) {
 	d = &Diff{span: within}
 	if d.runs, err = within.cut(ctx, ends); err != nil {
 		return nil, err
 	}
-	if d.parting, err = part(ctx, d.runs, [2]int{within.fork.Events, within.fork.Events}, isPassive); err != nil {
+	if d.parting, err = findDivergence(ctx, d.runs, [2]int{within.fork.Events, within.fork.Events}, isPassive); err != nil {
 		return nil, err
 	}
 	d.parting.isCut = within.isCut
-	if d.effect, err = part(ctx, d.runs, [2]int{d.parting.places[0].next, d.parting.places[1].next}, isRemark); err != nil {
+	if d.effect, err = findDivergence(ctx, d.runs, [2]int{d.parting.places[0].next, d.parting.places[1].next}, isRemark); err != nil {
 		return nil, err
 	}
 	for s := range d.runs {
@@ -147,7 +149,7 @@ func (d *Diff) sumUp(ctx context.Context, s int) error {
 	return err
 }
 
-func (d *Diff) sideOf(ctx context.Context, s int) (x side, err error) {
+func (d *Diff) sideOf(ctx context.Context, s int) (x divergingSide, err error) {
 	end, i := d.runs[s].View, d.effect.places[s].next
 	v, err := window.LoadBetween(ctx, end, i, i+1)
 	if err != nil {

@@ -59,10 +59,10 @@ func sets(keys string) (text string) {
 func run(t *testing.T, text string) replay.View { return scenariotest.Lines(t, text).View() }
 
 func of(a, b replay.View) *Diff {
-	return mustOf(Run{Name: "a.rsc", View: a}, Run{Name: "b.rsc", View: b})
+	return mustOf(NamedRun{Name: "a.rsc", View: a}, NamedRun{Name: "b.rsc", View: b})
 }
 
-func mustOf(a, b Run) *Diff {
+func mustOf(a, b NamedRun) *Diff {
 	d, err := Of(context.Background(), a, b)
 	if err != nil {
 		panic(err)
@@ -170,8 +170,8 @@ func fits(t *testing.T, d *Diff) {
 
 func TestParting(t *testing.T) {
 	past := run(t, leads).Events()
-	a := Run{Name: "branch 1", View: run(t, leads+"step\nnote now\ncut n3 | n1 n2\nstep")}
-	b := Run{Name: "branch 2", View: run(t, leads+"step 1\nwrite n3 set a 1\nstep")}
+	a := NamedRun{Name: "branch 1", View: run(t, leads+"step\nnote now\ncut n3 | n1 n2\nstep")}
+	b := NamedRun{Name: "branch 2", View: run(t, leads+"step 1\nwrite n3 set a 1\nstep")}
 	want := "Up to " + seconds(b.View.Exec(1).Born()) + " both are the same. Then branch 1 runs cut n3 | n1 n2, and branch 2 runs write n3 set a 1."
 	for _, from := range []int{-1, 0, past} {
 		if got := Parting(a, b, from); got != want {
@@ -205,7 +205,7 @@ func TestHostile(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 10 {
 		a, b := timelinetest.Hostile(t, r, 3), timelinetest.Hostile(t, r, 5)
-		fits(t, mustOf(Run{Name: "\x1b[2J\n", View: a.View()}, Run{Name: strings.Repeat("b", 500), View: b.View()}))
+		fits(t, mustOf(NamedRun{Name: "\x1b[2J\n", View: a.View()}, NamedRun{Name: strings.Repeat("b", 500), View: b.View()}))
 		fits(t, of(a.View(), a.At(r.IntN(a.Events()))))
 	}
 }

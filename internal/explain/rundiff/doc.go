@@ -5,7 +5,7 @@
 // Files are compared whole, and branches over the time that both have: see span.go.
 // It never aligns messages or disk operations: one retry, or another leader, shifts them all.
 //
-//	d, err := rundiff.Of(ctx, rundiff.Run{Name: "a.rsc", View: a}, rundiff.Run{Name: "b.rsc", View: b})
+//	d, err := rundiff.Of(ctx, rundiff.NamedRun{Name: "a.rsc", View: a}, rundiff.NamedRun{Name: "b.rsc", View: b})
 //	if err == nil && !d.Same() {
 //		fmt.Print(d.Text(80, "To list all differences, add --json."))
 //	}

@@ -22,8 +22,8 @@ const (
 	typeLeader = "leader"
 )
 
-// Item is a client's call with all its attempts, an entry or a leader in one of the runs.
-type Item struct {
+// ComparedItem is a client's call with all its attempts, an entry or a leader in one of the runs.
+type ComparedItem struct {
 	Type    string  `json:"type"`            // write, read, entry or leader
 	Machine string  `json:"machine"`         // an entry's first copy, or a call's first attempt
 	Label   string  `json:"label,omitempty"` // what a client asked, or what an entry holds
@@ -46,14 +46,14 @@ type Item struct {
 	reached  []string // of an entry: the nodes that have ever stored it
 
 	// Only a call has these.
-	ref       cond.Ref // of its first attempt
-	isSettled bool     // see facts.IsSettled
-	later     *Item    // the same at the end of its branch, or nil: see followCalls
+	ref       cond.Ref      // of its first attempt
+	isSettled bool          // see facts.IsSettled
+	later     *ComparedItem // the same at the end of its branch, or nil: see followCalls
 }
 
-// items is what a diff compares of one run.
-type items struct {
-	calls, entries, leaders listing
+// runItems is what a diff compares of one run.
+type runItems struct {
+	calls, entries, leaders itemListing
 	writes                  WriteTally
 	reads                   int
 	barriers                int // entries that are left out: they hold nothing, and there can be one for each call
@@ -61,27 +61,27 @@ type items struct {
 
 	openCalls, openEntries window.Backlog[openItem]
 	indexes                map[uint64]catalog.Range // of the entries of earlier parts, by term
-	listed                 map[identity]int         // positions in entries
+	listed                 map[itemIdentity]int     // positions in entries
 	leading                map[sm.ID]int            // positions in leaders, by life
 
 	isBegun   bool
 	committed uint64 // the highest commit index before the first part
 }
 
-type identity struct {
+type itemIdentity struct {
 	term, index uint64
 	label       string
 }
 
 // openItem is an item that may still change.
 type openItem struct {
-	Item
-	slot int // see listing.reserve
+	ComparedItem
+	slot int // see itemListing.reserve
 }
 
 // newItems only lists the calls and the entries since a time. For a long run, it also limits their number.
-func newItems(since sm.Time, long bool) *items {
-	all := &items{kept: whole, indexes: map[uint64]catalog.Range{}, listed: map[identity]int{}, leading: map[sm.ID]int{}}
+func newItems(since sm.Time, long bool) *runItems {
+	all := &runItems{kept: whole, indexes: map[uint64]catalog.Range{}, listed: map[itemIdentity]int{}, leading: map[sm.ID]int{}}
 	all.calls.since, all.entries.since = since, since
 	if long {
 		all.calls.room, all.entries.room = listedMax, listedMax
@@ -90,8 +90,8 @@ func newItems(since sm.Time, long bool) *items {
 }
 
 // add adds the next part of the run. It fails like window.Scan.
-func (all *items) add(ctx context.Context, p window.Part) (err error) {
-	seen := map[identity]bool{}
+func (all *runItems) add(ctx context.Context, p window.Part) (err error) {
+	seen := map[itemIdentity]bool{}
 	if !all.isBegun {
 		all.isBegun = true
 		all.addOpen(p.Timeline().At(p.From), seen)
@@ -119,7 +119,7 @@ func (all *items) add(ctx context.Context, p window.Part) (err error) {
 	all.writes, err = all.writes.With(ctx, p)
 	all.noteReached(p.View)
 	if p.Last {
-		byPosition := func(a, b Item) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) }
+		byPosition := func(a, b ComparedItem) int { return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) }
 		slices.SortStableFunc(all.entries.items, byPosition)
 		slices.SortStableFunc(all.leaders.items, byPosition)
 	}
@@ -127,7 +127,7 @@ func (all *items) add(ctx context.Context, p window.Part) (err error) {
 }
 
 // addOpen adds what can still end in different ways at a fork. It notes the other entries as seen.
-func (all *items) addOpen(fork replay.View, seen map[identity]bool) {
+func (all *runItems) addOpen(fork replay.View, seen map[itemIdentity]bool) {
 	for _, node := range fork.Nodes() {
 		all.committed = max(all.committed, fork.Node(node).Commit)
 		if life := fork.Newest(catalog.Node, node); life.Known() && life.StateName() == catalog.Leader {
@@ -147,7 +147,7 @@ func (all *items) addOpen(fork replay.View, seen map[identity]bool) {
 		default:
 			term, index, ok := m.Position()
 			if ok && index > all.committed {
-				seen[identity{term, index, m.Label()}] = true
+				seen[itemIdentity{term, index, m.Label()}] = true
 			}
 		}
 	}
@@ -155,7 +155,7 @@ func (all *items) addOpen(fork replay.View, seen map[identity]bool) {
 
 // isOldEntry reports whether a copy is of an entry that was decided at the fork, like one for a follower that catches up. Only a
 // leader that is cut off still makes new entries at a committed index.
-func (all *items) isOldEntry(v replay.View, m *replay.Machine) bool {
+func (all *runItems) isOldEntry(v replay.View, m *replay.Machine) bool {
 	term, index, _ := m.Position()
 	if all.committed == 0 || index > all.committed {
 		return false
@@ -166,23 +166,23 @@ func (all *items) isOldEntry(v replay.View, m *replay.Machine) bool {
 }
 
 // addCall adds a call if this is its first attempt.
-func (all *items) addCall(v replay.View, m *replay.Machine) {
+func (all *runItems) addCall(v replay.View, m *replay.Machine) {
 	if facts.FirstAttempt(v, m) == m {
 		all.openCalls.Add(m, openItem{slot: all.calls.reserve(m.Born())})
 	}
 	all.noteLabel(m)
 }
 
-func (all *items) noteLabel(m *replay.Machine) {
+func (all *runItems) noteLabel(m *replay.Machine) {
 	if begin, length := uncut(m.Label()); len(begin) < length {
 		all.kept = min(all.kept, len(begin))
 	}
 }
 
 // addEntry adds an entry if this is its first copy. seen has those of this part.
-func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
+func (all *runItems) addEntry(m *replay.Machine, seen map[itemIdentity]bool) {
 	term, index, ok := m.Position()
-	id := identity{term, index, m.Label()}
+	id := itemIdentity{term, index, m.Label()}
 	if earlier, had := all.indexes[term]; !ok || seen[id] || had && earlier.Has(index) {
 		return
 	}
@@ -198,27 +198,27 @@ func (all *items) addEntry(m *replay.Machine, seen map[identity]bool) {
 	all.openEntries.Add(m, openItem{Type: typeEntry, Label: withoutTag(id.label), At: m.Born(), Term: term, Index: index, Machine: m.Name(), slot: slot})
 }
 
-func (all *items) settle(p window.Part) {
+func (all *runItems) settle(p window.Part) {
 	all.openCalls.Settle(p, func(m replay.MachineView, it *openItem) bool {
-		it.Item = callOf(p.View, m.Machine)
+		it.ComparedItem = callOf(p.View, m.Machine)
 		return it.isSettled
 	}, func(it openItem) {
 		if it.Type == typeRead {
 			all.reads++
 		}
-		all.calls.put(it.slot, it.Item)
+		all.calls.put(it.slot, it.ComparedItem)
 	})
 	all.openEntries.Settle(p, func(m replay.MachineView, it *openItem) bool {
 		it.Fate = p.Fate(m.Machine)
 		return facts.IsFinal(it.Fate)
-	}, func(it openItem) { all.entries.put(it.slot, it.Item) })
+	}, func(it openItem) { all.entries.put(it.slot, it.ComparedItem) })
 }
 
 // noteReached notes the nodes that have stored a copy of each listed entry.
-func (all *items) noteReached(v replay.View) {
+func (all *runItems) noteReached(v replay.View) {
 	for _, m := range v.ByKind(catalog.Entry) {
 		term, index, _ := m.Position()
-		slot, listed := all.listed[identity{term, index, m.Label()}]
+		slot, listed := all.listed[itemIdentity{term, index, m.Label()}]
 		if !listed {
 			continue
 		}
@@ -231,11 +231,11 @@ func (all *items) noteReached(v replay.View) {
 }
 
 // callOf copies the texts. Otherwise each one would keep all of its frame's texts in memory.
-func callOf(v replay.View, first *replay.Machine) Item {
+func callOf(v replay.View, first *replay.Machine) ComparedItem {
 	call := facts.CallOf(v, first)
 	last := call.Last()
 	o := v.Outcome(last.Machine)
-	it := Item{
+	it := ComparedItem{
 		Type: typeWrite, Label: strings.Clone(first.Label()), Node: first.Node(), At: first.Born(), Ended: o.Answered && !call.Pending,
 		Told: strings.Clone(call.Told), Result: strings.Clone(o.Result), Fate: fateOf(v, call), Machine: first.Name(), lastNode: last.Node(),
 		ref: first.Ref(), isSettled: facts.IsSettled(v, first),
@@ -261,7 +261,7 @@ var fates = []string{
 }
 
 // fateOf returns the fate of the attempt that has got furthest. A refused retry does not undo an earlier entry.
-func fateOf(v replay.View, call facts.Call) (best string) {
+func fateOf(v replay.View, call facts.ClientCall) (best string) {
 	for _, attempt := range call.Attempts {
 		if fate := v.Outcome(attempt.Machine).Fate; slices.Index(fates, fate) >= slices.Index(fates, best) {
 			best = fate
@@ -271,7 +271,7 @@ func fateOf(v replay.View, call facts.Call) (best string) {
 }
 
 // addLeaders adds an item for each time that a node begins to lead in one of its lives, and ends the one before.
-func (all *items) addLeaders(p window.Part, life *replay.Machine) {
+func (all *runItems) addLeaders(p window.Part, life *replay.Machine) {
 	for mv := range p.Of(life).EachMove {
 		if mv.Event < p.From {
 			continue
@@ -287,8 +287,8 @@ func (all *items) addLeaders(p window.Part, life *replay.Machine) {
 	}
 }
 
-func (all *items) addLeader(life *replay.Machine, since sm.Time, term uint64) {
+func (all *runItems) addLeader(life *replay.Machine, since sm.Time, term uint64) {
 	slot := all.leaders.reserve(since)
-	all.leaders.put(slot, Item{Type: typeLeader, Node: life.Node(), At: since, Term: term, Machine: life.Name()})
+	all.leaders.put(slot, ComparedItem{Type: typeLeader, Node: life.Node(), At: since, Term: term, Machine: life.Name()})
 	all.leading[life.ID()] = slot
 }

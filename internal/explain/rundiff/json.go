@@ -12,8 +12,8 @@ import (
 	"raftscope/sm"
 )
 
-// JSON is a diff for programs. Later versions may add fields, but never change one.
-type JSON struct {
+// DiffJSON is a diff for programs. Later versions may add fields, but never change one.
+type DiffJSON struct {
 	Verdict   Verdict   `json:"verdict"`
 	Same      bool      `json:"same"`
 	Sentence  string    `json:"sentence"`
@@ -26,18 +26,18 @@ type JSON struct {
 	Leaders   *ListJSON `json:"leaders,omitempty"`
 
 	Table *health.TableJSON `json:"table,omitempty"` // if a run has writes
-	Grew  *Growth           `json:"grew,omitempty"`  // if the writes of one run are clearly slower
+	Grew  *SlowerPart       `json:"grew,omitempty"`  // if the writes of one run are clearly slower
 }
 
 // RunJSON is one of the two runs.
 type RunJSON struct {
-	Name    string            `json:"name"`
-	Events  int               `json:"events"`
-	Last    sm.Time           `json:"last"`
-	Outcome outcome.JSON      `json:"outcome"`
-	Options []string          `json:"options,omitempty"` // of its cluster, if the other run has other values
-	Command *replay.EventJSON `json:"command,omitempty"` // the first that acts after the runs part
-	Event   *replay.EventJSON `json:"event,omitempty"`   // the first that differs and is no command
+	Name    string              `json:"name"`
+	Events  int                 `json:"events"`
+	Last    sm.Time             `json:"last"`
+	Outcome outcome.OutcomeJSON `json:"outcome"`
+	Options []string            `json:"options,omitempty"` // of its cluster, if the other run has other values
+	Command *replay.EventJSON   `json:"command,omitempty"` // the first that acts after the runs part
+	Event   *replay.EventJSON   `json:"event,omitempty"`   // the first that differs and is no command
 
 	Omissions omission.List `json:"omissions,omitempty"`
 }
@@ -51,13 +51,13 @@ type ListJSON struct {
 
 // PairJSON is an item that differs, or that only one run has.
 type PairJSON struct {
-	A *Item `json:"a,omitempty"`
-	B *Item `json:"b,omitempty"`
+	A *ComparedItem `json:"a,omitempty"`
+	B *ComparedItem `json:"b,omitempty"`
 }
 
 // JSON returns the diff with all of its differences, except for what the caveats say.
-func (d *Diff) JSON() JSON {
-	j := JSON{Verdict: d.Verdict(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
+func (d *Diff) JSON() DiffJSON {
+	j := DiffJSON{Verdict: d.Verdict(), Caveats: d.caveats(), A: d.runJSON(0), B: d.runJSON(1), Calls: listJSON(d.calls)}
 	j.Sentence = narrate.JoinSentences(d.doubtSentence(), d.partingSentence())
 	j.Same = j.Verdict == Same
 	if !d.Same() && d.parting.shared {
@@ -83,7 +83,7 @@ func (d *Diff) runJSON(s int) RunJSON {
 	}
 }
 
-func listJSON(all pairing) ListJSON {
+func listJSON(all listingComparison) ListJSON {
 	j := ListJSON{Equal: all.earlier.total(), Differences: []PairJSON{}}
 	for _, p := range all.pairs {
 		switch p.likeness() {

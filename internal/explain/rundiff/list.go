@@ -15,16 +15,16 @@ const (
 )
 
 // list adds a row for each pair that differs, and folds the others.
-func (d *Diff) list(t *table, compared pairing) {
+func (d *Diff) list(t *sideBySideTable, compared listingComparison) {
 	all := t.foldEqual(compared.pairs, compared.earlier)
 	for shown := 0; len(all) > 0; {
-		if n := leading(all, func(p pair) bool { return p.likeness() != different }); n > 0 {
+		if n := leading(all, func(p itemPair) bool { return p.likeness() != different }); n > 0 {
 			t.fold(all[:n])
 			all = all[n:]
 			continue
 		}
 		if shown >= shownMax {
-			differ := slices.DeleteFunc(slices.Clone(all), func(p pair) bool { return p.likeness() != different })
+			differ := slices.DeleteFunc(slices.Clone(all), func(p itemPair) bool { return p.likeness() != different })
 			t.note("… and " + human.Plural(len(differ), "more difference"))
 			t.shortened = true
 			return
@@ -32,7 +32,7 @@ func (d *Diff) list(t *table, compared pairing) {
 		n := 1
 		s := slices.Index(all[0][:], nil) // the run that lacks it
 		if s >= 0 {
-			n = leading(all, func(p pair) bool { return p[s] == nil })
+			n = leading(all, func(p itemPair) bool { return p[s] == nil })
 		}
 		rows := n
 		if n > aloneMax+1 {
@@ -50,7 +50,7 @@ func (d *Diff) list(t *table, compared pairing) {
 }
 
 // leading returns how many pairs at the start of a list pass a test.
-func leading(all []pair, test func(pair) bool) (n int) {
+func leading(all []itemPair, test func(itemPair) bool) (n int) {
 	for n < len(all) && test(all[n]) {
 		n++
 	}
@@ -58,7 +58,7 @@ func leading(all []pair, test func(pair) bool) (n int) {
 }
 
 // fold adds a line for pairs that do not differ. For a single one, it adds the times if those do.
-func (t *table) fold(all []pair) {
+func (t *sideBySideTable) fold(all []itemPair) {
 	if all = t.foldEqual(all, typeCounts{}); len(all) == 0 {
 		return
 	}
@@ -94,7 +94,7 @@ func (t *table) fold(all []pair) {
 }
 
 // foldEqual adds a line for the equal pairs at the start of a list, and for some that are only counted. It returns the rest.
-func (t *table) foldEqual(all []pair, same typeCounts) []pair {
+func (t *sideBySideTable) foldEqual(all []itemPair, same typeCounts) []itemPair {
 	for ; len(all) > 0 && all[0].likeness() == equal; all = all[1:] {
 		same.add(all[0].item().Type)
 	}
@@ -116,7 +116,7 @@ func (c typeCounts) text(one, many string) string {
 }
 
 // cell describes the item of a pair in run s.
-func (d *Diff) cell(p pair, s int) string {
+func (d *Diff) cell(p itemPair, s int) string {
 	it, v := p[s], d.runs[s].View
 	switch {
 	case it == nil:
@@ -136,7 +136,7 @@ func (d *Diff) cell(p pair, s int) string {
 }
 
 // sequel returns a line with what has become of a write after the span, or "" if nothing has.
-func sequel(it *Item) string {
+func sequel(it *ComparedItem) string {
 	switch later := it.later; {
 	case later == nil:
 	case later.Ended != it.Ended:
@@ -149,7 +149,7 @@ func sequel(it *Item) string {
 
 // answer says what a client was told and when, and the fate of its write. What a write returned
 // only matters if the same write returned something else in the other run.
-func answer(it, other *Item) string {
+func answer(it, other *ComparedItem) string {
 	text, more := "no response yet", ""
 	when := "at once"
 	if it.Took > 0 {

@@ -15,13 +15,13 @@ import (
 // listedMax is how many calls, and how many entries, a diff lists of a long run. Tests lower it.
 var listedMax = 100_000
 
-// listing has the items of one sort. Of a long run, it only lists those from shortly before the parting on, and up to a limit.
-type listing struct {
+// itemListing has the items of one sort. Of a long run, it only lists those from shortly before the parting on, and up to a limit.
+type itemListing struct {
 	since sm.Time
 	room  int // 0 if there is no limit
 
 	count   int // of all
-	items   []Item
+	items   []ComparedItem
 	earlier typeCounts
 	digest  uint64  // of their outcomes
 	until   sm.Time // when the first one began that had no room; 0 if all had
@@ -34,12 +34,12 @@ const (
 )
 
 // reserve returns the position in items for the next one, which begins at a time.
-func (l *listing) reserve(at sm.Time) (slot int) {
+func (l *itemListing) reserve(at sm.Time) (slot int) {
 	switch l.count++; {
 	case l.since > 0 && at < l.since:
 		return tooEarly
 	case l.room == 0 || len(l.items) < l.room:
-		l.items = append(l.items, Item{})
+		l.items = append(l.items, ComparedItem{})
 		return len(l.items) - 1
 	case l.until == 0:
 		l.until = at
@@ -50,7 +50,7 @@ func (l *listing) reserve(at sm.Time) (slot int) {
 var seed = maphash.MakeSeed()
 
 // put takes the final value of an item.
-func (l *listing) put(slot int, it Item) {
+func (l *itemListing) put(slot int, it ComparedItem) {
 	switch slot {
 	case tooLate:
 	case tooEarly:
@@ -106,17 +106,17 @@ func (c typeCounts) total() (n int) {
 	return n
 }
 
-// pairing compares two listings.
-type pairing struct {
+// listingComparison compares two listings.
+type listingComparison struct {
 	earlier typeCounts // they are equal
-	pairs   []pair
+	pairs   []itemPair
 
 	since    sm.Time // if the earlier ones are not equal, and so not counted
 	until    sm.Time // if later ones are left out
 	unpaired [2]int  // how many
 }
 
-func pairingOf(a, b *listing, kept int) (p pairing) {
+func pairingOf(a, b *itemListing, kept int) (p listingComparison) {
 	if a.earlier == b.earlier && a.digest == b.digest {
 		p.earlier = a.earlier
 	} else {
@@ -125,9 +125,9 @@ func pairingOf(a, b *listing, kept int) (p pairing) {
 	if p.until = max(a.until, b.until); a.until > 0 && b.until > 0 {
 		p.until = min(a.until, b.until)
 	}
-	for s, l := range [2]*listing{a, b} {
+	for s, l := range [2]*itemListing{a, b} {
 		if p.until > 0 {
-			l.items = slices.DeleteFunc(l.items, func(it Item) bool { return it.At >= p.until })
+			l.items = slices.DeleteFunc(l.items, func(it ComparedItem) bool { return it.At >= p.until })
 			p.unpaired[s] = l.count - l.earlier.total() - len(l.items)
 		}
 	}
@@ -136,7 +136,7 @@ func pairingOf(a, b *listing, kept int) (p pairing) {
 }
 
 // caveats says which items are not compared one by one.
-func (p pairing) caveats(noun string) (all []string) {
+func (p listingComparison) caveats(noun string) (all []string) {
 	if p.since > 0 {
 		all = append(all, fmt.Sprintf("Some %s that began before %s have ended differently. The runs are long, so these are not listed.", noun, seconds(p.since)))
 	}

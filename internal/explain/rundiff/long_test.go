@@ -17,11 +17,11 @@ func TestLongListsSayWhatTheyLeaveOut(t *testing.T) {
 	defer func(n int) { listedMax = n }(listedMax)
 	listedMax = 200
 	const shared = leads + "client rate=20 set=1\nadvance 15s\n"
-	var whole, long [2]Run
+	var whole, long [2]NamedRun
 	for s, rest := range []string{"advance 15s", "crash leader\nadvance 15s"} {
 		run := scenariotest.Lines(t, shared+rest)
-		whole[s] = Run{Name: "ab"[s : s+1], View: run.View()}
-		long[s] = Run{Name: whole[s].Name, View: windowtest.Roll(t, run, 1000, nil).Newest().View()}
+		whole[s] = NamedRun{Name: "ab"[s : s+1], View: run.View()}
+		long[s] = NamedRun{Name: whole[s].Name, View: windowtest.Roll(t, run, 1000, nil).Newest().View()}
 	}
 	want, got := mustOf(whole[0], whole[1]).JSON(), mustOf(long[0], long[1])
 	j := got.JSON()
@@ -43,15 +43,15 @@ func TestLongListsSayWhatTheyLeaveOut(t *testing.T) {
 func TestWindowsChangeNothing(t *testing.T) {
 	tier.Slow(t)
 	const start = "cluster leader=n1 TrailingLogs=50 SnapshotInterval=2s SnapshotThreshold=20\nrun until leader\nwrite n1 set x 1 wait\n"
-	idle := Run{Name: "b", View: run(t, start)}
+	idle := NamedRun{Name: "b", View: run(t, start)}
 	for _, faults := range []string{
 		"disk n3 full for=1s\nadvance 2s\ncrash n3 for=6s\nadvance 30s",
 		"corrupt apply n2 count=1\nadvance 1s\npartition n1 for 2s\nadvance 4s",
 	} {
 		whole := scenariotest.Lines(t, start+"client rate=10 set=1\n"+faults)
-		want := mustOf(Run{Name: "a", View: whole.View()}, idle)
+		want := mustOf(NamedRun{Name: "a", View: whole.View()}, idle)
 		for _, size := range []int{700, 1500, 9000} {
-			got := mustOf(Run{Name: "a", View: windowtest.Roll(t, whole, size, nil).Newest().View()}, idle)
+			got := mustOf(NamedRun{Name: "a", View: windowtest.Roll(t, whole, size, nil).Newest().View()}, idle)
 			if got, want := got.Text(80, seeAll), want.Text(80, seeAll); got != want {
 				t.Errorf("in windows of %d events:\n%s\nwant:\n%s", size, got, want)
 			}

@@ -142,8 +142,8 @@ func compareInAllWays(t *testing.T, a, b replay.View, option string) {
 			t.Errorf("a run differs from its stripped copy:\n%s", d.Text(120, seeAll))
 		}
 	}
-	for _, x := range []Run{{Name: "a", View: a}, {Name: "stripped a", View: strippedA}} {
-		for _, y := range []Run{{Name: "b", View: b}, {Name: "stripped b", View: strippedB}} {
+	for _, x := range []NamedRun{{Name: "a", View: a}, {Name: "stripped a", View: strippedA}} {
+		for _, y := range []NamedRun{{Name: "b", View: b}, {Name: "stripped b", View: strippedB}} {
 			forth, back := reportOf(t, x, y, option), reportOf(t, y, x, option)
 			if !strings.Contains(strings.Join(forth.B.Options, " "), option) {
 				t.Errorf("%s has the options %q, want %s", y.Name, forth.B.Options, option)
@@ -156,7 +156,7 @@ func compareInAllWays(t *testing.T, a, b replay.View, option string) {
 }
 
 // reportOf checks that the text and the JSON of two runs name the option in which they differ.
-func reportOf(t *testing.T, a, b Run, option string) JSON {
+func reportOf(t *testing.T, a, b NamedRun, option string) DiffJSON {
 	t.Helper()
 	d := mustOf(a, b)
 	fits(t, d)

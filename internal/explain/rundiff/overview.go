@@ -13,12 +13,12 @@ import (
 	"raftscope/sm"
 )
 
-// summary is what a diff keeps of a run's survey, besides its figures.
-type summary struct {
+// runSummary is what a diff keeps of a run's survey, besides its figures.
+type runSummary struct {
 	lines   []string // of its outcome
-	outcome outcome.JSON
-	table   string         // its periods, if they show trouble
-	waits   []latency.Wait // of an average write
+	outcome outcome.OutcomeJSON
+	table   string              // its periods, if they show trouble
+	waits   []latency.CauseWait // of an average write
 
 	lostEarlier int // see lostEarlier
 }
@@ -29,8 +29,8 @@ const tableLines = 8
 // itemsMax is how many items of each outcome a diff has.
 const itemsMax = 2
 
-func summaryOf(s *health.Survey) summary {
-	x := summary{outcome: s.Outcome.JSON(), waits: s.Writes.Waits}
+func summaryOf(s *health.Survey) runSummary {
+	x := runSummary{outcome: s.Outcome.JSON(), waits: s.Writes.Waits}
 	switch o := s.Outcome.Terse(); { // the caveats have the omissions
 	case len(o.Items) > 0:
 		x.lines = o.Lines(itemsMax)
@@ -46,10 +46,10 @@ func summaryOf(s *health.Survey) summary {
 }
 
 // items returns the lines before the totals.
-func (x summary) items() []string { return x.lines[:max(0, len(x.lines)-1)] }
+func (x runSummary) items() []string { return x.lines[:max(0, len(x.lines)-1)] }
 
 // allLines returns the lines, after the one about the writes from before the fork.
-func (x summary) allLines() []string {
+func (x runSummary) allLines() []string {
 	if x.lostEarlier == 0 {
 		return x.lines
 	}
@@ -62,7 +62,7 @@ func (x summary) allLines() []string {
 }
 
 // rank orders summaries from the worst to the best.
-func (x summary) rank() int {
+func (x runSummary) rank() int {
 	worst := x.outcome.WorstKind()
 	if x.lostEarlier > 0 {
 		worst = outcome.Lost
@@ -71,7 +71,7 @@ func (x summary) rank() int {
 }
 
 // optionsOf returns each run's values of the cluster's options in which they differ. They are empty if a run has no options.
-func optionsOf(runs [2]Run) (own [2][]string) {
+func optionsOf(runs [2]NamedRun) (own [2][]string) {
 	a, knownA := runs[0].View.Timeline().Options()
 	b, knownB := runs[1].View.Timeline().Options()
 	if !knownA || !knownB {
@@ -84,15 +84,15 @@ func optionsOf(runs [2]Run) (own [2][]string) {
 func (d *Diff) hasWrites() bool { return d.figures[0].Writes()+d.figures[1].Writes() > 0 }
 
 // table has a row for each run.
-func (d *Diff) table() (t health.Table) {
+func (d *Diff) table() (t health.FiguresTable) {
 	for s, r := range d.runs {
-		t = append(t, health.Row{Name: r.Name, Runs: []health.RunFigures{d.figures[s]}})
+		t = append(t, health.FiguresRow{Name: r.Name, Runs: []health.RunFigures{d.figures[s]}})
 	}
 	return t
 }
 
-// Growth is the part of an average write that takes the most extra time in the slower run.
-type Growth struct {
+// SlowerPart is the part of an average write that takes the most extra time in the slower run.
+type SlowerPart struct {
 	Slower string  `json:"slower"` // a or b
 	Part   string  `json:"part"`
 	From   sm.Time `json:"from"` // in the other run
@@ -131,18 +131,18 @@ func slower(runs [2]health.RunFigures) (s int, ok bool) {
 }
 
 // growth returns nil if neither run is clearly slower.
-func (d *Diff) growth() (most *Growth) {
+func (d *Diff) growth() (most *SlowerPart) {
 	s, ok := slower(d.figures)
 	if !ok || !d.hasAverages() {
 		return nil
 	}
-	before := map[latency.Stage]sm.Time{}
+	before := map[latency.WriteStage]sm.Time{}
 	for _, p := range d.figures[1-s].Parts {
 		before[p.Stage] += p.Took
 	}
 	for _, p := range d.figures[s].Parts {
 		if most == nil || p.Took-before[p.Stage] > most.To-most.From {
-			most = &Growth{Slower: "ab"[s : s+1], Part: p.Stage.String(), From: before[p.Stage], To: p.Took}
+			most = &SlowerPart{Slower: "ab"[s : s+1], Part: p.Stage.String(), From: before[p.Stage], To: p.Took}
 		}
 	}
 	return most
@@ -150,7 +150,7 @@ func (d *Diff) growth() (most *Growth) {
 
 // grownWait returns what an average write waits for longer than before, and by how much. Another run can have another leader, so it
 // compares resources. It only names a node that has nearly all of the growth.
-func grownWait(before, after []latency.Wait) (most latency.Wait) {
+func grownWait(before, after []latency.CauseWait) (most latency.CauseWait) {
 	byCause, byResource := map[latency.Cause]sm.Time{}, map[latency.Resource]sm.Time{}
 	for _, w := range before {
 		byCause[w.Cause] -= w.Took
@@ -162,12 +162,12 @@ func grownWait(before, after []latency.Wait) (most latency.Wait) {
 	}
 	for _, w := range after {
 		if grown := byResource[w.Resource]; grown > most.Took {
-			most = latency.Wait{Resource: w.Resource, Took: grown}
+			most = latency.CauseWait{Resource: w.Resource, Took: grown}
 		}
 	}
 	for _, w := range after {
 		if w.Resource == most.Resource && byCause[w.Cause] >= most.Took/4*3 {
-			return latency.Wait{Cause: w.Cause, Took: min(byCause[w.Cause], most.Took)}
+			return latency.CauseWait{Cause: w.Cause, Took: min(byCause[w.Cause], most.Took)}
 		}
 	}
 	return most

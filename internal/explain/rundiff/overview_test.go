@@ -107,11 +107,11 @@ func TestTableOfPeriodsOnlyIfItFits(t *testing.T) {
 }
 
 func TestGrowthIgnoresWhoLeads(t *testing.T) {
-	wait := func(r latency.Resource, node string, took sm.Time) latency.Wait {
-		return latency.Wait{Resource: r, Node: node, Took: took}
+	wait := func(r latency.Resource, node string, took sm.Time) latency.CauseWait {
+		return latency.CauseWait{Resource: r, Node: node, Took: took}
 	}
 	want := wait(latency.OnNetwork, "n3", 40)
-	got := grownWait([]latency.Wait{wait(latency.OnDisk, "n1", 100)}, []latency.Wait{wait(latency.OnDisk, "n2", 100), want})
+	got := grownWait([]latency.CauseWait{wait(latency.OnDisk, "n1", 100)}, []latency.CauseWait{wait(latency.OnDisk, "n2", 100), want})
 	if got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
@@ -119,7 +119,7 @@ func TestGrowthIgnoresWhoLeads(t *testing.T) {
 
 func TestUnknownFateIsNotCommitted(t *testing.T) {
 	var writes WriteTally
-	writes.add(result{isWrite: true, status: replay.CallFailed, fate: facts.NotRecorded, showsFate: true})
+	writes.add(attemptResult{isWrite: true, status: replay.CallFailed, fate: facts.NotRecorded, showsFate: true})
 	if got := writes.String(); got != "1 failed (1 not recorded)" {
 		t.Errorf("got %q", got)
 	}

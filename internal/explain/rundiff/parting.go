@@ -11,20 +11,20 @@ import (
 	"raftscope/sm"
 )
 
-// parting is the place where two runs stop being the same.
-type parting struct {
-	runs    [2]Run
-	places  [2]place // at each run's first event that differs, or at its end
-	gap     [2]bool  // events are missing right before that
-	shared  bool     // some events before it are the same
-	passive bool     // the runs differ before it, but only in events that were skipped
-	isCut   [2]bool  // see span
+// divergence is the place where two runs stop being the same.
+type divergence struct {
+	runs    [2]NamedRun
+	places  [2]runPosition // at each run's first event that differs, or at its end
+	gap     [2]bool        // events are missing right before that
+	shared  bool           // some events before it are the same
+	passive bool           // the runs differ before it, but only in events that were skipped
+	isCut   [2]bool        // see comparedSpan
 }
 
-// part compares the runs from these positions on, without the events that skip reports. It fails like window.Events.
-func part(ctx context.Context, runs [2]Run, from [2]int, skip func(*sm.Event) bool) (parting, error) {
-	p := parting{runs: runs, shared: from[0] > 0}
-	readers := [2]*reader{newReader(ctx, runs[0].View, from[0]), newReader(ctx, runs[1].View, from[1])}
+// findDivergence compares the runs from these positions on, without the events that skip reports. It fails like window.Events.
+func findDivergence(ctx context.Context, runs [2]NamedRun, from [2]int, skip func(*sm.Event) bool) (divergence, error) {
+	p := divergence{runs: runs, shared: from[0] > 0}
+	readers := [2]*eventReader{newReader(ctx, runs[0].View, from[0]), newReader(ctx, runs[1].View, from[1])}
 	a, b := readers[0], readers[1]
 	defer a.events.Close()
 	defer b.events.Close()
@@ -39,7 +39,7 @@ func part(ctx context.Context, runs [2]Run, from [2]int, skip func(*sm.Event) bo
 		p.passive = p.passive || !slices.EqualFunc(skipped[0], skipped[1], sameEvent)
 		if a.ended || b.ended || !sameEvent(a.event, b.event) {
 			for s, r := range readers {
-				p.places[s], p.gap[s] = r.place, !r.ended && r.missingWith(r.next+1) > missing[s]
+				p.places[s], p.gap[s] = r.runPosition, !r.ended && r.missingWith(r.next+1) > missing[s]
 			}
 			return p, cmp.Or(ctx.Err(), a.events.Err(), b.events.Err())
 		}
@@ -87,12 +87,12 @@ func isPassive(e *sm.Event) bool {
 func isRemark(e *sm.Event) bool { return e.Type == sm.Command || e.Type == sm.Note }
 
 // ended reports whether run s has no more events.
-func (p *parting) ended(s int) bool { return p.places[s].ended }
+func (p *divergence) ended(s int) bool { return p.places[s].ended }
 
-func (p *parting) same() bool { return p.ended(0) && p.ended(1) }
+func (p *divergence) same() bool { return p.ended(0) && p.ended(1) }
 
 // at returns the time up to which both runs are the same.
-func (p *parting) at() sm.Time {
+func (p *divergence) at() sm.Time {
 	var at [2]sm.Time
 	for s, r := range p.runs {
 		switch {
@@ -108,7 +108,7 @@ func (p *parting) at() sm.Time {
 }
 
 // command returns the first command that acts in run s after the parting.
-func (p *parting) command(s int) (c window.Command, ok bool) {
+func (p *divergence) command(s int) (c window.CommandEvent, ok bool) {
 	for _, c := range window.Commands(p.runs[s].View, p.places[s].next) {
 		if !grammar.ClassOf(c.Text).Passive() {
 			return c, true
@@ -118,7 +118,7 @@ func (p *parting) command(s int) (c window.Command, ok bool) {
 }
 
 // acts reports whether run s runs a command right at the parting.
-func (p *parting) acts(s int) bool {
+func (p *divergence) acts(s int) bool {
 	if p.ended(s) || p.gap[s] {
 		return false
 	}

@@ -12,16 +12,16 @@ import (
 // Parting says in one or two sentences where two runs part, and which commands made them: "Up to
 // 1.564146 s both are the same. Then branch 1 runs heal, and branch 2 runs crash n3." The first
 // from events must be equal. Pass 0 if you do not know.
-func Parting(a, b Run, from int) string {
+func Parting(a, b NamedRun, from int) string {
 	from = max(0, min(from, a.View.Events(), b.View.Events()))
-	p, err := part(context.Background(), ready(a, b), [2]int{from, from}, isPassive)
+	p, err := findDivergence(context.Background(), withSafeNames(a, b), [2]int{from, from}, isPassive)
 	if err != nil {
 		return "The runs cannot be compared: " + human.OneLine(err) + "."
 	}
 	return p.sentence()
 }
 
-func (p *parting) sentence() string {
+func (p *divergence) sentence() string {
 	for s, r := range p.runs {
 		switch other := p.runs[1-s]; {
 		case r.View.Events() > 0:
@@ -44,7 +44,7 @@ func (p *parting) sentence() string {
 }
 
 // fromStart is the sentence for runs that have no event in common.
-func (p *parting) fromStart() string {
+func (p *divergence) fromStart() string {
 	for s, r := range p.runs {
 		if p.gap[s] {
 			return "The first events of " + r.Name + " are missing."
@@ -76,7 +76,7 @@ func optionsText(options []string) string {
 }
 
 // there says what happens at the parting.
-func (p *parting) there() string {
+func (p *divergence) there() string {
 	for s, r := range p.runs {
 		switch {
 		case p.gap[s]:
@@ -94,7 +94,7 @@ func (p *parting) there() string {
 }
 
 // does says what run s does after the parting.
-func (p *parting) does(s int) string {
+func (p *divergence) does(s int) string {
 	r := p.runs[s]
 	e, acts := p.command(s)
 	if !acts {

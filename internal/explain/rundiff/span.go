@@ -22,37 +22,37 @@ import (
 // Both had the slow disk, and branch 2 has not reached the truncation. So neither says anything about the set. The longer branch reads
 // as if it ended with the span. Writes that are in flight at the fork count in both.
 
-// Fork is the last moment that two branches have in common. It is zero if they differ from the start.
-type Fork struct {
+// ForkPoint is the last moment that two branches have in common. It is zero if they differ from the start.
+type ForkPoint struct {
 	Events int
 	At     sm.Time
 }
 
-// span is the time that a diff is about. The zero value is all of each run.
-type span struct {
+// comparedSpan is the time that a diff is about. The zero value is all of each run.
+type comparedSpan struct {
 	isShared bool // the runs are branches
-	fork     Fork
+	fork     ForkPoint
 	until    sm.Time
 	isCut    [2]bool // the branch continues after the span
 }
 
 // sharedSpan returns the span of two branches. A file can name any moment as their fork.
-func sharedSpan(runs [2]Run, fork Fork) span {
+func sharedSpan(runs [2]NamedRun, fork ForkPoint) comparedSpan {
 	a, b := runs[0].View, runs[1].View
 	until := min(a.Now(), b.Now())
-	return span{
+	return comparedSpan{
 		isShared: true,
-		fork:     Fork{min(fork.Events, a.Events(), b.Events()), min(fork.At, until)},
+		fork:     ForkPoint{min(fork.Events, a.Events(), b.Events()), min(fork.At, until)},
 		until:    until,
 		isCut:    [2]bool{a.Now() > until, b.Now() > until},
 	}
 }
 
 // isEmpty reports whether a branch has no time after the fork.
-func (x span) isEmpty() bool { return x.isShared && x.until == x.fork.At }
+func (x comparedSpan) isEmpty() bool { return x.isShared && x.until == x.fork.At }
 
 // cut returns the runs at the end of the span. It fails like window.Scan.
-func (x span) cut(ctx context.Context, runs [2]Run) (_ [2]Run, err error) {
+func (x comparedSpan) cut(ctx context.Context, runs [2]NamedRun) (_ [2]NamedRun, err error) {
 	if !x.isShared {
 		return runs, nil
 	}
@@ -67,7 +67,7 @@ func (x span) cut(ctx context.Context, runs [2]Run) (_ [2]Run, err error) {
 }
 
 // forkIn returns the moment of the fork in a run. It fails like window.Scan.
-func (x span) forkIn(ctx context.Context, end replay.View) (replay.View, error) {
+func (x comparedSpan) forkIn(ctx context.Context, end replay.View) (replay.View, error) {
 	if x.fork.Events == 0 {
 		return replay.NewTimeline().View(), nil
 	}
@@ -77,7 +77,7 @@ func (x span) forkIn(ctx context.Context, end replay.View) (replay.View, error) 
 }
 
 // scan calls do with the parts of run s, which ends with the span. It fails like window.Scan.
-func (x span) scan(ctx context.Context, s int, end replay.View, do func(window.Part) error) error {
+func (x comparedSpan) scan(ctx context.Context, s int, end replay.View, do func(window.Part) error) error {
 	return window.ScanBetween(ctx, end, x.fork.Events, end.Events(), func(p window.Part) error {
 		p.Since = x.fork.At
 		p.Cut = p.Last && x.isCut[s]
@@ -87,7 +87,7 @@ func (x span) scan(ctx context.Context, s int, end replay.View, do func(window.P
 }
 
 // clip lets no item begin before the fork. A write that is in flight there has waited before, but equally in both branches.
-func (x span) clip(items []outcome.Item) {
+func (x comparedSpan) clip(items []outcome.Item) {
 	for i := range items {
 		items[i].From = max(items[i].From, x.fork.At)
 		items[i].To = max(items[i].To, x.fork.At)
@@ -95,7 +95,7 @@ func (x span) clip(items []outcome.Item) {
 }
 
 // sentence names the span. For whole runs, it is empty unless their lengths differ.
-func (x span) sentence(runs [2]Run) string {
+func (x comparedSpan) sentence(runs [2]NamedRun) string {
 	a, b := runs[0], runs[1]
 	if !x.isShared {
 		if seconds(a.View.Now()) == seconds(b.View.Now()) {
@@ -141,7 +141,7 @@ func lostEarlierSentence(count int) string {
 // takes long to get lost would never show its fate next to one that has succeeded. It fails like window.Scan.
 func (d *Diff) followCalls(ctx context.Context, s int, end replay.View) error {
 	var refs []cond.Ref
-	open := map[cond.Ref]*Item{}
+	open := map[cond.Ref]*ComparedItem{}
 	for _, p := range d.calls.pairs {
 		if it := p[s]; it != nil && it.Type == typeWrite && !it.isSettled && p.likeness() == different {
 			refs = append(refs, it.ref)

@@ -17,7 +17,7 @@ import (
 // branches has two runs that begin with the same commands.
 type branches struct {
 	a, b replay.View
-	fork Fork
+	fork ForkPoint
 }
 
 func forked(t *testing.T, shared, a, b string) branches {
@@ -28,7 +28,7 @@ func forked(t *testing.T, shared, a, b string) branches {
 }
 
 func (x branches) diff(t *testing.T) *Diff {
-	d, err := OfBranches(t.Context(), Run{Name: "branch 1", View: x.a}, Run{Name: "branch 2", View: x.b}, x.fork)
+	d, err := OfBranches(t.Context(), NamedRun{Name: "branch 1", View: x.a}, NamedRun{Name: "branch 2", View: x.b}, x.fork)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -176,12 +176,12 @@ func TestOnlyDamageAfterTheForkCounts(t *testing.T) {
 
 func TestNamesOfSpans(t *testing.T) {
 	v := run(t, leads+sets("ab"))
-	fork := Fork{v.Events(), v.Now()}
+	fork := ForkPoint{v.Events(), v.Now()}
 	later, end := v.Later(v.Now()+1e9), seconds(v.Now())
 	for want, x := range map[string]branches{
 		"There is nothing to compare, because no time has passed in branch 2 since the fork at " + end:      {later, v, fork},
-		"There is nothing to compare, because no time has passed in both branches since the fork at " + end: {v, v, Fork{1 << 30, 1 << 60}},
-		"From the start to the end of branch 1 at " + end + ": Both runs are the same.":                     {v, later, Fork{}},
+		"There is nothing to compare, because no time has passed in both branches since the fork at " + end: {v, v, ForkPoint{1 << 30, 1 << 60}},
+		"From the start to the end of branch 1 at " + end + ": Both runs are the same.":                     {v, later, ForkPoint{}},
 		"From the fork at " + end + " to the end of both branches at " + seconds(later.Now()):               {later, later, fork},
 	} {
 		if got := flatText(x.diff(t)); !strings.HasPrefix(got, want) {
@@ -219,13 +219,13 @@ func TestOneMoreWriteIsNotSlower(t *testing.T) {
 }
 
 func TestFoldCountsTheMovedItems(t *testing.T) {
-	stays, moves := pair{{Type: typeWrite}, {Type: typeWrite, At: 1}}, pair{{Type: typeWrite}, {Type: typeWrite, Moved: true}}
-	for want, all := range map[string][]pair{
+	stays, moves := itemPair{{Type: typeWrite}, {Type: typeWrite, At: 1}}, itemPair{{Type: typeWrite}, {Type: typeWrite, Moved: true}}
+	for want, all := range map[string][]itemPair{
 		"2 writes have the same outcome":                             {stays, stays},
 		"2 writes have the same outcome, 1 of them in another order": {stays, moves},
 		"2 writes have the same outcome but another order":           {moves, moves},
 	} {
-		var got table
+		var got sideBySideTable
 		got.fold(all)
 		if got.rows[0].line != want {
 			t.Errorf("got %q, want %q", got.rows[0].line, want)

@@ -14,29 +14,31 @@ const (
 	between  = "  " // between columns
 )
 
-// table has a column for what a row is about, and one for each run.
-type table struct {
-	rows      []row
+// sideBySideTable has a column for what a row is about, and one for each run.
+type sideBySideTable struct {
+	rows      []sideBySideRow
 	shortened bool // it leaves out differences
 }
 
-type row struct {
+type sideBySideRow struct {
 	cells  []string // nil for a line across all columns
 	margin string   // before such a line
 	line   string
 	rule   bool // underlines the columns of the runs
 }
 
-func (t *table) add(about string, cell func(s int) string) {
-	t.rows = append(t.rows, row{cells: []string{about, cell(0), cell(1)}})
+func (t *sideBySideTable) add(about string, cell func(s int) string) {
+	t.rows = append(t.rows, sideBySideRow{cells: []string{about, cell(0), cell(1)}})
 }
 
-func (t *table) say(line string)  { t.rows = append(t.rows, row{line: line}) }
-func (t *table) note(line string) { t.rows = append(t.rows, row{margin: indent, line: line}) }
-func (t *table) rule()            { t.rows = append(t.rows, row{rule: true}) }
+func (t *sideBySideTable) say(line string) { t.rows = append(t.rows, sideBySideRow{line: line}) }
+func (t *sideBySideTable) note(line string) {
+	t.rows = append(t.rows, sideBySideRow{margin: indent, line: line})
+}
+func (t *sideBySideTable) rule() { t.rows = append(t.rows, sideBySideRow{rule: true}) }
 
 // widths returns the width of the first column, and that of each of the others.
-func (t *table) widths(width int) (first, other int) {
+func (t *sideBySideTable) widths(width int) (first, other int) {
 	for _, r := range t.rows {
 		if r.cells == nil {
 			continue
@@ -52,7 +54,7 @@ func (t *table) widths(width int) (first, other int) {
 }
 
 // text clips the first column, and wraps everything else.
-func (t *table) text(width int) string {
+func (t *sideBySideTable) text(width int) string {
 	first, other := t.widths(width)
 	var b strings.Builder
 	put := func(about, left, right string) {

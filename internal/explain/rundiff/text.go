@@ -36,7 +36,7 @@ func (d *Diff) Text(width int, seeAll string) string {
 
 // details says where the runs part, and lists what differs from there on.
 func (d *Diff) details(width int, seeAll string) string {
-	var t table
+	var t sideBySideTable
 	t.say(d.partingSentence())
 	if !d.Same() && d.effect.same() {
 		t.say("Only the commands differ. The cluster does the same in both.")
@@ -84,10 +84,10 @@ func (d *Diff) details(width int, seeAll string) string {
 }
 
 // listUnlessLoad leaves single writes and entries to the JSON if there are many.
-func (d *Diff) listUnlessLoad(t *table, compared pairing) {
+func (d *Diff) listUnlessLoad(t *sideBySideTable, compared listingComparison) {
 	if !d.isAboutLoad() {
 		d.list(t, compared)
-	} else if slices.ContainsFunc(compared.pairs, func(p pair) bool { return p.likeness() == different }) {
+	} else if slices.ContainsFunc(compared.pairs, func(p itemPair) bool { return p.likeness() == different }) {
 		t.shortened = true
 	}
 }
@@ -151,7 +151,7 @@ func count(n int) string {
 }
 
 // about returns what the items of a pair have in common.
-func (p pair) about() string {
+func (p itemPair) about() string {
 	it := p.item()
 	if it.Type == typeLeader {
 		return fmt.Sprintf("term %d", it.Term)

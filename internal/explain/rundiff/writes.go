@@ -42,11 +42,11 @@ func Writes(v replay.View, fork int) string {
 
 // HasAllWrites reports whether Writes counts everything, because the events that it needs are in memory.
 func HasAllWrites(v replay.View, fork int) bool {
-	return window.Has(v, fork) && (v.Timeline() == nil || hasLossesAtHand(v))
+	return window.IsExactFrom(v, fork) && (v.Timeline() == nil || hasLossesAtHand(v))
 }
 
 // hasLossesAtHand reports whether the lost acknowledged writes can be counted without reading the disk.
-func hasLossesAtHand(v replay.View) bool { return window.Has(v, 0) || !facts.MayUnsettle(v) }
+func hasLossesAtHand(v replay.View) bool { return window.IsExactFrom(v, 0) || !facts.MayUnsettle(v) }
 
 // withLosses puts the number of lost acknowledged writes before a text, where a narrow column does not cut it off.
 func withLosses(lost int, text string) string {
@@ -57,7 +57,7 @@ func withLosses(lost int, text string) string {
 }
 
 // WritesInSpan is Writes from a fork to a time, in a run of any length. It names that span, and fails like window.Scan.
-func WritesInSpan(ctx context.Context, v replay.View, fork Fork, until sm.Time) (string, error) {
+func WritesInSpan(ctx context.Context, v replay.View, fork ForkPoint, until sm.Time) (string, error) {
 	lost, err := outcome.CountLost(ctx, v)
 	if err != nil {
 		return "", err
@@ -98,7 +98,7 @@ func (t BranchTally) String() string { return withLosses(t.lost, t.writes.String
 type WriteTally struct {
 	counts  [replay.CallStatuses]int
 	fates   [replay.CallStatuses]latency.FateCounts
-	open    window.Backlog[result]
+	open    window.Backlog[attemptResult]
 	isBegun bool
 	fork    int // where the first part begins
 
@@ -137,7 +137,7 @@ func (t WriteTally) with(next window.Part) WriteTally {
 	t.isBegun = true
 
 	t.open.AddAll(born)
-	t.open.Settle(next, func(m replay.MachineView, r *result) (final bool) {
+	t.open.Settle(next, func(m replay.MachineView, r *attemptResult) (final bool) {
 		isEarlier := r.isEarlier
 		*r = resultOf(next.View, m.Machine)
 		r.isEarlier = isEarlier
@@ -150,7 +150,7 @@ func (t WriteTally) with(next window.Part) WriteTally {
 func (t *WriteTally) addOpen(fork replay.View, kind replay.AnyKind) {
 	for _, m := range fork.ByKind(kind) {
 		if !fork.RetriedAs(m).Known() && isOpenAt(fork, m) {
-			t.open.Add(m, result{isEarlier: facts.HasFailed(fork, m)})
+			t.open.Add(m, attemptResult{isEarlier: facts.HasFailed(fork, m)})
 		}
 	}
 }
@@ -164,20 +164,20 @@ func isOpenAt(fork replay.View, attempt *replay.Machine) bool {
 	return facts.HasFailed(fork, last.Machine) && facts.FateOf(fork, last.Machine) == facts.Undecided
 }
 
-// result is what an attempt adds to a WriteTally.
-type result struct {
+// attemptResult is what an attempt adds to a WriteTally.
+type attemptResult struct {
 	isWrite     bool
 	status      replay.CallStatus
 	awaitsRetry bool // so no open attempt stands for its write
 	isFinal     bool
 	isEarlier   bool // its write had failed before the fork
 
-	fate      facts.Fate
+	fate      facts.WriteFate
 	showsFate bool
 }
 
-func resultOf(v replay.View, attempt *replay.Machine) result {
-	r := result{isWrite: latency.IsWrite(v, attempt), status: v.Status(attempt)}
+func resultOf(v replay.View, attempt *replay.Machine) attemptResult {
+	r := attemptResult{isWrite: latency.IsWrite(v, attempt), status: v.Status(attempt)}
 	if r.status == replay.CallRetried {
 		r.awaitsRetry = !v.RetriedAs(attempt).Known()
 		r.isFinal = !r.awaitsRetry
@@ -195,7 +195,7 @@ func resultOf(v replay.View, attempt *replay.Machine) result {
 	return r
 }
 
-func (t *WriteTally) add(r result) {
+func (t *WriteTally) add(r attemptResult) {
 	if r.isEarlier {
 		if r.showsFate && r.fate != facts.Undecided {
 			t.earlier++

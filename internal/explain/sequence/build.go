@@ -13,16 +13,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// builder fills a sequence.
-type builder struct {
+// sequenceBuilder fills a sequence.
+type sequenceBuilder struct {
 	*Sequence
 	v       replay.View
-	length  length
+	length  wordingLength
 	commits catalog.Range // of the last note, if that is about commits
 }
 
 // inFlight adds a message or an operation that began before the sequence.
-func (b *builder) inFlight(p replay.Pending) {
+func (b *sequenceBuilder) inFlight(p replay.Pending) {
 	switch {
 	case p.What == catalog.Sent:
 		b.request(p.Machine)
@@ -34,7 +34,7 @@ func (b *builder) inFlight(p replay.Pending) {
 }
 
 // event adds what an event says.
-func (b *builder) event(e *sm.Event, m *replay.Machine) {
+func (b *sequenceBuilder) event(e *sm.Event, m *replay.Machine) {
 	kind := m.Kind().Ordinary()
 	switch e.Type {
 	case sm.Born:
@@ -57,7 +57,7 @@ func (b *builder) event(e *sm.Event, m *replay.Machine) {
 	}
 }
 
-func (b *builder) born(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
+func (b *sequenceBuilder) born(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 	switch {
 	case catalog.IsMessage(kind):
 		b.request(m)
@@ -77,7 +77,7 @@ func (b *builder) born(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 	}
 }
 
-func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
+func (b *sequenceBuilder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 	state := m.Kind().OrdinaryState(e.State)
 	switch {
 	case catalog.IsMessage(kind):
@@ -120,7 +120,7 @@ func (b *builder) moved(e *sm.Event, m *replay.Machine, kind *sm.Kind) {
 }
 
 // held adds an operation of a disk that the user holds. Held messages show it themselves.
-func (b *builder) held(e *sm.Event, m *replay.Machine) {
+func (b *sequenceBuilder) held(e *sm.Event, m *replay.Machine) {
 	if w, ok := catalog.DiskWorkOf(m.Kind().Ordinary()); ok {
 		b.note(e, m, Fault, about(w.Noun+" ", m)+" held")
 	}
@@ -128,7 +128,7 @@ func (b *builder) held(e *sm.Event, m *replay.Machine) {
 
 // command adds a command about faults. Those that cut or limit links, or freeze nodes, also get a note. What the others do
 // shows in what happens next.
-func (b *builder) command(e *sm.Event, before replay.View) {
+func (b *sequenceBuilder) command(e *sm.Event, before replay.View) {
 	c, text := before.Timeline().CommandAt(before.Events()), human.Clip(e.Text, labelMax)
 	noteOn := func(node string) {
 		b.note(&sm.Event{At: e.At, Node: node}, before.Newest(catalog.Node, node).Machine, Fault, text)
@@ -162,7 +162,7 @@ func (b *builder) command(e *sm.Event, before replay.View) {
 	default:
 		return
 	}
-	b.Commands = append(b.Commands, Command{e.At, text, c.Class == grammar.RepairClass})
+	b.Commands = append(b.Commands, FaultCommand{e.At, text, c.Class == grammar.RepairClass})
 }
 
 // anyCut returns a node with links that are cut, or "". A node that is cut off from the majority comes first.
@@ -181,14 +181,14 @@ func anyCut(v replay.View) string {
 	return ""
 }
 
-func (b *builder) note(e *sm.Event, m *replay.Machine, sign Sign, text string) {
+func (b *sequenceBuilder) note(e *sm.Event, m *replay.Machine, sign NoteKind, text string) {
 	b.endCommits()
-	b.Notes = append(b.Notes, Note{At: e.At, Node: e.Node, Sign: sign, Text: text, Machine: m})
+	b.Notes = append(b.Notes, NodeNote{At: e.At, Node: e.Node, Sign: sign, Text: text, Machine: m})
 }
 
 // call adds what a client asks for, or is told. Real servers handle writes in batches, so those in a row share a note.
-func (b *builder) call(e *sm.Event, m *replay.Machine, sign Sign, answer string) {
-	n := Note{At: e.At, Node: e.Node, Sign: sign, Text: human.Clip(m.Command(), labelMax) + answer, Machine: m}
+func (b *sequenceBuilder) call(e *sm.Event, m *replay.Machine, sign NoteKind, answer string) {
+	n := NodeNote{At: e.At, Node: e.Node, Sign: sign, Text: human.Clip(m.Command(), labelMax) + answer, Machine: m}
 	if m.Label() == "" {
 		n.Text = narrate.LabelOf(b.v, m).What + answer
 	}
@@ -211,22 +211,22 @@ func (b *builder) call(e *sm.Event, m *replay.Machine, sign Sign, answer string)
 // batchGap is the longest time between two writes that share a note.
 const batchGap sm.Time = 200e3
 
-func (b *builder) role(e *sm.Event, role string, term uint64) {
-	b.Roles = append(b.Roles, Role{e.At, e.Node, role, term})
+func (b *sequenceBuilder) role(e *sm.Event, role string, term uint64) {
+	b.Roles = append(b.Roles, RoleChange{e.At, e.Node, role, term})
 }
 
 // roleOf returns the role that a node has so far.
-func (b *builder) roleOf(node string) Role {
+func (b *sequenceBuilder) roleOf(node string) RoleChange {
 	for _, r := range slices.Backward(b.Roles) {
 		if r.Node == node {
 			return r
 		}
 	}
-	return Role{Node: node}
+	return RoleChange{Node: node}
 }
 
 // commit adds a committed entry. Those that a node commits together share a note.
-func (b *builder) commit(e *sm.Event, m *replay.Machine) {
+func (b *sequenceBuilder) commit(e *sm.Event, m *replay.Machine) {
 	_, index, ok := m.Position()
 	if !ok {
 		return
@@ -242,7 +242,7 @@ func (b *builder) commit(e *sm.Event, m *replay.Machine) {
 }
 
 // endCommits writes the text of the last note if that is about commits.
-func (b *builder) endCommits() {
+func (b *sequenceBuilder) endCommits() {
 	if b.commits.Last > 0 {
 		b.Notes[len(b.Notes)-1].Text = b.commits.After("commits ")
 		b.commits = catalog.Range{}
@@ -250,8 +250,8 @@ func (b *builder) endCommits() {
 }
 
 // work adds an operation that a disk began at some time.
-func (b *builder) work(m *replay.Machine, began sm.Time) {
-	w := Work{Node: m.Node(), From: began, Machine: m}
+func (b *sequenceBuilder) work(m *replay.Machine, began sm.Time) {
+	w := DiskWork{Node: m.Node(), From: began, Machine: m}
 	if p, open := b.v.PendingOf(m); open {
 		w.To = p.Due
 	} else if how, took := b.v.Of(m).Motion(); how != replay.Running {
@@ -269,15 +269,15 @@ func (b *builder) work(m *replay.Machine, began sm.Time) {
 }
 
 // future adds what the disks at work will have done.
-func (b *builder) future() {
+func (b *sequenceBuilder) future() {
 	from := len(b.Notes)
 	for _, w := range b.Work {
 		if w.To <= b.To || !b.v.Of(w.Machine).Open() {
 			continue
 		}
-		b.Notes = append(b.Notes, Note{At: w.To, Node: w.Node, Sign: Will, Text: diskWords(b.v, w.Machine, true, b.length), Machine: w.Machine})
+		b.Notes = append(b.Notes, NodeNote{At: w.To, Node: w.Node, Sign: Will, Text: diskWords(b.v, w.Machine, true, b.length), Machine: w.Machine})
 	}
-	slices.SortStableFunc(b.Notes[from:], func(x, y Note) int { return cmp.Compare(x.At, y.At) })
+	slices.SortStableFunc(b.Notes[from:], func(x, y NodeNote) int { return cmp.Compare(x.At, y.At) })
 }
 
 // atWork reports whether the disk works while a machine is in a state.

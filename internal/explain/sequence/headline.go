@@ -86,7 +86,7 @@ func areAll(names []string) string {
 // replicates says what a leader is sending to some of its peers and what they do with it, or else what it stores. It
 // returns "" if there is nothing. Entries come first.
 func replicates(v replay.View, leader string, among []string) string {
-	var best traffic
+	var best peerMessage
 	var peers []string
 	for _, peer := range among {
 		requests := v.Progress(leader, peer).Requests
@@ -116,17 +116,17 @@ func replicates(v replay.View, leader string, among []string) string {
 	return ""
 }
 
-// traffic is a request or an answer between a leader and a peer.
-type traffic struct {
+// peerMessage is a request or an answer between a leader and a peer.
+type peerMessage struct {
 	rank   int    // how much it matters; 0: not at all
 	text   string // of the request
 	work   string // what the peer is doing with it; empty: it is still on its way, or waits
 	answer string // empty: not yet
 }
 
-func trafficOf(v replay.View, w replay.MachineView) traffic {
-	is := traffic{rank: 3, text: requestWords(w, inFull)}
-	if facts.Is(w, catalog.AppendRPC) && w.Number(catalog.AttrEntries) == 0 {
+func trafficOf(v replay.View, w replay.MachineView) peerMessage {
+	is := peerMessage{rank: 3, text: requestWords(w, inFull)}
+	if facts.IsKind(w, catalog.AppendRPC) && w.Number(catalog.AttrEntries) == 0 {
 		is.rank, is.text = 1, "a request without entries"
 	}
 	switch h := facts.HandlerOf(v, w); {

@@ -34,7 +34,7 @@ advance 10ms`)
 	if want := "n1's entry 2 is still on the way to n2, which you hold."; h.Text != want {
 		t.Errorf("%q, want %q", h.Text, want)
 	}
-	if coming := narrate.Coming(held, 9); !strings.HasPrefix(coming[len(coming)-1].Text, "An injected fault (rule 1) is holding AppendEntries 2") {
+	if coming := narrate.Forecast(held, 9); !strings.HasPrefix(coming[len(coming)-1].Text, "An injected fault (rule 1) is holding AppendEntries 2") {
 		t.Errorf("it is not among what comes next: %v", coming)
 	}
 	got := text(sequence.Of(tl.View(), released, tl.Events()))

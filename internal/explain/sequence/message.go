@@ -14,18 +14,18 @@ type Message struct {
 	From, To string
 	Sent     sm.Time
 	Arrives  sm.Time // when it arrived or will arrive; 0 if it never does, or if that is not known
-	Fate     Fate
+	Fate     MessageFate
 	Text     string // "entries 4–6", "yes"
 	Answer   bool
 	Refused  bool            // the answer refuses the request
 	Machine  *replay.Machine // the request
 }
 
-// Fate says what became of a message.
-type Fate uint8
+// MessageFate says what became of a message.
+type MessageFate uint8
 
 const (
-	Arrived Fate = iota
+	Arrived MessageFate = iota
 	Flying
 	Held   // by the user
 	Lost   // also if its receiver was down
@@ -33,7 +33,7 @@ const (
 )
 
 // request adds the way of a request to its receiver.
-func (b *builder) request(m *replay.Machine) {
+func (b *sequenceBuilder) request(m *replay.Machine) {
 	from, to, ok := m.Ends()
 	if !ok {
 		return
@@ -53,7 +53,7 @@ func (b *builder) request(m *replay.Machine) {
 }
 
 // answer adds the way back of the answer to a request.
-func (b *builder) answer(m *replay.Machine, sent sm.Time) {
+func (b *sequenceBuilder) answer(m *replay.Machine, sent sm.Time) {
 	from, to, ok := m.Ends()
 	if !ok {
 		return
@@ -73,9 +73,9 @@ func (b *builder) answer(m *replay.Machine, sent sm.Time) {
 
 // droppedAnswer adds the answer of a handler that has just finished, if a cut link has kept it from leaving. The request has no
 // move for that.
-func (b *builder) droppedAnswer(e *sm.Event, handler *replay.Machine) {
+func (b *sequenceBuilder) droppedAnswer(e *sm.Event, handler *replay.Machine) {
 	request := facts.CauseAs(b.v, b.v.Of(handler), catalog.ArrivesAs)
-	if !facts.IsMessage(request) || facts.Entered(b.v, request.Machine, catalog.Answered) != facts.Forever {
+	if !facts.IsMessage(request) || facts.FirstEntered(b.v, request.Machine, catalog.Answered) != facts.Forever {
 		return
 	}
 	if answer := facts.TripOf(b.v, request).Answer; answer.Fate == facts.LegDropped && answer.From == e.At {
@@ -84,7 +84,7 @@ func (b *builder) droppedAnswer(e *sm.Event, handler *replay.Machine) {
 }
 
 // fate returns what became of one leg of a request, and when it has arrived or will arrive.
-func (b *builder) fate(w replay.MachineView, leg facts.Leg, receiver string) (Fate, sm.Time) {
+func (b *sequenceBuilder) fate(w replay.MachineView, leg facts.TripLeg, receiver string) (MessageFate, sm.Time) {
 	switch leg.Fate {
 	case facts.LegArrived:
 		return Arrived, leg.To
@@ -116,7 +116,7 @@ const behindMax = 64
 
 // waitsInLine reports whether a request is behind another one on the same pipeline. Its receiver reads it once it
 // has answered that, so nobody knows when it arrives.
-func (b *builder) waitsInLine(w replay.MachineView) bool {
+func (b *sequenceBuilder) waitsInLine(w replay.MachineView) bool {
 	if w.Number(catalog.AttrPipelined) == 0 || w.StateName() != catalog.Sent {
 		return false
 	}
@@ -131,7 +131,7 @@ func (b *builder) waitsInLine(w replay.MachineView) bool {
 
 // late adds a request that arrives after its sender had given up or gone down. It may have been sent long before
 // the sequence.
-func (b *builder) late(request *replay.Machine) {
+func (b *sequenceBuilder) late(request *replay.Machine) {
 	if w := b.v.Of(request); !w.Known() || w.StateName() != catalog.Failed && !w.Abandoned() {
 		return
 	}
@@ -141,18 +141,18 @@ func (b *builder) late(request *replay.Machine) {
 }
 
 // refused adds that a node refuses a request, if no answer shows it.
-func (b *builder) refused(e *sm.Event, handling *replay.Machine) {
+func (b *sequenceBuilder) refused(e *sm.Event, handling *replay.Machine) {
 	w := b.v.Of(handling)
 	if w.Number(catalog.AttrCopy) > 0 || w.Number(catalog.AttrEntries) == 0 {
 		return
 	}
-	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() && !r.Open() && facts.Entered(b.v, r.Machine, catalog.Answered) == facts.Forever {
+	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() && !r.Open() && facts.FirstEntered(b.v, r.Machine, catalog.Answered) == facts.Forever {
 		b.note(e, handling, Does, "rejects "+requestWords(r, inFull))
 	}
 }
 
 // copy adds a request that arrives a second time, which only its receiver knows.
-func (b *builder) copy(handling *replay.Machine) {
+func (b *sequenceBuilder) copy(handling *replay.Machine) {
 	w := b.v.Of(handling)
 	n := len(b.Messages)
 	if r := facts.CauseAs(b.v, w, catalog.ArrivesAs); r.Known() {

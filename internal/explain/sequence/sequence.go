@@ -11,18 +11,18 @@ import (
 // Sequence is what happened between the nodes in a part of a run.
 type Sequence struct {
 	From, To sm.Time
-	Notes    []Note    // by time
-	Messages []Message // by the time they were sent
-	Work     []Work    // by the time it began
-	Roles    []Role    // by time; those of From come first
-	Commands []Command // by time
+	Notes    []NodeNote     // by time
+	Messages []Message      // by the time they were sent
+	Work     []DiskWork     // by the time it began
+	Roles    []RoleChange   // by time; those of From come first
+	Commands []FaultCommand // by time
 }
 
-// Note is something that happened on one node, in a few words.
-type Note struct {
+// NodeNote is something that happened on one node, in a few words.
+type NodeNote struct {
 	At      sm.Time
 	Node    string
-	Sign    Sign
+	Sign    NoteKind
 	Text    string          // "stores 4–6"; it can come from a user or a recording
 	Machine *replay.Machine // what it happened to
 
@@ -30,35 +30,35 @@ type Note struct {
 	answer string // that all of them got
 }
 
-// Sign says who a note is about.
-type Sign uint8
+// NoteKind says who a note is about.
+type NoteKind uint8
 
 const (
-	Does    Sign = iota // the node does Text
-	Asks                // a client asks the node for Text
-	Answers             // a client gets its answer: Text
-	Fault               // the user did Text to the node or to its links
-	Will                // the node will have done Text, if nothing happens before
+	Does    NoteKind = iota // the node does Text
+	Asks                    // a client asks the node for Text
+	Answers                 // a client gets its answer: Text
+	Fault                   // the user did Text to the node or to its links
+	Will                    // the node will have done Text, if nothing happens before
 )
 
-// Work is an operation of a disk. If a user held it meanwhile, each part in which the disk worked is one.
-type Work struct {
+// DiskWork is an operation of a disk. If a user held it meanwhile, each part in which the disk worked is one.
+type DiskWork struct {
 	Node    string
 	From    sm.Time
 	To      sm.Time // when it ended or will end; 0 if that is not known
 	Machine *replay.Machine
 }
 
-// Role is the role of a node from some moment on.
-type Role struct {
+// RoleChange is the role of a node from some moment on.
+type RoleChange struct {
 	At   sm.Time
 	Node string
 	Role string // the state of its node machine; empty if it has not started
 	Term uint64
 }
 
-// Command is how the user injected a fault, or ended one. Commands that crash or stop a node are only notes.
-type Command struct {
+// FaultCommand is how the user injected a fault, or ended one. Commands that crash or stop a node are only notes.
+type FaultCommand struct {
 	At   sm.Time
 	Text string
 	Ends bool // it ends a fault
@@ -75,19 +75,19 @@ func Of(v replay.View, from, to int) *Sequence { return build(v, from, to, inFul
 // Abbreviated is Of with words that fit between narrow lanes. It does not shorten those of the user.
 func Abbreviated(v replay.View, from, to int) *Sequence { return build(v, from, to, inBrief) }
 
-func build(v replay.View, from, to int, length length) *Sequence {
+func build(v replay.View, from, to int, length wordingLength) *Sequence {
 	t := v.Timeline()
 	to = max(0, min(to, v.Events()))
 	from = min(max(t.FirstEvent(), from), to)
 	start, end := t.At(from), t.At(to)
 	const usual = 64 // notes and so on of a screen
-	b := &builder{Sequence: &Sequence{
+	b := &sequenceBuilder{Sequence: &Sequence{
 		From: start.Now(), To: end.Now(),
-		Notes: make([]Note, 0, usual), Messages: make([]Message, 0, usual), Work: make([]Work, 0, usual), Roles: make([]Role, 0, usual),
+		Notes: make([]NodeNote, 0, usual), Messages: make([]Message, 0, usual), Work: make([]DiskWork, 0, usual), Roles: make([]RoleChange, 0, usual),
 	}, v: v, length: length}
 	for _, name := range v.Roster() {
 		n := start.Node(name)
-		b.Roles = append(b.Roles, Role{b.From, name, n.Role, n.Term})
+		b.Roles = append(b.Roles, RoleChange{b.From, name, n.Role, n.Term})
 	}
 	pending := start.Pending()
 	for _, p := range pending[:min(len(pending), pendingMax)] {
@@ -107,6 +107,6 @@ func build(v replay.View, from, to int, length length) *Sequence {
 		b.future()
 	}
 	slices.SortStableFunc(b.Messages, func(x, y Message) int { return cmp.Compare(x.Sent, y.Sent) })
-	slices.SortStableFunc(b.Work, func(x, y Work) int { return cmp.Compare(x.From, y.From) })
+	slices.SortStableFunc(b.Work, func(x, y DiskWork) int { return cmp.Compare(x.From, y.From) })
 	return b.Sequence
 }

@@ -100,10 +100,10 @@ func TestSkip(t *testing.T) {
 // checkTimes checks that everything is in order, and that no message arrives before it is sent.
 func checkTimes(t *testing.T, s *sequence.Sequence) {
 	t.Helper()
-	if !slices.IsSortedFunc(s.Notes, func(a, b sequence.Note) int { return int(a.At - b.At) }) {
+	if !slices.IsSortedFunc(s.Notes, func(a, b sequence.NodeNote) int { return int(a.At - b.At) }) {
 		t.Error("notes are not in order")
 	}
-	if !slices.IsSortedFunc(s.Roles, func(a, b sequence.Role) int { return int(a.At - b.At) }) {
+	if !slices.IsSortedFunc(s.Roles, func(a, b sequence.RoleChange) int { return int(a.At - b.At) }) {
 		t.Error("roles are not in order")
 	}
 	for _, m := range s.Messages {

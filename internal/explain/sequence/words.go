@@ -15,14 +15,14 @@ import (
 // labelMax is the largest number of characters of a label. It can hold a user's values, and the name of a node.
 const labelMax = 80
 
-// length picks one of two wordings.
-type length func(full, brief string) string
+// wordingLength picks one of two wordings.
+type wordingLength func(full, brief string) string
 
 func inFull(full, _ string) string   { return full }
 func inBrief(_, brief string) string { return brief }
 
 // roleWords says what a node does when its role changes.
-func roleWords(life replay.MachineView, was, is string, length length) string {
+func roleWords(life replay.MachineView, was, is string, length wordingLength) string {
 	switch {
 	case is == catalog.Leader:
 		return length("becomes leader", "leads")
@@ -42,10 +42,10 @@ func roleWords(life replay.MachineView, was, is string, length length) string {
 	return is
 }
 
-func powerCutWords(length length) string { return length("loses power", "no power") }
+func powerCutWords(length wordingLength) string { return length("loses power", "no power") }
 
 // diskWords says what a disk does, or has done.
-func diskWords(v replay.View, m *replay.Machine, done bool, length length) string {
+func diskWords(v replay.View, m *replay.Machine, done bool, length wordingLength) string {
 	work := diskwork.Of(m.Kind().Ordinary())
 	verb := tense(done, work.Brief().Does, work.Brief().Did) + " "
 	if work.Object != diskwork.OldEntries && facts.DurabilityOf(v, v.Of(m)) != facts.Synced {
@@ -60,7 +60,7 @@ func diskWords(v replay.View, m *replay.Machine, done bool, length length) strin
 
 // metaWords is diskWords for the term and the vote of a node. A vote takes three writes: the node's term, the term of
 // the vote, and whom it is for. The second one has no words while it runs.
-func metaWords(m *replay.Machine, verb string, done bool, length length) string {
+func metaWords(m *replay.Machine, verb string, done bool, length wordingLength) string {
 	label := catalog.ParseLabel(m.Label())
 	switch label.Form {
 	case catalog.LabelVoteFor:
@@ -96,7 +96,7 @@ func about(before string, m *replay.Machine) string {
 }
 
 // requestWords says what a request is about.
-func requestWords(w replay.MachineView, length length) string {
+func requestWords(w replay.MachineView, length wordingLength) string {
 	//raftscope:covers messageKind
 	switch w.Kind().Ordinary() {
 	case catalog.PreVoteRPC:
@@ -140,7 +140,7 @@ func rejects(v replay.View, w replay.MachineView) bool {
 }
 
 // answerWords says what the receiver of a request answered.
-func answerWords(v replay.View, w replay.MachineView, length length) string {
+func answerWords(v replay.View, w replay.MachineView, length wordingLength) string {
 	kind, no, brings := w.Kind().Ordinary(), rejects(v, w), w.Number(catalog.AttrEntries) > 0
 	asks := kind == catalog.PreVoteRPC || kind == catalog.VoteRPC || kind == catalog.AppendRPC && !brings && w.Number(catalog.AttrCommit) == 0
 	switch {

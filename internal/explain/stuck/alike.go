@@ -34,32 +34,32 @@ func Joined(all []Item) (joined []Item) {
 // IsLike reports whether a reader would learn nothing from the line of another node, except for slightly different figures.
 func (x Item) IsLike(y Item) bool {
 	ofNodes := x.Node != y.Node && x.Kind != Writes && x.Kind != Requests
-	asFar := !grows(uint64(min(x.Count, y.Count)), uint64(max(x.Count, y.Count)))
+	asFar := !hasGrown(uint64(min(x.Count, y.Count)), uint64(max(x.Count, y.Count)))
 	return ofNodes && asFar && x.Kind == y.Kind && x.like == y.like
 }
 
-// traits tell items of one kind apart where their operations do not.
-type traits uint8
+// itemTraits tell items of one kind apart where their operations do not.
+type itemTraits uint8
 
 const (
-	onlySlow traits = 1 << iota // the node makes progress
+	onlySlow itemTraits = 1 << iota // the node makes progress
 	lacksCommitIndex
 	oversizedBatch
 	unreadableEntry
 	outrunByLeader
 )
 
-// with adds traits to the result of moment.item.
-func with(t traits, found []Item) []Item {
+// with adds traits to the result of stuckCheck.item.
+func with(t itemTraits, found []Item) []Item {
 	found[0].Cause.traits |= t
 	return found
 }
 
-// likeness is the cause of an item without its node, its figures and its machines.
-type likeness struct {
-	traits  traits
-	absence facts.Absence
-	fault   facts.Fault
+// causeKey is the cause of an item without its node, its figures and its machines.
+type causeKey struct {
+	traits  itemTraits
+	absence facts.PeerAbsence
+	fault   facts.OperationFault
 	change  replay.Corruption
 	frozen  bool // the node itself, and not its leader
 	leads   bool // of a shutdown: its heartbeats can go on
@@ -71,9 +71,9 @@ type likeness struct {
 	healed     bool
 }
 
-func (m moment) likenessOf(x Item) likeness {
+func (m stuckCheck) likenessOf(x Item) causeKey {
 	n := m.Node(x.Node)
-	like := likeness{traits: x.Cause.traits, absence: x.Cause.Absence, fault: x.Cause.Fault, frozen: n.Frozen}
+	like := causeKey{traits: x.Cause.traits, absence: x.Cause.Absence, fault: x.Cause.Fault, frozen: n.Frozen}
 	like.change = x.Cause.Blockage.Change
 	like.leads = x.Kind == Shutdown && n.Role == catalog.Leader
 	if x.Kind == Lag {

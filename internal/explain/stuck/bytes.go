@@ -18,12 +18,12 @@ import (
 // large is how long the bytes of one operation must take for it to count as progress. Behind smaller ones, a long wait is a backlog.
 const large = 500 * time.Millisecond
 
-func (m moment) isLarge(op replay.MachineView) bool {
+func (m stuckCheck) isLarge(op replay.MachineView) bool {
 	return op.Payload().Time() >= large
 }
 
 // movesBytes reports whether a node only waits for bytes that are moving, or that have just arrived.
-func (m moment) movesBytes(node string) bool {
+func (m stuckCheck) movesBytes(node string) bool {
 	if !m.Timeline().HasRates() || m.Node(node).Frozen {
 		return false
 	}
@@ -45,7 +45,7 @@ func (m moment) movesBytes(node string) bool {
 }
 
 // isMoving reports whether a large request is leaving, or has just left.
-func (m moment) isMoving(r *replay.Machine) bool {
+func (m stuckCheck) isMoving(r *replay.Machine) bool {
 	request := m.Of(r)
 	if !request.Open() {
 		return m.hasJustEnded(request)
@@ -55,12 +55,12 @@ func (m moment) isMoving(r *replay.Machine) bool {
 	return p.Time() >= large && !lost && !request.IsHeld() && (p.Leaving || r.Born()+sm.Time(p.Wire) > m.due)
 }
 
-func (m moment) hasJustEnded(op replay.MachineView) bool {
+func (m stuckCheck) hasJustEnded(op replay.MachineView) bool {
 	return op.StateName() == catalog.Done && op.Since() > m.due && m.isLarge(op)
 }
 
 // hasJustMoved reports whether a large operation has just succeeded. What has waited for it is old, but needs no more than its usual time.
-func (m moment) hasJustMoved() bool {
+func (m stuckCheck) hasJustMoved() bool {
 	const back = 8
 	for _, kind := range []*sm.Kind{catalog.Append, catalog.AppendRPC, catalog.InstallRPC} {
 		for op := range m.Recent(kind, m.leader, back) {
@@ -73,7 +73,7 @@ func (m moment) hasJustMoved() bool {
 }
 
 // waitsForBytes reports whether bytes that move explain the wait of a call.
-func (m moment) waitsForBytes(s latency.Stretch) bool {
+func (m stuckCheck) waitsForBytes(s latency.PathStretch) bool {
 	if s.Faulted() || m.leader == "" || !m.Timeline().HasRates() {
 		return false
 	}
@@ -87,7 +87,7 @@ func (m moment) waitsForBytes(s latency.Stretch) bool {
 }
 
 // Oversized says why a batch can never meet its deadline, beginning with a noun. It has no last period.
-func Oversized(b facts.Oversized) string {
+func Oversized(b facts.OversizedBatch) string {
 	takes := fmt.Sprintf("%s at %s, but rpc-timeout is %s", human.Lasting(b.Time()), b.Pace(), human.Lasting(b.Deadline))
 	if b.Entries == 1 {
 		return fmt.Sprintf("an entry that can never meet its deadline: %s take %s. Raft's deadline does not grow with an entry's size", b.Amount(), takes)
@@ -96,7 +96,7 @@ func Oversized(b facts.Oversized) string {
 }
 
 // whyOversized is Oversized for the line of a follower. It leaves the figures to the line of the writes, if there is one.
-func (m moment) whyOversized(b facts.Oversized) string {
+func (m stuckCheck) whyOversized(b facts.OversizedBatch) string {
 	if _, blocksAll := facts.OversizedForMajority(m.View, m.leader); blocksAll && m.writesAreStuck {
 		return "its next request can never meet its deadline"
 	}
@@ -104,7 +104,7 @@ func (m moment) whyOversized(b facts.Oversized) string {
 }
 
 // ofBytes returns " (15 MB at 100Mbit)" for an operation whose bytes take time, or else "".
-func (m moment) ofBytes(op replay.MachineView) string {
+func (m stuckCheck) ofBytes(op replay.MachineView) string {
 	if p := op.Payload(); p.Rate > 0 {
 		return " (" + p.String() + ")"
 	}
@@ -112,7 +112,7 @@ func (m moment) ofBytes(op replay.MachineView) string {
 }
 
 // installBytes says what the bytes of a finished install have cost: " (10 GB: 80 s at 1Gbit, 60 s on disks)". It is empty if nothing.
-func (m moment) installBytes(request replay.MachineView) string {
+func (m stuckCheck) installBytes(request replay.MachineView) string {
 	p := request.Payload()
 	const passes = 2 // the follower writes it, and restores it
 	disks := time.Duration(request.Number(catalog.AttrRead)) + passes*facts.OptionsOf(m.View).DiskRate.Time(quantity.Size(request.Number(catalog.AttrSize)))
@@ -130,7 +130,7 @@ func (m moment) installBytes(request replay.MachineView) string {
 
 // tooThin says why a snapshot can never meet its deadline on its link, or returns "". The deadline grows with the size, so only the
 // rate decides (net_transport.go, InstallSnapshot).
-func (m moment) tooThin(request replay.MachineView, node string) string {
+func (m stuckCheck) tooThin(request replay.MachineView, node string) string {
 	p := request.Payload()
 	p.Rate, p.Began, p.Arrived = m.Bandwidth(m.leader, node), 0, 0
 	if !catalog.IsTimeout(request.Reason()) || sm.Time(p.Time()) <= took(request) {
@@ -140,7 +140,7 @@ func (m moment) tooThin(request replay.MachineView, node string) string {
 }
 
 // sizeAdvice returns a sentence to append if a simulated snapshot has missed a deadline that a large one would not have.
-func (m moment) sizeAdvice() string {
+func (m stuckCheck) sizeAdvice() string {
 	if options, simulated := m.Timeline().Options(); !simulated || options.SnapshotSize > 0 {
 		return ""
 	}

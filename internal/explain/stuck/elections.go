@@ -26,7 +26,7 @@ func FailedElections(v replay.View) (x Item, ok bool) {
 }
 
 // elections reports a cluster that does not get a leader.
-func (m moment) elections() []Item {
+func (m stuckCheck) elections() []Item {
 	if failed := m.failedElections(); failed != nil {
 		return failed
 	}
@@ -34,12 +34,12 @@ func (m moment) elections() []Item {
 }
 
 // leaderlessSince returns the moment from which no node has led. ok is false unless a leader is overdue.
-func (m moment) leaderlessSince() (began replay.View, ok bool) {
+func (m stuckCheck) leaderlessSince() (began replay.View, ok bool) {
 	if m.leader != "" || m.UnseenLeader() != "" {
 		return began, false
 	}
 	won := m.Count(catalog.Election, catalog.Won)
-	began = facts.First(m.View, 0, func(v replay.View) bool {
+	began = facts.FirstView(m.View, 0, func(v replay.View) bool {
 		return v.Count(catalog.Election, catalog.Won) == won && leaderOf(v) == ""
 	})
 	return began, began.Now() <= m.due
@@ -47,7 +47,7 @@ func (m moment) leaderlessSince() (began replay.View, ok bool) {
 
 // missingVoters reports members that wait for a leader, while too few voters run to elect one. A running voter soon shows that by
 // its failed elections, but nonvoters never campaign, and a test gives up sooner.
-func (m moment) missingVoters() []Item {
+func (m stuckCheck) missingVoters() []Item {
 	members := m.Cluster()
 	if members == nil || m.TooFewVoters() == "" || m.then.TooFewVoters() == "" {
 		return nil
@@ -74,7 +74,7 @@ func (m moment) missingVoters() []Item {
 }
 
 // runningNonvoters continues a clause about too few voters: ", and n4 is a nonvoter". It is empty if none runs.
-func (m moment) runningNonvoters() string {
+func (m stuckCheck) runningNonvoters() string {
 	var running []string
 	if members := m.Cluster(); members != nil {
 		running = slices.DeleteFunc(slices.Clone(members.Others), func(node string) bool { return !m.Node(node).Up })
@@ -86,7 +86,7 @@ func (m moment) runningNonvoters() string {
 }
 
 // failedElections reports a cluster without a leader, in which a node has campaigned in vain again and again.
-func (m moment) failedElections() []Item {
+func (m stuckCheck) failedElections() []Item {
 	began, ok := m.leaderlessSince()
 	if !ok {
 		return nil
@@ -116,7 +116,7 @@ func inVain(v replay.View, node string) int {
 const electionsBack = 6
 
 // whyNoWinner says what the cluster lacks, or else what became of a candidate's last requests for votes.
-func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
+func (m stuckCheck) whyNoWinner(candidate string) (string, replay.MachineView) {
 	if few := m.TooFewVoters(); few != "" {
 		return few + m.runningNonvoters(), replay.MachineView{}
 	}
@@ -145,7 +145,7 @@ func (m moment) whyNoWinner(candidate string) (string, replay.MachineView) {
 
 // decidingVoter says why a voter cannot answer, if a candidate has a majority with such voters and none without them.
 // It goes by their state, so the answer does not depend on which request has failed last.
-func (m moment) decidingVoter(candidate string) (why string, op replay.MachineView) {
+func (m stuckCheck) decidingVoter(candidate string) (why string, op replay.MachineView) {
 	q := m.Quorum(candidate)
 	isThere := func(voter string) bool {
 		return q.Reaches(voter) || facts.AbsenceOf(m.View, candidate, voter) == facts.Misplaced
@@ -164,7 +164,7 @@ func (m moment) decidingVoter(candidate string) (why string, op replay.MachineVi
 }
 
 // whySilent says what keeps a running voter from answering a candidate. It is empty if its state shows nothing.
-func (m moment) whySilent(candidate, voter string) (string, replay.MachineView) {
+func (m stuckCheck) whySilent(candidate, voter string) (string, replay.MachineView) {
 	if detour, wrong := m.Detour(candidate, voter); wrong {
 		return detour.String(), replay.MachineView{}
 	}
@@ -175,7 +175,7 @@ func (m moment) whySilent(candidate, voter string) (string, replay.MachineView) 
 }
 
 // missingVote says why a request for the vote of a running node has ended in a state. It is empty if none has.
-func (m moment) missingVote(election replay.MachineView, state string) (string, replay.MachineView) {
+func (m stuckCheck) missingVote(election replay.MachineView, state string) (string, replay.MachineView) {
 	for l := range election.EffectsBack {
 		request := m.Of(l.Machine)
 		if l.Role != catalog.Asks || request.StateName() != state {

@@ -10,7 +10,7 @@ import (
 )
 
 // whyStalled words a lack for a line that has named the follower.
-func (m moment) whyStalled(l facts.Lack) string {
+func (m stuckCheck) whyStalled(l facts.FollowerLack) string {
 	switch l.Cause {
 	case facts.LackDown:
 		return "it is down"
@@ -25,9 +25,9 @@ func (m moment) whyStalled(l facts.Lack) string {
 	case facts.LackDeadlock:
 		return l.Leader + "'s replication to it is deadlocked (see raftscope bug stuck-replication)"
 	case facts.LackUnreadableEntry:
-		return "it waits for " + latency.Unreadable{Node: l.Leader, Index: l.Index}.Noun()
+		return "it waits for " + latency.UnreadableLog{Node: l.Leader, Index: l.Index}.Noun()
 	case facts.LackVariable:
-		return latency.Variable(l.Blockage).Clause()
+		return latency.ChangedVariable(l.Blockage).Clause()
 	case facts.LackOversized:
 		return m.whyOversized(l.Batch)
 	case facts.LackBusyDisk:
@@ -53,7 +53,7 @@ func (m moment) whyStalled(l facts.Lack) string {
 
 // evidenceOf returns the operation that a line names. While request after request is lost in the same way, that is the last one that
 // has failed. Otherwise, the line would change with each retry.
-func (m moment) evidenceOf(l facts.Lack) replay.MachineView {
+func (m stuckCheck) evidenceOf(l facts.FollowerLack) replay.MachineView {
 	failed := l.Failures.Last
 	if l.Cause == facts.LackLost && failed.Known() && facts.CauseOfLoss(m.View, failed) == facts.CauseOfLoss(m.View, l.Op) {
 		return failed
@@ -62,7 +62,7 @@ func (m moment) evidenceOf(l facts.Lack) replay.MachineView {
 }
 
 // fateOf says what has become of a request that is in flight, or has failed.
-func (m moment) fateOf(request replay.MachineView, follower string) string {
+func (m stuckCheck) fateOf(request replay.MachineView, follower string) string {
 	if request.Open() {
 		return fmt.Sprintf("%s has had no response to %s for %s%s", m.leader, latency.NounOf(request.Machine), m.since(request.Born()), ByUser(m.View, request))
 	}
@@ -75,7 +75,7 @@ func (m moment) fateOf(request replay.MachineView, follower string) string {
 }
 
 // causeOf returns the Cause of an item that words a lack.
-func (m moment) causeOf(l facts.Lack) Cause {
+func (m stuckCheck) causeOf(l facts.FollowerLack) Cause {
 	switch l.Cause {
 	case facts.LackDown, facts.LackFrozen, facts.LackCut:
 		return Cause{Absence: l.Absence}

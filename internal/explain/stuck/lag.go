@@ -15,16 +15,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Behind returns the most entries that each follower lacked in a period, and whether any lacked more than is usual.
+// LagLookup returns the most entries that each follower lacked in a period, and whether any lacked more than is usual.
 // The table of periods provides it, which this package cannot import.
-type Behind func(replay.View, latency.Span) (most map[string]int, lags bool)
+type LagLookup func(replay.View, latency.TimeSpan) (most map[string]int, lags bool)
 
 // lagPeriod is the length of the two periods that show a trend. A window of a long run has all events of its last 2 s.
 const lagPeriod sm.Time = 1e9
 
 // WithLags adds the followers that fall further behind to the items that At has returned for a view.
 // It only calls behind if a follower is overdue, so a healthy cluster costs next to nothing.
-func WithLags(v replay.View, all []Item, behind Behind) []Item {
+func WithLags(v replay.View, all []Item, behind LagLookup) []Item {
 	m, ok := momentOf(v)
 	if !ok {
 		return all
@@ -39,12 +39,12 @@ func WithLags(v replay.View, all []Item, behind Behind) []Item {
 	}
 
 	border := v.Now() - lagPeriod
-	lately, lags := behind(v, latency.Span{From: border, To: v.Now()})
+	lately, lags := behind(v, latency.TimeSpan{From: border, To: v.Now()})
 	if !lags {
 		return all
 	}
 
-	before, lagged := behind(v, latency.Span{From: border - lagPeriod, To: border})
+	before, lagged := behind(v, latency.TimeSpan{From: border - lagPeriod, To: border})
 	for _, node := range suspects {
 		// While its requests have room, a follower can make up for a backlog with larger ones. That takes more evidence.
 		growth := lately[node] - before[node]
@@ -58,10 +58,12 @@ func WithLags(v replay.View, all []Item, behind Behind) []Item {
 }
 
 // ago returns the view some periods earlier.
-func (m moment) ago(periods sm.Time) replay.View { return facts.At(m.View, m.Now()-periods*lagPeriod) }
+func (m stuckCheck) ago(periods sm.Time) replay.View {
+	return facts.ViewAt(m.View, m.Now()-periods*lagPeriod)
+}
 
 // isTooSlow reports whether a follower lacks overdue entries, and has lately stored some, but fewer than its leader.
-func (m moment) isTooSlow(node string) bool {
+func (m stuckCheck) isTooSlow(node string) bool {
 	if !m.follows(m.View, node) || !m.follows(m.then, node) {
 		return false
 	}
@@ -105,7 +107,7 @@ func DateLags(ctx context.Context, v replay.View, all []Item) {
 }
 
 // lagging returns the item of a follower. Its line has no time, because that is only exact after DateLags.
-func (m moment) lagging(node string) []Item {
+func (m stuckCheck) lagging(node string) []Item {
 	count := int(m.lag(m.View, node).Entries())
 	began := facts.BehindSince(m.View, m.leader, node).Now()
 	why, op := m.whySlow(node)
@@ -116,7 +118,7 @@ func (m moment) lagging(node string) []Item {
 }
 
 // whySlow names what has lately limited a follower's pace, after a colon. It is empty if the events do not show that.
-func (m moment) whySlow(node string) (string, replay.MachineView) {
+func (m stuckCheck) whySlow(node string) (string, replay.MachineView) {
 	// Any other cause is about one moment, and a pace says more.
 	if lack := facts.LackOf(m.View, m.leader, node); lack.Cause.Separates() || lack.Cause == facts.LackFullQueue {
 		return ": " + m.whyStalled(lack), lack.Op
@@ -150,7 +152,7 @@ func (m moment) whySlow(node string) (string, replay.MachineView) {
 }
 
 // slowWrite returns a follower's last write to its log, if that and the one before were too slow for the leader's pace.
-func (m moment) slowWrite(node string) replay.MachineView {
+func (m stuckCheck) slowWrite(node string) replay.MachineView {
 	const inFlightMax = 4
 	writes := slices.Collect(m.Recent(catalog.Append, node, again+inFlightMax))
 	writes = slices.DeleteFunc(writes, func(w replay.MachineView) bool { return w.Open() || w.Failed() })
@@ -158,7 +160,7 @@ func (m moment) slowWrite(node string) replay.MachineView {
 		return replay.MachineView{}
 	}
 
-	perPeriod := behind(facts.Stored(m.ago(1), m.leader), facts.Stored(m.View, m.leader))
+	perPeriod := distanceTo(facts.LastStored(m.ago(1), m.leader), facts.LastStored(m.View, m.leader))
 	for _, write := range writes[:again] {
 		arrivedMeanwhile := float64(perPeriod) * float64(took(write)) / float64(lagPeriod)
 		if arrivedMeanwhile <= float64(entriesIn(write)) {
@@ -174,21 +176,21 @@ func entriesIn(write replay.MachineView) int {
 }
 
 // isFull reports whether the leader had more entries than fitted into a request, which may be the zero view.
-func (m moment) isFull(request replay.MachineView) bool {
+func (m stuckCheck) isFull(request replay.MachineView) bool {
 	return request.Known() && facts.LeftEntries(m.View, request.Machine)
 }
 
 // lastBatch returns the newest request with entries that has lately ended, or the zero view.
-func (m moment) lastBatch(node string) replay.MachineView {
+func (m stuckCheck) lastBatch(node string) replay.MachineView {
 	return m.recentRequest(node, func(r replay.MachineView) bool { return r.Number(catalog.AttrEntries) > 0 })
 }
 
-func (m moment) recentFailure(node string) replay.MachineView {
+func (m stuckCheck) recentFailure(node string) replay.MachineView {
 	return m.recentRequest(node, func(r replay.MachineView) bool { return r.Failed() && !facts.IsEcho(r) })
 }
 
 // recentRequest returns the newest request to a node that has ended in the last two periods and passes a test, or the zero view.
-func (m moment) recentRequest(node string, test func(replay.MachineView) bool) replay.MachineView {
+func (m stuckCheck) recentRequest(node string, test func(replay.MachineView) bool) replay.MachineView {
 	for _, r := range slices.Backward(m.lastRequests(node, keyframe.StreakMax)) {
 		request := m.Of(r)
 		if request.Open() {

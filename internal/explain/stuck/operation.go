@@ -12,13 +12,15 @@ import (
 )
 
 // blocker returns the disk operation that a node's raft waits for in the end, or the zero view.
-func (m moment) blocker(node string) replay.MachineView { return facts.BlockerOf(m.View, node).Root }
+func (m stuckCheck) blocker(node string) replay.MachineView {
+	return facts.MainBlockerOf(m.View, node).Root
+}
 
 // busyText says for how long an operation has kept its node busy.
-func (m moment) busyText(op replay.MachineView) string {
+func (m stuckCheck) busyText(op replay.MachineView) string {
 	// A snapshot that is first in the disk's queue, and still not being written, has not arrived whole.
-	isArriving := facts.Is(op, catalog.Snapshot) && op.State() == catalog.SnapshotStart && !facts.FaultOn(op).Slows()
-	if install := facts.BlockerOf(m.View, op.Node()).Main; isArriving && m.records.Arrivals && facts.Is(install, catalog.Install) {
+	isArriving := facts.IsKind(op, catalog.Snapshot) && op.State() == catalog.SnapshotStart && !facts.FaultOn(op).Slows()
+	if install := facts.MainBlockerOf(m.View, op.Node()).Main; isArriving && m.records.Arrivals && facts.IsKind(install, catalog.Install) {
 		sender, _, _ := install.Ends()
 		text := "it has been waiting for the bytes of " + sender + "'s snapshot for " + m.since(op.Born())
 		if m.IsCut(sender, op.Node()) {
@@ -27,15 +29,15 @@ func (m moment) busyText(op replay.MachineView) string {
 		return text
 	}
 	what := "its disk has been busy with " + latency.NounOf(op.Machine)
-	if facts.Is(op, catalog.Restore) {
+	if facts.IsKind(op, catalog.Restore) {
 		what = "it has been restoring a snapshot"
 	}
 	return what + " for " + m.since(m.beganWork(op)) + ByUser(m.View, op)
 }
 
 // beganWork returns when a disk operation left the queue: it began to run, or a user held it.
-func (m moment) beganWork(op replay.MachineView) sm.Time {
-	began := facts.Entered(m.View, op.Machine, catalog.Writing, catalog.Deleting)
+func (m stuckCheck) beganWork(op replay.MachineView) sm.Time {
+	began := facts.FirstEntered(m.View, op.Machine, catalog.Writing, catalog.Deleting)
 	if holds := op.Holds(); len(holds) > 0 {
 		began = min(began, holds[0].From)
 	}
@@ -46,7 +48,7 @@ func (m moment) beganWork(op replay.MachineView) sm.Time {
 }
 
 // leaderDisk reports a leader whose disk hangs.
-func (m moment) leaderDisk(node string) []Item {
+func (m stuckCheck) leaderDisk(node string) []Item {
 	op := m.Hung(node)
 	if !op.Known() || op.Born() > m.due || m.movesBytes(node) {
 		return nil
@@ -74,7 +76,7 @@ func isSlowed(op replay.MachineView) bool {
 // explains nothing.
 func ByUser(v replay.View, op replay.MachineView) string {
 	f := facts.FaultOn(op)
-	by := facts.CauseWords(facts.Cited(v, f.By))
+	by := facts.CauseWords(facts.CitableCause(v, f.By))
 	switch {
 	case f.Slows() && !isSlowed(op):
 	case f.Slows(), f.Verb == catalog.FaultDropped:
@@ -86,7 +88,7 @@ func ByUser(v replay.View, op replay.MachineView) string {
 }
 
 // why returns why a request has failed, with the fault behind it. The receiver knows more than the sender.
-func (m moment) why(request replay.MachineView) string {
+func (m stuckCheck) why(request replay.MachineView) string {
 	arrived := facts.EffectAs(m.View, request, catalog.ArrivesAs)
 	if !arrived.Known() || !arrived.Failed() || arrived.Reason() == "" {
 		return quote(request.Reason()) + ByUser(m.View, request)

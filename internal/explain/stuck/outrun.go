@@ -12,7 +12,7 @@ import (
 )
 
 // outrun reports a follower whose installs succeed, but whose leader compacts the next entries before it gets them.
-func (m moment) outrun(node string) []Item {
+func (m stuckCheck) outrun(node string) []Item {
 	if m.CountOn(catalog.InstallRPC, m.leader, catalog.Done) == 0 || !m.follows(m.View, node) {
 		return nil
 	}
@@ -33,7 +33,7 @@ func (m moment) outrun(node string) []Item {
 	}
 	// The newest install may be the first that is quick enough. The one before the newest request was not.
 	slow := sent[1]
-	written := behind(slow.Number(catalog.AttrLastIndex), facts.Stored(m.after(slow), m.leader))
+	written := distanceTo(slow.Number(catalog.AttrLastIndex), facts.LastStored(m.after(slow), m.leader))
 	restore := facts.EffectAs(m.View, facts.EffectAs(m.View, slow, catalog.ArrivesAs), catalog.RestoresBy)
 	culprit := slow
 	if !isSlowed(slow) && isSlowed(restore) {
@@ -47,24 +47,24 @@ func (m moment) outrun(node string) []Item {
 
 // snapshotsInARow returns the snapshots that the leader has sent to a follower since that last caught up, the newest first. Each is
 // newer than the one before. Only the newest can be open, and none has failed.
-func (m moment) snapshotsInARow(node string) (sent []replay.MachineView) {
+func (m stuckCheck) snapshotsInARow(node string) (sent []replay.MachineView) {
 	then := m.View
 	for request := range m.Recent(catalog.InstallRPC, m.leader, keyframe.StreakMax) {
 		if _, peer, _ := request.Ends(); peer != node || request.Failed() {
 			continue
 		}
 		switch {
-		case !m.follows(facts.Before(m.View, request), node),
+		case !m.follows(facts.ViewBefore(m.View, request), node),
 			len(sent) > 0 && (request.Open() || request.Number(catalog.AttrLastIndex) >= sent[len(sent)-1].Number(catalog.AttrLastIndex)),
-			!request.Open() && m.lag(then, node).Has >= facts.Stored(m.after(request), m.leader):
+			!request.Open() && m.lag(then, node).Has >= facts.LastStored(m.after(request), m.leader):
 			return sent
 		}
-		sent, then = append(sent, request), facts.Before(m.View, request)
+		sent, then = append(sent, request), facts.ViewBefore(m.View, request)
 	}
 	return sent
 }
 
 // after returns the view in which an operation has just ended.
-func (m moment) after(op replay.MachineView) replay.View {
+func (m stuckCheck) after(op replay.MachineView) replay.View {
 	return m.Timeline().At(facts.LastEvent(op) + 1)
 }

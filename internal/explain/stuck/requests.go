@@ -27,7 +27,7 @@ var requestKinds = []struct {
 
 // requests reports the requests without an answer, with what the oldest of a kind waits for. It leaves out the nodes for which
 // known already says that no client gets an answer.
-func (m moment) requests(known []Item) (all []Item) {
+func (m stuckCheck) requests(known []Item) (all []Item) {
 	for _, r := range requestKinds {
 		open := m.Unfinished(r.kind)
 		if len(open) == 0 || open[0].Born() > m.due {

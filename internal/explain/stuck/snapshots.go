@@ -12,7 +12,7 @@ import (
 )
 
 // installs reports a follower to which the leader sends snapshot after snapshot, and no entries in between.
-func (m moment) installs(node string) []Item {
+func (m stuckCheck) installs(node string) []Item {
 	if !m.follows(m.View, node) {
 		return nil
 	}
@@ -70,7 +70,7 @@ func (m moment) installs(node string) []Item {
 }
 
 // isUseless reports whether the follower had installed a snapshot before this one, and has refused what followed.
-func (m moment) isUseless(request replay.MachineView, node string) bool {
+func (m stuckCheck) isUseless(request replay.MachineView, node string) bool {
 	installed := 0
 	for install := range m.Recent(catalog.Install, node, again+1) {
 		if install.StateName() == catalog.Done && install.Number(catalog.AttrLastIndex) == request.Number(catalog.AttrLastIndex) {
@@ -81,7 +81,7 @@ func (m moment) isUseless(request replay.MachineView, node string) bool {
 }
 
 // refusal returns the last request that a follower has rejected, if it was one of the last few.
-func (m moment) refusal(node string) replay.MachineView {
+func (m stuckCheck) refusal(node string) replay.MachineView {
 	const back = 8
 	for _, r := range slices.Backward(m.lastRequests(node, back)) {
 		if request := m.Of(r); request.StateName() == catalog.Rejected {
@@ -92,7 +92,7 @@ func (m moment) refusal(node string) replay.MachineView {
 }
 
 // installTime says how long a node needs for a snapshot, without the time that it waits behind earlier ones.
-func (m moment) installTime(node string) string {
+func (m stuckCheck) installTime(node string) string {
 	for install := range m.Recent(catalog.Install, node, keyframe.StreakMax) {
 		_, began, ok := install.Entered(catalog.InstallProcessing)
 		switch {
@@ -109,12 +109,12 @@ func (m moment) installTime(node string) string {
 	return node + " has not installed the snapshot"
 }
 
-func (m moment) isHeld(node string) bool {
+func (m stuckCheck) isHeld(node string) bool {
 	return facts.FaultOn(m.blocker(node)).Held()
 }
 
 // timeoutName returns the setting that limits the time for a request.
-func (m moment) timeoutName() string {
+func (m stuckCheck) timeoutName() string {
 	if len(m.Commands()) == 0 {
 		return "the timeout of its transport"
 	}
@@ -124,11 +124,11 @@ func (m moment) timeoutName() string {
 // isOwnSnapshot reports whether an operation is a snapshot that a node takes in the background.
 func isOwnSnapshot(op replay.MachineView) bool {
 	why := op.Text(catalog.AttrWhy)
-	return facts.Is(op, catalog.Snapshot) && why != catalog.WhyInstall && why != catalog.WhyBackup
+	return facts.IsKind(op, catalog.Snapshot) && why != catalog.WhyInstall && why != catalog.WhyBackup
 }
 
 // snapshots reports a node whose own snapshots fail again and again, or hang. Its log then grows without a limit.
-func (m moment) snapshots(node string) []Item {
+func (m stuckCheck) snapshots(node string) []Item {
 	n := m.Node(node)
 	if !n.Up || n.Frozen {
 		return nil
@@ -165,7 +165,7 @@ func (m moment) snapshots(node string) []Item {
 }
 
 // hangs reports whether a fault keeps an operation from ending. Without a fault, work on a snapshot may take as long as it needs.
-func (m moment) hangs(op replay.MachineView) bool {
+func (m stuckCheck) hangs(op replay.MachineView) bool {
 	waitsForBytes := m.isLarge(op) && !isSlowed(op)
-	return facts.Slowing(op).Slows() && op.Open() && op.Born() <= m.due && !waitsForBytes
+	return facts.SlowingFault(op).Slows() && op.Open() && op.Born() <= m.due && !waitsForBytes
 }

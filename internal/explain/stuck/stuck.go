@@ -54,28 +54,28 @@ type Item struct {
 
 	MayBeOlder bool `json:"since_at_latest,omitempty"` // the start of a Lag is in a part of the run that was not kept
 
-	like likeness
+	like causeKey
 }
 
 // Cause is why something is stuck, for callers that would otherwise search its Line. What the events do not show is zero.
 type Cause struct {
-	Absence   facts.Absence   // why no messages pass between a follower and its leader
-	Operation *replay.Machine // that hangs, is slow, or was the last to fail
-	Fault     facts.Fault     // behind Operation
-	Wait      latency.Cause   // what writes wait for now
-	Blockage  facts.Blockage  // that the Line names
-	Rule      int             // the fault rule that the Line cites
+	Absence   facts.PeerAbsence      // why no messages pass between a follower and its leader
+	Operation *replay.Machine        // that hangs, is slow, or was the last to fail
+	Fault     facts.OperationFault   // behind Operation
+	Wait      latency.Cause          // what writes wait for now
+	Blockage  facts.VariableBlockage // that the Line names
+	Rule      int                    // the fault rule that the Line cites
 
-	traits traits
+	traits itemTraits
 }
 
 // item returns a list of one item, which an operation has caused.
-func (m moment) item(kind Kind, node string, count int, since sm.Time, line string, op replay.MachineView) []Item {
+func (m stuckCheck) item(kind Kind, node string, count int, since sm.Time, line string, op replay.MachineView) []Item {
 	return []Item{{Kind: kind, Node: node, Count: count, Since: since, Line: line, Cause: m.causedBy(op)}}
 }
 
 // causedBy returns the Cause for an operation, which may be the zero view.
-func (m moment) causedBy(op replay.MachineView) Cause {
+func (m stuckCheck) causedBy(op replay.MachineView) Cause {
 	c := Cause{Operation: op.Machine, Fault: facts.FaultOn(op)}
 	if op.Known() && op.Failed() {
 		c.Fault = facts.FaultBehind(m.View, op)
@@ -134,8 +134,8 @@ func On(v replay.View, node string) (worst Item, ok bool) {
 	return worst, false
 }
 
-// moment is a view with what all questions about it need.
-type moment struct {
+// stuckCheck is a view with what all questions about it need.
+type stuckCheck struct {
 	replay.View
 	records replay.Records
 	then    replay.View // what was not done by then is overdue
@@ -146,14 +146,14 @@ type moment struct {
 }
 
 // momentOf returns the moment of a view. ok is false if its events cannot show what is stuck.
-func momentOf(v replay.View) (m moment, ok bool) {
+func momentOf(v replay.View) (m stuckCheck, ok bool) {
 	records := v.Records()
 	if !records.Raft || facts.MayLackAnswers(v) {
 		return m, false
 	}
-	m = moment{View: v, records: records, leader: leaderOf(v)}
+	m = stuckCheck{View: v, records: records, leader: leaderOf(v)}
 	due := v.Now() - v.Overdue()
-	m.then = facts.At(v, due).Later(due)
+	m.then = facts.ViewAt(v, due).Later(due)
 	m.due = m.then.Now()
 	return m, true
 }
@@ -167,7 +167,7 @@ func leaderOf(v replay.View) string {
 }
 
 // progress returns why a node does not keep up, in at most one item.
-func (m moment) progress(node string) []Item {
+func (m stuckCheck) progress(node string) []Item {
 	for _, ask := range []func(string) []Item{m.leaderDisk, m.hungApply, m.installs, m.outrun, m.follower, m.skippedApplies, m.slowApply, m.hungStart} {
 		if found := ask(node); found != nil {
 			return found
@@ -177,7 +177,7 @@ func (m moment) progress(node string) []Item {
 }
 
 // since returns the time from at until now, like "7.3 s".
-func (m moment) since(at sm.Time) string { return lasting(m.Now() - at) }
+func (m stuckCheck) since(at sm.Time) string { return lasting(m.Now() - at) }
 
 func lasting(d sm.Time) string { return human.Lasting(time.Duration(max(d, 0))) }
 
@@ -186,5 +186,5 @@ func committed(v replay.View, node string) uint64 {
 	if !facts.IsTampered(v) {
 		return v.Node(node).Commit
 	}
-	return min(v.Node(node).Commit, facts.Stored(v, node))
+	return min(v.Node(node).Commit, facts.LastStored(v, node))
 }

@@ -250,7 +250,7 @@ func TestSummariesBeginWithTheWorst(t *testing.T) {
 	if h := narrate.HeadlineOf(v, v.Newest(catalog.Node, "n3").Machine); !strings.HasPrefix(h.Text, "n3 follows") {
 		t.Errorf("headline of a healthy node: %q", h.Text)
 	}
-	if page := report.Page(v, v.LastExec().Machine, report.Source{}); !strings.HasPrefix(page, "- "+want) {
+	if page := report.Page(v, v.LastExec().Machine, report.RunSource{}); !strings.HasPrefix(page, "- "+want) {
 		t.Errorf("page:\n%s", page)
 	}
 }
@@ -298,7 +298,7 @@ func TestCause(t *testing.T) {
 	tier.Slow(t)
 	for _, c := range []struct {
 		commands string
-		absence  facts.Absence
+		absence  facts.PeerAbsence
 		kind     *sm.Kind
 		verb     string
 	}{

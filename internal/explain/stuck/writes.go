@@ -12,9 +12,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// group is the open writes on a node that wait for the same thing.
-type group struct {
-	root      root
+// waitingWrites is the open writes on a node that wait for the same thing.
+type waitingWrites struct {
+	root      chainRoot
 	wait      latency.Cause
 	reason    string
 	operation *replay.Machine // that reason names; may be nil
@@ -24,33 +24,33 @@ type group struct {
 	count     int
 	moving    bool // bytes that move explain the wait, or it has just begun
 
-	first   latency.Stretch // what the oldest waits for
-	varies  bool            // reason is not true of all
-	passing bool            // a few have just got past it
+	first   latency.PathStretch // what the oldest waits for
+	varies  bool                // reason is not true of all
+	passing bool                // a few have just got past it
 
 	full    latency.FullQueue
 	outside int // how many are blocked by that queue
 }
 
-// root is the end of a chain of blockers: a kind of operation on a node, or else a resource.
-type root struct {
+// chainRoot is the end of a chain of blockers: a kind of operation on a node, or else a resource.
+type chainRoot struct {
 	kind *replay.Kind
 	latency.Cause
 }
 
-// place is a root with the full queue on the way to it, if there is one.
-type place struct {
-	root root
+// waitPlace is a root with the full queue on the way to it, if there is one.
+type waitPlace struct {
+	root chainRoot
 	full latency.FullQueue
 }
 
-func placeOf(s latency.Stretch) place {
-	p := place{root: root{Cause: s.Cause}}
+func placeOf(s latency.PathStretch) waitPlace {
+	p := waitPlace{root: chainRoot{Cause: s.Cause}}
 	if op := s.Operation(); op != nil {
-		p.root = root{op.Kind(), latency.Cause{Node: op.Node()}}
+		p.root = chainRoot{op.Kind(), latency.Cause{Node: op.Node()}}
 	}
-	if f, ok := s.Root().(latency.Setback); ok && f.Behind.Machine != nil { // other writes wait for that operation itself
-		p.root = root{f.Behind.Machine.Kind(), latency.Cause{Node: f.Behind.Machine.Node()}}
+	if f, ok := s.Root().(latency.RequestFailure); ok && f.Behind.Machine != nil { // other writes wait for that operation itself
+		p.root = chainRoot{f.Behind.Machine.Kind(), latency.Cause{Node: f.Behind.Machine.Node()}}
 	}
 	for _, b := range s.Chain {
 		if q, ok := b.(latency.FullQueue); ok {
@@ -65,7 +65,7 @@ func placeOf(s latency.Stretch) place {
 const askedMax = 64
 
 // writes reports the writes without an answer, by what they wait for. A young write counts if an overdue one has its cause.
-func (m moment) writes() (all []Item) {
+func (m stuckCheck) writes() (all []Item) {
 	open := m.Unfinished(catalog.Exec)
 	if len(open) == 0 || open[0].Born() > m.due {
 		return nil
@@ -83,17 +83,17 @@ func (m moment) writes() (all []Item) {
 		if blocksOldest && len(queue) > 0 { // no entry after it can be committed either
 			_, peer, _ := batch.Request.Ends()
 			wait := latency.Cause{Resource: latency.OnBandwidth, Node: peer}
-			groups = []group{{wait: wait, reason: Oversized(batch), operation: batch.Request.Machine, oldest: queue[0], count: len(queue)}}
+			groups = []waitingWrites{{wait: wait, reason: Oversized(batch), operation: batch.Request.Machine, oldest: queue[0], count: len(queue)}}
 		}
-		groups = slices.DeleteFunc(groups, func(g group) bool { return g.oldest.Born() > m.due })
+		groups = slices.DeleteFunc(groups, func(g waitingWrites) bool { return g.oldest.Born() > m.due })
 		// If some are stuck, those behind moving bytes are listed too, so that the counts add up.
-		if slices.ContainsFunc(groups, func(g group) bool { return !g.moving }) {
+		if slices.ContainsFunc(groups, func(g waitingWrites) bool { return !g.moving }) {
 			for _, g := range groups {
 				cause := m.causedBy(m.Of(g.operation))
 				cause.Wait = g.wait
 				cause.Rule = g.rule
-				if b, ok := g.first.Root().(latency.Variable); ok && !g.varies {
-					cause.Blockage = facts.Blockage(b)
+				if b, ok := g.first.Root().(latency.ChangedVariable); ok && !g.varies {
+					cause.Blockage = facts.VariableBlockage(b)
 				}
 				all = append(all, Item{Kind: Writes, Node: node, Count: g.count, Since: g.oldest.Born(), Line: m.waitText(g), Cause: cause})
 			}
@@ -102,7 +102,7 @@ func (m moment) writes() (all []Item) {
 	return all
 }
 
-func (m moment) groups(queue []replay.MachineView) (all []group) {
+func (m stuckCheck) groups(queue []replay.MachineView) (all []waitingWrites) {
 	stride := 1 + len(queue)/askedMax
 	for len(queue) > 0 {
 		s, n := latency.Pending(m.View, queue[0].Machine), min(stride, len(queue))
@@ -110,10 +110,10 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 			n /= 2
 		}
 		at := placeOf(s)
-		i := slices.IndexFunc(all, func(g group) bool { return g.root == at.root })
+		i := slices.IndexFunc(all, func(g waitingWrites) bool { return g.root == at.root })
 		if i < 0 {
 			moving := m.waitsForBytes(s) || !s.Faulted() && m.isJustCommitted(queue[0])
-			i, all = len(all), append(all, group{root: at.root, wait: s.RootCause(), oldest: queue[0], first: s, reason: s.RootReason(), rule: s.Rule(), operation: s.Operation(), moving: moving})
+			i, all = len(all), append(all, waitingWrites{root: at.root, wait: s.RootCause(), oldest: queue[0], first: s, reason: s.RootReason(), rule: s.Rule(), operation: s.Operation(), moving: moving})
 		}
 		g := &all[i]
 		g.varies = g.varies || !m.waitAlike(g.first, s)
@@ -131,7 +131,7 @@ func (m moment) groups(queue []replay.MachineView) (all []group) {
 
 // isJustCommitted reports whether a write has spent nearly all of its time before its commit. A backlog is committed at once, and
 // then queues for the FSM, however fast that is.
-func (m moment) isJustCommitted(write replay.MachineView) bool {
+func (m stuckCheck) isJustCommitted(write replay.MachineView) bool {
 	entry := m.Of(m.Outcome(write.Machine).Entry)
 	if !entry.Known() {
 		return false
@@ -141,7 +141,7 @@ func (m moment) isJustCommitted(write replay.MachineView) bool {
 }
 
 // waitAlike reports whether one reason is true of two writes with the same root.
-func (m moment) waitAlike(a, b latency.Stretch) bool {
+func (m stuckCheck) waitAlike(a, b latency.PathStretch) bool {
 	x := m.Of(a.Operation())
 	y := m.Of(b.Operation())
 	if !x.Known() || !y.Known() {
@@ -155,14 +155,14 @@ func (m moment) waitAlike(a, b latency.Stretch) bool {
 
 // joinPassing counts the few writes that have just left a backlog as a part of it. They are old because of that backlog, and what
 // they wait for now takes its usual time.
-func (m moment) joinPassing(all []group) (joined []group) {
+func (m stuckCheck) joinPassing(all []waitingWrites) (joined []waitingWrites) {
 	if len(all) < 2 {
 		return all
 	}
-	largest := slices.MaxFunc(all, func(a, b group) int { return a.count - b.count })
+	largest := slices.MaxFunc(all, func(a, b waitingWrites) int { return a.count - b.count })
 	backlog := largest
 	behindBatches := largest.root.Resource == latency.OnBatches || largest.root.Resource == latency.OnCommitTimeout
-	hasLeftIt := func(g group) bool {
+	hasLeftIt := func(g waitingWrites) bool {
 		return behindBatches || latency.MainCauseBesides(m.View, g.oldest.Machine, g.wait) == largest.wait
 	}
 	for _, g := range all {
@@ -181,7 +181,7 @@ func (m moment) joinPassing(all []group) (joined []group) {
 	return append(joined, backlog)
 }
 
-func (m moment) waitText(g group) string {
+func (m stuckCheck) waitText(g waitingWrites) string {
 	text := human.Count(g.count, "write") + human.Pick(g.count, " has had no response for ", " have had no response for up to ") + m.since(g.oldest.Born())
 	wait := human.Pick(g.count, ", and waits for ", ", and wait for ")
 	if g.passing {

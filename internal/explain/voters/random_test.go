@@ -75,7 +75,7 @@ func checkTable(t *testing.T, v replay.View, e replay.MachineView) {
 	}
 
 	hasMajority := 2*yes > len(table.Rows)
-	isCounting := e.Open() && !v.Node(e.Node()).Frozen && !facts.BlockerOf(v, e.Node()).Disk.Known()
+	isCounting := e.Open() && !v.Node(e.Node()).Frozen && !facts.MainBlockerOf(v, e.Node()).Disk.Known()
 	failedOwnVote := table.Rows[0].Answer == facts.Unanswered
 	switch {
 	case len(table.Rows) != len(v.Voters(e.Node())) || table.Rows[0].Node != e.Node():

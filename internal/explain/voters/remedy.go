@@ -80,7 +80,7 @@ func panicsAgain(v replay.View, node string) bool {
 		}
 		return false
 	}
-	earlier := len(facts.Before(v, life).Commands())
+	earlier := len(facts.ViewBefore(v, life).Commands())
 	return !slices.ContainsFunc(v.Commands()[earlier:], mayRepair)
 }
 

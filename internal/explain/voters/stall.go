@@ -40,7 +40,7 @@ func Campaign(v replay.View) (best replay.MachineView) {
 
 // reach returns how many voters a node can ask.
 func reach(v replay.View, node string) (n int) {
-	if facts.FaultOn(facts.BlockerOf(v, node).Root).Held() {
+	if facts.FaultOn(facts.MainBlockerOf(v, node).Root).Held() {
 		return 0
 	}
 	q := v.Quorum(node)

@@ -23,14 +23,14 @@ type Row struct {
 	Nonvoter bool
 	End      catalog.Position // of its log when it answered
 	HasEnd   bool             // End is recorded
-	Answer   facts.Answer     // that has counted
-	Late     facts.Answer     // Granted or Denied, if that only arrived after the election had ended
+	Answer   facts.VoteAnswer // that has counted
+	Late     facts.VoteAnswer // Granted or Denied, if that only arrived after the election had ended
 	Reason   facts.VoteReason // for Late if there is one, else for Answer
 }
 
 // CanShow reports whether a machine is an election whose voters a run records.
 func CanShow(v replay.View, m replay.MachineView) bool {
-	return facts.Is(m, catalog.Election) && v.Records().Raft && facts.HasAllRequests(v, m)
+	return facts.IsKind(m, catalog.Election) && v.Records().Raft && facts.HasAllRequests(v, m)
 }
 
 // Of returns the table of an election. For the zero view, it returns what keeps each voter from campaigning.
@@ -58,7 +58,7 @@ func Of(v replay.View, election replay.MachineView) Table {
 }
 
 // rowOf returns the row for a vote of a ballot. since also has the answers that have arrived after that was counted.
-func rowOf(b, since facts.Ballot, x facts.Vote) Row {
+func rowOf(b, since facts.Ballot, x facts.BallotVote) Row {
 	r := Row{Node: x.Voter, Answer: x.Answer}
 	for _, later := range since.Votes {
 		isAnswer := later.Answer == facts.Granted || later.Answer == facts.Denied

@@ -53,7 +53,7 @@ func (r Row) LogEnd() string {
 // Said is the answer that has counted: "yes", "no" or "none".
 func (r Row) Said() string { return answerWord(r.Answer) }
 
-func answerWord(a facts.Answer) string {
+func answerWord(a facts.VoteAnswer) string {
 	switch a {
 	case facts.Granted:
 		return "yes"

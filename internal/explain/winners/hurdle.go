@@ -18,12 +18,12 @@ import (
 //	n4  1 2             The return of n1 would not help it, because n1's log is newer.
 //	n5  1 2    down
 
-// Change is something that must happen before a node can campaign or vote.
-type Change uint8
+// RequiredChange is something that must happen before a node can campaign or vote.
+type RequiredChange uint8
 
 // The changes.
 const (
-	Start Change = iota // it has never run
+	Start RequiredChange = iota // it has never run
 	Return
 	Restart   // only the log on its disk allows the vote, and raft goes by its memory
 	FailWrite // only the log from before its running write allows it
@@ -33,10 +33,10 @@ const (
 	FixAddress // that the candidate has for it
 )
 
-// Hurdle is a change that one node needs.
-type Hurdle struct {
+// NodeHurdle is a change that one node needs.
+type NodeHurdle struct {
 	Node  string
-	Needs Change
+	Needs RequiredChange
 }
 
 // CanWinNow reports whether the candidate can win in the cluster as it is, once its voters have no leader.
@@ -46,17 +46,17 @@ func (c Candidate) CanWinNow() bool { return c.CanWin() && len(c.Awaits) == 0 }
 func (c Candidate) IsAbsent(voter string) bool { return len(c.hurdles[voter]) > 0 }
 
 // assessHurdles finds the absent voters of each candidate, and sets Awaits.
-func (o *Outlook) assessHurdles(all *election.Cluster) {
+func (o *ElectionOutlook) assessHurdles(all *election.Cluster) {
 	if len(o.View.Nodes()) == 0 { // before the first start, it goes without saying that the nodes must run
 		return
 	}
 
 	for i := range o.Candidates {
 		c := &o.Candidates[i]
-		c.hurdles = map[string][]Hurdle{}
+		c.hurdles = map[string][]NodeHurdle{}
 		for _, voter := range c.Voters {
 			for _, change := range c.changesFor(o.View, all.Node(voter)) {
-				c.hurdles[voter] = append(c.hurdles[voter], Hurdle{voter, change})
+				c.hurdles[voter] = append(c.hurdles[voter], NodeHurdle{voter, change})
 			}
 		}
 		if c.CanWin() {
@@ -66,7 +66,7 @@ func (o *Outlook) assessHurdles(all *election.Cluster) {
 }
 
 // changesFor returns all that must happen before the candidate gets the vote of one of its Voters.
-func (c Candidate) changesFor(v replay.View, voter *election.Node) []Change {
+func (c Candidate) changesFor(v replay.View, voter *election.Node) []RequiredChange {
 	if voter.Name == c.Name {
 		isWinningLog := func(l election.Log) bool { return l.End == c.Log.End && l.Config.Index == c.Log.Config.Index }
 		return nodeChanges(v, voter, isWinningLog)
@@ -88,26 +88,26 @@ func (c Candidate) changesFor(v replay.View, voter *election.Node) []Change {
 }
 
 // nodeChanges returns what must happen before a node takes part with a log that fits.
-func nodeChanges(v replay.View, n *election.Node, fits func(election.Log) bool) []Change {
+func nodeChanges(v replay.View, n *election.Node, fits func(election.Log) bool) []RequiredChange {
 	switch state := v.Node(n.Name); {
 	case state.Life == 0:
-		return []Change{Start}
+		return []RequiredChange{Start}
 	case !state.Up, state.Stopping, state.Role == catalog.Alone:
-		return []Change{Return}
+		return []RequiredChange{Return}
 	case !fits(n.Written) && fits(n.Disk):
-		return []Change{Restart}
+		return []RequiredChange{Restart}
 	case !fits(n.Written):
-		return []Change{FailWrite}
+		return []RequiredChange{FailWrite}
 	case state.Frozen:
-		return []Change{Thaw}
+		return []RequiredChange{Thaw}
 	case facts.WhyOut(v, n.Name).Cause == facts.MainBlocked:
-		return []Change{ReleaseDisk}
+		return []RequiredChange{ReleaseDisk}
 	}
 	return nil
 }
 
 // fewestHurdles returns those of a winner itself, and of the voters that complete its majority most easily.
-func (c Candidate) fewestHurdles() []Hurdle {
+func (c Candidate) fewestHurdles() []NodeHurdle {
 	others := slices.DeleteFunc(slices.Clone(c.Voters), func(voter string) bool { return voter == c.Name })
 	slices.SortStableFunc(others, func(a, b string) int { return len(c.hurdles[a]) - len(c.hurdles[b]) })
 
@@ -115,6 +115,6 @@ func (c Candidate) fewestHurdles() []Hurdle {
 	for _, voter := range others[:c.Log.Config.Needs()-1] {
 		all = append(all, c.hurdles[voter]...)
 	}
-	slices.SortFunc(all, func(a, b Hurdle) int { return cmp.Compare(a.Node, b.Node) })
+	slices.SortFunc(all, func(a, b NodeHurdle) int { return cmp.Compare(a.Node, b.Node) })
 	return all
 }

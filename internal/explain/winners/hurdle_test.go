@@ -33,9 +33,9 @@ func troubled(seed int) (setup string, cuts [][2]string) {
 }
 
 // after returns the commands for the cuts, and for the changes that clear some of a candidate's hurdles.
-func after(cuts [][2]string, candidate string, cleared []winners.Hurdle) (lines string) {
+func after(cuts [][2]string, candidate string, cleared []winners.NodeHurdle) (lines string) {
 	for _, ends := range cuts {
-		heals := func(h winners.Hurdle) bool {
+		heals := func(h winners.NodeHurdle) bool {
 			return h.Needs == winners.HealCut && slices.Contains(ends[:], h.Node) && slices.Contains(ends[:], candidate)
 		}
 		if !slices.ContainsFunc(cleared, heals) {
@@ -64,7 +64,7 @@ func TestRaftAgreesUnderFaults(t *testing.T) {
 
 			setup, cuts := troubled(seed)
 			for _, c := range winners.At(scenariotest.Lines(t, setup+after(cuts, "", nil)).View()).Candidates {
-				check := func(cleared []winners.Hurdle, want bool) {
+				check := func(cleared []winners.NodeHurdle, want bool) {
 					lines := setup + after(cuts, c.Name, cleared)
 					n := scenariotest.Lines(t, lines).View().Node(c.Name)
 					if n.Up && !n.Frozen {

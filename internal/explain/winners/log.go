@@ -7,8 +7,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// log is the entries of a node, including those that it is writing.
-type log struct {
+// nodeLog is the entries of a node, including those that it is writing.
+type nodeLog struct {
 	view     replay.View
 	node     string
 	unseen   bool
@@ -18,9 +18,9 @@ type log struct {
 	terms    func(index uint64) uint64
 }
 
-func logOf(v replay.View, n election.Node) *log {
+func logOf(v replay.View, n election.Node) *nodeLog {
 	state := v.Node(n.Name)
-	l := &log{
+	l := &nodeLog{
 		view: v, node: n.Name, unseen: state.Unseen, end: n.Disk.End, commit: state.Commit,
 		snapshot: catalog.Position{Term: state.SnapTerm, Index: state.Snapshot},
 		terms:    v.Terms(n.Name),
@@ -32,7 +32,7 @@ func logOf(v replay.View, n election.Node) *log {
 }
 
 // upTo returns the log without the entries after an index. A leader overwrites those that a failed write has left on its disk.
-func (l *log) upTo(index uint64) *log {
+func (l *nodeLog) upTo(index uint64) *nodeLog {
 	part := *l
 	if index < l.end.Index {
 		part.end = catalog.Position{Term: l.termAt(index), Index: index}
@@ -41,7 +41,7 @@ func (l *log) upTo(index uint64) *log {
 }
 
 // termAt returns 0 if the log has no entry there, or if its term is not known.
-func (l *log) termAt(index uint64) uint64 {
+func (l *nodeLog) termAt(index uint64) uint64 {
 	switch {
 	case index > l.end.Index:
 		return 0
@@ -52,7 +52,7 @@ func (l *log) termAt(index uint64) uint64 {
 }
 
 // has reports whether the log or its snapshot has an entry.
-func (l *log) has(entry catalog.Position) (has, known bool) {
+func (l *nodeLog) has(entry catalog.Position) (has, known bool) {
 	switch term := l.termAt(entry.Index); {
 	case entry.Index > l.end.Index:
 		return false, true
@@ -71,16 +71,16 @@ func (l *log) has(entry catalog.Position) (has, known bool) {
 	return facts.IsCommitted(fate), facts.IsCommitted(fate) || fate == replay.FateLost
 }
 
-// Removal is the end of a log that a winner lacks. The node truncates it, or a snapshot replaces it.
-type Removal struct {
+// RemovedSuffix is the end of a log that a winner lacks. The node truncates it, or a snapshot replaces it.
+type RemovedSuffix struct {
 	catalog.Range      // zero: nothing
 	MayBeMore     bool // the earlier entries cannot be compared
 }
 
 // removalUnder goes back to the last common entry, as a leader does. The leader's no-op conflicts with whatever follows that.
-func (l *log) removalUnder(leader *log) (r Removal) {
+func (l *nodeLog) removalUnder(leader *nodeLog) (r RemovedSuffix) {
 	if l.unseen {
-		return Removal{MayBeMore: true}
+		return RemovedSuffix{MayBeMore: true}
 	}
 
 	index := min(l.end.Index, leader.end.Index)
@@ -98,15 +98,15 @@ func (l *log) removalUnder(leader *log) (r Removal) {
 	return r
 }
 
-// loss is consecutive entries of one term that a winner removes from the same number of nodes.
-type loss struct {
+// lostRange is consecutive entries of one term that a winner removes from the same number of nodes.
+type lostRange struct {
 	catalog.Range
 	term   uint64
 	copies int
 }
 
 // widestLoss returns the removed entries with the most copies, or zero.
-func (o *Outlook) widestLoss(c Candidate) (widest loss) {
+func (o *ElectionOutlook) widestLoss(c Candidate) (widest lostRange) {
 	copies := func(term, index uint64) (n int) {
 		for _, l := range o.logs {
 			if term > 0 && l.termAt(index) == term {
@@ -120,7 +120,7 @@ func (o *Outlook) widestLoss(c Candidate) (widest loss) {
 		first := c.Removals[l.node].First
 		term := l.termAt(first)
 		if n := copies(term, first); n > widest.copies {
-			widest = loss{catalog.Range{First: first, Last: first}, term, n}
+			widest = lostRange{catalog.Range{First: first, Last: first}, term, n}
 		}
 	}
 	for widest.copies > 0 && copies(widest.term, widest.Last+1) == widest.copies {

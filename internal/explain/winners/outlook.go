@@ -16,33 +16,33 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Outlook is what the next election can bring, if no further entry reaches any node.
-type Outlook struct {
+// ElectionOutlook is what the next election can bring, if no further entry reaches any node.
+type ElectionOutlook struct {
 	View       replay.View
 	Candidates []Candidate // all nodes, the possible winners first; none if the log of a voter is not known
 	Safe       uint64      // the winners' entries up to this index can no longer be lost
 	Power      PowerRisk
 
-	logs     []*log         // sorted by name
+	logs     []*nodeLog     // sorted by name
 	mismatch rules.Mismatch // with one, equal terms and indexes no longer mean equal logs
 }
 
 // Candidate is a node in that election.
 type Candidate struct {
 	election.Candidate
-	Awaits   []Hurdle           // if it can win: the fewest changes that this takes. Others may do as well
-	ByBug    bool               // it cannot win by the rules, but a torn vote can elect it
-	Removals map[string]Removal // by node, if it can win
+	Awaits   []NodeHurdle             // if it can win: the fewest changes that this takes. Others may do as well
+	ByBug    bool                     // it cannot win by the rules, but a torn vote can elect it
+	Removals map[string]RemovedSuffix // by node, if it can win
 
 	WinsAfter []string // if it cannot: the nodes whose power cuts would change that
 
-	log     *log                // that it would lead with
-	hurdles map[string][]Hurdle // by voter
+	log     *nodeLog                // that it would lead with
+	hurdles map[string][]NodeHurdle // by voter
 }
 
 // At returns the outlook at a moment.
-func At(v replay.View) *Outlook {
-	o := &Outlook{View: v}
+func At(v replay.View) *ElectionOutlook {
+	o := &ElectionOutlook{View: v}
 	if !v.Records().Raft {
 		return o
 	}
@@ -79,10 +79,10 @@ func At(v replay.View) *Outlook {
 }
 
 // IsKnown reports whether the run shows the logs of all voters.
-func (o *Outlook) IsKnown() bool { return len(o.Candidates) > 0 }
+func (o *ElectionOutlook) IsKnown() bool { return len(o.Candidates) > 0 }
 
 // IsOpen reports whether nobody leads, and the logs of the members differ.
-func (o *Outlook) IsOpen() bool {
+func (o *ElectionOutlook) IsOpen() bool {
 	members := o.View.Configuration()
 	var ends []catalog.Position
 	for _, l := range o.logs {
@@ -94,12 +94,12 @@ func (o *Outlook) IsOpen() bool {
 }
 
 // Winners returns the candidates that can win, now or after the changes that they await.
-func (o *Outlook) Winners() []Candidate {
+func (o *ElectionOutlook) Winners() []Candidate {
 	n := sort.Search(len(o.Candidates), func(i int) bool { return !o.Candidates[i].CanWin() })
 	return o.Candidates[:n]
 }
 
-func (o *Outlook) winnersByBug() (names []string) {
+func (o *ElectionOutlook) winnersByBug() (names []string) {
 	for _, c := range o.Candidates {
 		if c.ByBug {
 			names = append(names, c.Name)
@@ -109,15 +109,15 @@ func (o *Outlook) winnersByBug() (names []string) {
 }
 
 // removalsBy returns what the nodes remove under a winner. It only replicates to the members of its own configuration.
-func (o *Outlook) removalsBy(c Candidate) map[string]Removal {
+func (o *ElectionOutlook) removalsBy(c Candidate) map[string]RemovedSuffix {
 	own, _ := o.View.Members(c.Name)
 	members := cmp.Or(own, o.View.Cluster())
 
-	all := map[string]Removal{}
+	all := map[string]RemovedSuffix{}
 	for _, l := range o.logs {
 		follows := c.Log.Config.HasVote(l.node) || members.Of(l.node) == replay.Nonvoter
 		if follows && o.mismatch.Exists() {
-			all[l.node] = Removal{MayBeMore: true}
+			all[l.node] = RemovedSuffix{MayBeMore: true}
 		} else if follows {
 			all[l.node] = l.removalUnder(c.log)
 		}
@@ -126,7 +126,7 @@ func (o *Outlook) removalsBy(c Candidate) map[string]Removal {
 }
 
 // lastSafe searches a winner's log, because that has all safe entries.
-func (o *Outlook) lastSafe() uint64 {
+func (o *ElectionOutlook) lastSafe() uint64 {
 	if len(o.Winners()) == 0 || len(o.winnersByBug()) > 0 || o.mismatch.Exists() {
 		return 0
 	}
@@ -151,23 +151,23 @@ func (o *Outlook) lastSafe() uint64 {
 	return safe
 }
 
-// Version is an entry at some index, with the possible winners that have it.
-type Version struct {
+// EntryVersion is an entry at some index, with the possible winners that have it.
+type EntryVersion struct {
 	Term    uint64 // 0: it is in their snapshots
 	Keepers []string
 }
 
 // KeptAt returns the entries that the possible winners have at an index.
-func (o *Outlook) KeptAt(index uint64) (all []Version) {
+func (o *ElectionOutlook) KeptAt(index uint64) (all []EntryVersion) {
 	for _, c := range o.Winners() {
 		if index > c.log.end.Index {
 			continue
 		}
 		term := c.log.termAt(index)
-		if i := slices.IndexFunc(all, func(v Version) bool { return v.Term == term }); i >= 0 {
+		if i := slices.IndexFunc(all, func(v EntryVersion) bool { return v.Term == term }); i >= 0 {
 			all[i].Keepers = append(all[i].Keepers, c.Name)
 		} else {
-			all = append(all, Version{term, []string{c.Name}})
+			all = append(all, EntryVersion{term, []string{c.Name}})
 		}
 	}
 	return all

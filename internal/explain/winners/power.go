@@ -26,7 +26,7 @@ type PowerRisk struct {
 }
 
 // assessPower sets Power, and WinsAfter of each candidate.
-func (o *Outlook) assessPower(all *election.Cluster) {
+func (o *ElectionOutlook) assessPower(all *election.Cluster) {
 	if len(o.Winners()) == 0 || !facts.IsAnyCacheDirty(o.View) {
 		return
 	}
@@ -47,16 +47,16 @@ func (o *Outlook) assessPower(all *election.Cluster) {
 }
 
 // safetyAt returns the safety of a log's entry. It is unknown for an old one of a long run.
-func (o *Outlook) safetyAt(l *log, index uint64) facts.Safety {
+func (o *ElectionOutlook) safetyAt(l *nodeLog, index uint64) facts.EntrySafety {
 	entry := o.View.Entry(l.node, l.termAt(index), index)
 	if !entry.Known() {
-		return facts.Safety{}
+		return facts.EntrySafety{}
 	}
 	return facts.SafetyOf(o.View, entry.Machine)
 }
 
 // keptWithoutCuts returns the entries without which nobody can win while the power stays on.
-func (o *Outlook) keptWithoutCuts() *log {
+func (o *ElectionOutlook) keptWithoutCuts() *nodeLog {
 	l := o.Candidates[0].log
 	more := sort.Search(int(l.end.Index-min(o.Safe, l.end.Index)), func(i int) bool {
 		s := o.safetyAt(l, o.Safe+1+uint64(i))
@@ -66,9 +66,9 @@ func (o *Outlook) keptWithoutCuts() *log {
 }
 
 // riskBy returns the risk from the first rival, and from those that need the same cuts.
-func (o *Outlook) riskBy(rivals []election.Winner, kept *log) PowerRisk {
+func (o *ElectionOutlook) riskBy(rivals []election.Winner, kept *nodeLog) PowerRisk {
 	risk := PowerRisk{Cuts: rivals[0].Cuts}
-	var theirs, synced []*log
+	var theirs, synced []*nodeLog
 	for _, l := range o.logs {
 		synced = append(synced, l.synced())
 
@@ -89,7 +89,7 @@ func (o *Outlook) riskBy(rivals []election.Winner, kept *log) PowerRisk {
 }
 
 // synced returns the log that a power cut would leave. That can have entries again which the node has removed.
-func (l *log) synced() *log {
+func (l *nodeLog) synced() *nodeLog {
 	cache := l.view.Cache(l.node)
 	if !cache.IsDirty {
 		return l
@@ -112,7 +112,7 @@ func (l *log) synced() *log {
 }
 
 // missingFrom returns the end of the log that none of some others has, or zero.
-func (l *log) missingFrom(others []*log) (missing catalog.Range) {
+func (l *nodeLog) missingFrom(others []*nodeLog) (missing catalog.Range) {
 	for _, other := range others {
 		r := l.removalUnder(other)
 		if r.First == 0 {
@@ -124,7 +124,7 @@ func (l *log) missingFrom(others []*log) (missing catalog.Range) {
 }
 
 // PowerText says in sentences what power cuts would change, or returns "".
-func (o *Outlook) PowerText() string {
+func (o *ElectionOutlook) PowerText() string {
 	p := o.Power
 	if len(p.Cuts) == 0 {
 		return ""

@@ -78,7 +78,7 @@ func TestRaftAgrees(t *testing.T) {
 	}
 }
 
-func checkCampaign(t *testing.T, o *winners.Outlook, c winners.Candidate, after replay.View) {
+func checkCampaign(t *testing.T, o *winners.ElectionOutlook, c winners.Candidate, after replay.View) {
 	if after.NewestLeader() != c.Name {
 		if c.CanWin() {
 			t.Errorf("%s is listed, and has not won", c.Name)
@@ -95,13 +95,13 @@ func checkCampaign(t *testing.T, o *winners.Outlook, c winners.Candidate, after 
 	}
 }
 
-func checkRemovals(t *testing.T, o *winners.Outlook, winner winners.Candidate, after replay.View) {
+func checkRemovals(t *testing.T, o *winners.ElectionOutlook, winner winners.Candidate, after replay.View) {
 	if !winner.CanWin() {
 		t.Errorf("%s has won, and is not listed", winner.Name)
 	}
 
 	for _, node := range after.Roster() {
-		var removed winners.Removal
+		var removed winners.RemovedSuffix
 		if cut := after.Newest(catalog.Truncate, node); cut.Known() {
 			removed.First, removed.Last, _ = cut.Range()
 		}

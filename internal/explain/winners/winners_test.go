@@ -165,7 +165,7 @@ func TestTornVote(t *testing.T) {
 
 	v := run.At(election.BornEvent())
 	first := cond.Safe{Machine: cond.Ref{Form: cond.EntryAt, Node: "n1", Term: 1, Index: 1}}
-	if !v.Holds(cond.CanWin{Node: "n3"}) || v.Holds(first) || !strings.Contains(v.Saw(first), "torn vote") {
-		t.Errorf("the conditions disagree: %s; %s", v.Saw(cond.CanWin{Node: "n3"}), v.Saw(first))
+	if !v.Holds(cond.CanWin{Node: "n3"}) || v.Holds(first) || !strings.Contains(v.DescribeActual(first), "torn vote") {
+		t.Errorf("the conditions disagree: %s; %s", v.DescribeActual(cond.CanWin{Node: "n3"}), v.DescribeActual(first))
 	}
 }

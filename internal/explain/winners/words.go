@@ -14,7 +14,7 @@ import (
 )
 
 // Headline says who can win now, who could after a change, and which entries are safe.
-func (o *Outlook) Headline() narrate.Headline {
+func (o *ElectionOutlook) Headline() narrate.Headline {
 	switch {
 	case !o.IsKnown():
 		return narrate.Headline{Text: "It is not known who can win: the run does not show every voter's log at this moment."}
@@ -24,7 +24,7 @@ func (o *Outlook) Headline() narrate.Headline {
 	return narrate.Headline{Text: o.winnersText(), More: o.safeText()}
 }
 
-func (o *Outlook) winnersText() string {
+func (o *ElectionOutlook) winnersText() string {
 	var now, later []string
 	var waiting []Candidate
 	for _, c := range o.Winners() {
@@ -62,7 +62,7 @@ func (o *Outlook) winnersText() string {
 	return text + "."
 }
 
-func (o *Outlook) safeText() string {
+func (o *ElectionOutlook) safeText() string {
 	if names := o.winnersByBug(); len(names) > 0 {
 		return "A torn vote can also elect " + human.JoinOr(names) + "."
 	}
@@ -76,7 +76,7 @@ func (o *Outlook) safeText() string {
 
 	// If all winners have the next entry, it may be safe without a proof.
 	next := o.KeptAt(o.Safe + 1)
-	isHidden := slices.ContainsFunc(next, func(v Version) bool { return v.Term == 0 })
+	isHidden := slices.ContainsFunc(next, func(v EntryVersion) bool { return v.Term == 0 })
 	isContested := len(next) > 0 && !isHidden && len(next[0].Keepers) < len(o.Winners())
 	if isContested || o.Power.Lost.First == o.Safe+1 {
 		return "Only " + text
@@ -85,7 +85,7 @@ func (o *Outlook) safeText() string {
 }
 
 // Explain says in sentences why a node can or cannot win, and what follows from that.
-func (o *Outlook) Explain(c Candidate) string {
+func (o *ElectionOutlook) Explain(c Candidate) string {
 	if c.ByBug {
 		return c.Name + "'s log is too old. But a half-written vote names it, and raft repeats that vote without comparing the logs."
 	}
@@ -111,7 +111,7 @@ func (o *Outlook) Explain(c Candidate) string {
 
 func entryText(p catalog.Position) string { return fmt.Sprintf("entry %d of term %d", p.Index, p.Term) }
 
-func (o *Outlook) whyWins(c Candidate) string {
+func (o *ElectionOutlook) whyWins(c Candidate) string {
 	var others, longer []string
 	for _, l := range o.logs {
 		isLeftOut := c.CanWinNow() && c.IsAbsent(l.node)
@@ -133,7 +133,7 @@ func (o *Outlook) whyWins(c Candidate) string {
 	return fmt.Sprintf("%s campaigns with %s. That is new enough for %s.", c.Name, entryText(c.Log.End), human.JoinAnd(others))
 }
 
-func (o *Outlook) lossText(c Candidate) string {
+func (o *ElectionOutlook) lossText(c Candidate) string {
 	if o.mismatch.Exists() {
 		return "Even if it wins and replicates, the logs may still differ."
 	}
@@ -148,12 +148,12 @@ func (o *Outlook) lossText(c Candidate) string {
 }
 
 // removalsText returns "entries 2–5 on n1; entry 2 on n2 and n3", or "nothing".
-func (o *Outlook) removalsText(c Candidate) string {
-	var order []Removal
-	nodes := map[Removal][]string{}
+func (o *ElectionOutlook) removalsText(c Candidate) string {
+	var order []RemovedSuffix
+	nodes := map[RemovedSuffix][]string{}
 	for _, l := range o.logs {
 		r := c.Removals[l.node]
-		if r != (Removal{}) && nodes[r] == nil {
+		if r != (RemovedSuffix{}) && nodes[r] == nil {
 			order = append(order, r)
 		}
 		nodes[r] = append(nodes[r], l.node)
@@ -169,7 +169,7 @@ func (o *Outlook) removalsText(c Candidate) string {
 	return strings.Join(parts, "; ")
 }
 
-func (r Removal) text() string {
+func (r RemovedSuffix) text() string {
 	switch {
 	case r.First == 0:
 		return "perhaps some entries"
@@ -191,7 +191,7 @@ func (c Candidate) WhyNot() string {
 }
 
 // Print writes the headline, and a row for each node. It returns w's error.
-func (o *Outlook) Print(w io.Writer) error {
+func (o *ElectionOutlook) Print(w io.Writer) error {
 	var t human.Table
 	h := o.Headline()
 	t.AddLine(h.Text)
@@ -224,7 +224,7 @@ func (o *Outlook) Print(w io.Writer) error {
 	return t.Print(w)
 }
 
-func (o *Outlook) outcomeText(c Candidate) string {
+func (o *ElectionOutlook) outcomeText(c Candidate) string {
 	if !c.CanWin() {
 		return c.WhyNot()
 	}

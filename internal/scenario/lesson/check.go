@@ -25,7 +25,7 @@ type Grade struct {
 // A task begins when the run has had all of the lesson's commands before it, in order. The learner's own commands may
 // be in between. So the run can come from the cockpit, or from a copy of the lesson with another solution.
 func (l *Lesson) Check(t *replay.Timeline) (grades []Grade, err error) {
-	r := &homework{t: t}
+	r := &runGrader{t: t}
 	if r.follow([]grammar.Command{l.File.Cluster}); r.lacks != nil {
 		return nil, fmt.Errorf("this is not a run of the lesson %s, which begins with: %s", l.Name, r.lacks)
 	}
@@ -54,8 +54,8 @@ func quote(actions []string) string {
 	return "[" + human.Clip(strings.Join(actions, " ; "), bytesMax) + "]"
 }
 
-// homework reads a run from its beginning to its end.
-type homework struct {
+// runGrader reads a run from its beginning to its end.
+type runGrader struct {
 	t     *replay.Timeline
 	at    int             // events that were read
 	lacks grammar.Command // the lesson's first command that the run does not have, or nil
@@ -69,7 +69,7 @@ func records(e sm.Event, c grammar.Command) bool {
 
 // next returns the position of the next command c, or of any command if c is nil. If there is none, it returns the end
 // of the run.
-func (r *homework) next(c grammar.Command) (at int, ok bool) {
+func (r *runGrader) next(c grammar.Command) (at int, ok bool) {
 	for at = r.at; at < r.t.Events(); at++ {
 		if e := r.t.Event(at); r.t.IsGiven(at) && (c == nil || records(e, r.standard(c, at)[0])) {
 			return at, true
@@ -79,7 +79,7 @@ func (r *homework) next(c grammar.Command) (at int, ok bool) {
 }
 
 // standard returns what a run records for a command of the lesson that begins at an event.
-func (r *homework) standard(c grammar.Command, at int) []grammar.Command {
+func (r *runGrader) standard(c grammar.Command, at int) []grammar.Command {
 	if all, err := resolve.Command(r.t.At(at), c); err == nil && !records(r.t.Event(at), c) {
 		return all
 	}
@@ -87,7 +87,7 @@ func (r *homework) standard(c grammar.Command, at int) []grammar.Command {
 }
 
 // pass reads such a command.
-func (r *homework) pass(c grammar.Command, at int) {
+func (r *runGrader) pass(c grammar.Command, at int) {
 	r.at = at
 	for _, part := range r.standard(c, at) {
 		if at, ok := r.next(part); ok {
@@ -97,7 +97,7 @@ func (r *homework) pass(c grammar.Command, at int) {
 }
 
 // follow reads on until the run has had some commands of the lesson.
-func (r *homework) follow(commands []grammar.Command) {
+func (r *runGrader) follow(commands []grammar.Command) {
 	for _, c := range commands {
 		if Silent(c) || r.lacks != nil {
 			continue
@@ -114,7 +114,7 @@ func (r *homework) follow(commands []grammar.Command) {
 }
 
 // followPlan is follow for truncate. In its place, a run has notes with plans, and the commands of these plans.
-func (r *homework) followPlan(c grammar.Truncate) {
+func (r *runGrader) followPlan(c grammar.Truncate) {
 	left, more := 0, true // commands of the current plan; another plan follows
 	for ; r.at < r.t.Events() && (left > 0 || more); r.at++ {
 		e := r.t.Event(r.at)
@@ -131,7 +131,7 @@ func (r *homework) followPlan(c grammar.Truncate) {
 	}
 }
 
-func (r *homework) grade(task *Task) Grade {
+func (r *runGrader) grade(task *Task) Grade {
 	if r.lacks != nil {
 		return Grade{Text: fmt.Sprintf("not reached. The run lacks line %d of the lesson: %s", r.lacks.Position().Line, r.lacks)}
 	}

@@ -63,9 +63,9 @@ func (q *Question) offer(text string, right cond.Cond) {
 }
 
 // offerSteps lists steps alphabetically, unless that is the right order.
-func (q *Question) offerSteps(steps []cond.Step) {
+func (q *Question) offerSteps(steps []cond.OrderStep) {
 	texts := stepTexts(steps)
-	byText := func(a, b cond.Step) int { return strings.Compare(texts[a], texts[b]) }
+	byText := func(a, b cond.OrderStep) int { return strings.Compare(texts[a], texts[b]) }
 	q.Form, q.steps = Order, slices.SortedStableFunc(slices.Values(steps), byText)
 	if len(steps) > 2 && slices.IsSortedFunc(steps, byText) {
 		q.steps = append(q.steps[1:], q.steps[0])
@@ -133,11 +133,11 @@ func compared(c cond.Cond, op cond.Op, n int) cond.Cond {
 }
 
 // stepTexts says what happens at each step. Where that is the same for several, it adds the machine's name.
-func stepTexts(steps []cond.Step) map[cond.Step]string {
-	texts := map[cond.Step]string{}
+func stepTexts(steps []cond.OrderStep) map[cond.OrderStep]string {
+	texts := map[cond.OrderStep]string{}
 	for _, s := range steps {
 		texts[s] = stepText(s)
-		if slices.ContainsFunc(steps, func(other cond.Step) bool { return other != s && stepText(other) == texts[s] }) {
+		if slices.ContainsFunc(steps, func(other cond.OrderStep) bool { return other != s && stepText(other) == texts[s] }) {
 			texts[s] += " (" + machineText(s.Machine) + ")"
 		}
 	}
@@ -152,7 +152,7 @@ func machineText(m cond.Ref) string {
 }
 
 // stepText says what happens at a step. Package narrate cannot say it, because the machine does not exist yet.
-func stepText(s cond.Step) string {
+func stepText(s cond.OrderStep) string {
 	m := s.Machine
 	is := func(kind *sm.Kind, state string) bool {
 		return m.Kind == kind.Name() && strings.EqualFold(s.State, state)

@@ -57,8 +57,8 @@ func CourseEntries(text string) (names []string) {
 // courseLine matches a name, which may be in quotes, and the rest of the line.
 var courseLine = regexp.MustCompile(`^(?:"([^"]+)"|[“„]([^“”]+)[“”]|(\S+))\s*(.*)$`)
 
-// entry is a line of a course that names a lesson.
-type entry struct {
+// courseEntry is a line of a course that names a lesson.
+type courseEntry struct {
 	name, title string
 	isOfPaper   bool
 }
@@ -68,7 +68,7 @@ const paperMark = "paper"
 
 // readings returns a line as it was saved, because a file's name can have any characters, and then tidied if that differs.
 // A comment has none.
-func readings(line string) (all []entry) {
+func readings(line string) (all []courseEntry) {
 	tidy := strings.TrimSpace(plaintext.TidyString(line))
 	if tidy == "" || tidy[0] == '#' {
 		return nil
@@ -76,7 +76,7 @@ func readings(line string) (all []entry) {
 	for _, text := range []string{strings.TrimSpace(line), tidy} {
 		found := courseLine.FindStringSubmatch(text)
 		title, comment, _ := strings.Cut(" "+plaintext.TidyString(found[4]), " #")
-		all = append(all, entry{found[1] + found[2] + found[3], strings.TrimSpace(title), strings.TrimSpace(comment) == paperMark})
+		all = append(all, courseEntry{found[1] + found[2] + found[3], strings.TrimSpace(title), strings.TrimSpace(comment) == paperMark})
 	}
 	return slices.Compact(all)
 }

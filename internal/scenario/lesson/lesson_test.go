@@ -82,7 +82,7 @@ func TestPages(t *testing.T) {
 			fmt.Fprintf(&b, "question %d: %s %q\n", q.N, q.Text, q.Choices)
 		}
 		if task := p.Task; task != nil {
-			fmt.Fprintf(&b, "task %d: %s Goal: %s, par %d\n", task.N, task.Text, task.Goal, task.Par())
+			fmt.Fprintf(&b, "task %d: %s Goal: %s, par %d\n", task.N, task.Text, task.Goal, task.SolutionActions())
 		}
 	}
 	golden.Same(t, "testdata/pages.golden", b.String())

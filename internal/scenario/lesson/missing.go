@@ -26,7 +26,7 @@ func (task *Task) Missing(v replay.View, from int) string {
 			return "there is no new " + request
 		}
 		if !v.Holds(c) {
-			return cmp.Or(notYet(began, v, c), instead(v, c, m))
+			return cmp.Or(notYet(began, v, c), describeInstead(v, c, m))
 		}
 	}
 	return ""
@@ -46,7 +46,7 @@ func (task *Task) NeedsAnotherWrite(v replay.View) bool {
 }
 
 // tooLateToLose reports whether a condition asks for the loss of a write that has passed its point of no return.
-func tooLateToLose(v replay.View, c cond.Cond) (write facts.Stake, late bool) {
+func tooLateToLose(v replay.View, c cond.Cond) (write facts.EntryAtRisk, late bool) {
 	fate, ok := c.(cond.Fate)
 	if !ok || !slices.Contains(lostFates, fate.Fate) {
 		return write, false
@@ -145,13 +145,13 @@ func machineOf(c cond.Cond) cond.Ref {
 	return cond.Ref{}
 }
 
-// instead is View.Saw without the names of machines and attributes. m is the machine of c, if there is one.
-func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
+// describeInstead is View.DescribeActual without the names of machines and attributes. m is the machine of c, if there is one.
+func describeInstead(v replay.View, c cond.Cond, m replay.MachineView) string {
 	switch c := c.(type) {
 	case cond.Not:
-		return instead(v, c.C, m)
+		return describeInstead(v, c.C, m)
 	case cond.Or:
-		a, b := instead(v, c.A, v.Find(machineOf(c.A))), instead(v, c.B, v.Find(machineOf(c.B)))
+		a, b := describeInstead(v, c.A, v.Find(machineOf(c.A))), describeInstead(v, c.B, v.Find(machineOf(c.B)))
 		if a == b || a == "" || b == "" || reflect.TypeOf(c.A) != reflect.TypeOf(c.B) { // the first one is the usual way
 			return a
 		}
@@ -167,9 +167,9 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 		if v.Holds(c) {
 			return "this run has broken " + cmp.Or(c.Rule, "an invariant")
 		}
-		return v.Saw(c)
+		return v.DescribeActual(c)
 	case cond.Index, cond.Leader, cond.NodeState, cond.LogsEqual, cond.StatesEqual, cond.CanWin, cond.Safe:
-		return v.Saw(c)
+		return v.DescribeActual(c)
 	}
 	if !m.Known() {
 		return ""
@@ -201,5 +201,5 @@ func instead(v replay.View, c cond.Cond, m replay.MachineView) string {
 		}
 		c = cond.Told{Machine: attr.Machine}
 	}
-	return strings.NewReplacer(m.Name(), name, m.StateName(), strings.ToLower(m.StateName())).Replace(v.Saw(c))
+	return strings.NewReplacer(m.Name(), name, m.StateName(), strings.ToLower(m.StateName())).Replace(v.DescribeActual(c))
 }

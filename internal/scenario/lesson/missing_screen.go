@@ -11,11 +11,11 @@ import (
 func (task *Task) MissingForScreen(v replay.View, from int) string {
 	missing := task.Missing(v, from)
 	for _, c := range parts(task.Goal) {
-		if words := stillDiffers(c); words != "" && !v.Holds(c) && missing == v.Saw(c) {
+		if words := stillDiffers(c); words != "" && !v.Holds(c) && missing == v.DescribeActual(c) {
 			return words
 		}
 		// The label of a node's work on a request says what the node does, so no sentence can begin with it.
-		if m := v.Find(machineOf(c)); facts.IsHandling(m) && missing == instead(v, c, m) {
+		if m := v.Find(machineOf(c)); facts.IsHandling(m) && missing == describeInstead(v, c, m) {
 			return ""
 		}
 	}

@@ -11,7 +11,7 @@ import (
 type paragraph struct {
 	commands []grammar.Command
 	back     bool // the commands have the mark #<
-	mark     grammar.Mark
+	mark     grammar.CommentMark
 	lines    []string
 	last     int  // the number of its last line
 	apart    bool // there is an empty line above it
@@ -37,8 +37,8 @@ func paragraphsOf(lines []grammar.Line) (all []paragraph) {
 	return all
 }
 
-// divider puts paragraphs on pages.
-type divider struct {
+// pageDivider puts paragraphs on pages.
+type pageDivider struct {
 	*Lesson
 	page   Page
 	open   bool     // the page answers or solves something, and its expect is still to come
@@ -48,7 +48,7 @@ type divider struct {
 }
 
 func (l *Lesson) divide(all []paragraph) {
-	d := &divider{Lesson: l}
+	d := &pageDivider{Lesson: l}
 	goesBack := false
 	for i, p := range all {
 		switch {
@@ -86,13 +86,13 @@ func (l *Lesson) divide(all []paragraph) {
 }
 
 // turn ends the current page.
-func (d *divider) turn() {
+func (d *pageDivider) turn() {
 	d.Pages = append(d.Pages, d.page)
 	d.page = Page{Answers: d.page.Question, Solves: d.page.Task}
 	d.open = d.page.Explains()
 }
 
-func (d *divider) text(text string, apart bool) {
+func (d *pageDivider) text(text string, apart bool) {
 	if p := &d.page; p.Text != nil && p.Commands != nil && (apart || !p.Explains()) {
 		p.End = d.end
 		d.turn()
@@ -100,7 +100,7 @@ func (d *divider) text(text string, apart bool) {
 	d.page.Text = append(d.page.Text, text)
 }
 
-func (d *divider) ask(mark grammar.Mark, lines []string) {
+func (d *pageDivider) ask(mark grammar.CommentMark, lines []string) {
 	if d.page.Explains() {
 		d.turn()
 	}
@@ -119,7 +119,7 @@ func (d *divider) ask(mark grammar.Mark, lines []string) {
 	d.turn()
 }
 
-func (d *divider) command(c grammar.Command) {
+func (d *pageDivider) command(c grammar.Command) {
 	if _, ok := c.(grammar.Cluster); ok {
 		if len(d.Pages) == 0 {
 			d.Intro = len(d.page.Text)

@@ -12,27 +12,27 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// Form says how a question is answered.
-type Form uint8
+// AnswerForm says how a question is answered.
+type AnswerForm uint8
 
 // The forms of questions.
 const (
-	Choice Form = iota // with one of its choices
-	Number             // with a number
-	Order              // with all of its choices, in the order in which they happen
+	Choice AnswerForm = iota // with one of its choices
+	Number                   // with a number
+	Order                    // with all of its choices, in the order in which they happen
 )
 
 // Question asks what will happen. The run decides which answer is right.
 type Question struct {
 	N       int // its number in the lesson, from 1
 	Text    string
-	Form    Form
+	Form    AnswerForm
 	Choices []string
 	Expect  grammar.Pos // the command at which the run answers it
 
 	asked cond.Cond
-	conds []cond.Cond // for Choice: when each choice is right
-	steps []cond.Step // for Order: what each choice is
+	conds []cond.Cond      // for Choice: when each choice is right
+	steps []cond.OrderStep // for Order: what each choice is
 
 	isYesOrNo bool
 }
@@ -90,7 +90,7 @@ func (q *Question) rightNumber(v replay.View) Answer {
 }
 
 func (q *Question) rightOrder(v replay.View) (right Answer) {
-	inOrder := func(steps ...cond.Step) bool { return v.Holds(cond.Order{Steps: steps}) }
+	inOrder := func(steps ...cond.OrderStep) bool { return v.Holds(cond.Order{Steps: steps}) }
 	for i, step := range q.steps {
 		if !inOrder(step) { // it never happened
 			return nil

@@ -36,7 +36,7 @@ func (task *Task) Began(t *replay.Timeline, shown int) (events int, ok bool) {
 	if !task.GoesBack {
 		return shown, true
 	}
-	r, pages := &homework{t: t}, task.before
+	r, pages := &runGrader{t: t}, task.before
 	if at, ok := r.next(nil); ok {
 		r.at = at + 1 // the command that starts the cluster
 	}
@@ -117,8 +117,8 @@ func (task *Task) StepText(step grammar.Command) string {
 	return step.String()
 }
 
-// Par returns the number of actions in the solution.
-func (task *Task) Par() (n int) {
+// SolutionActions returns the number of actions in the solution.
+func (task *Task) SolutionActions() (n int) {
 	for _, c := range task.Solution {
 		if _, undo := c.(grammar.Undo); !undo && grammar.Acts(c) {
 			n++
@@ -130,7 +130,7 @@ func (task *Task) Par() (n int) {
 // Score compares the number of actions that solved the task with the author's.
 func (task *Task) Score(actions int) string {
 	score := "with " + human.Plural(actions, "action") + "."
-	if par := task.Par(); par > 0 {
+	if par := task.SolutionActions(); par > 0 {
 		score += fmt.Sprintf(" The author needed %d.", par)
 	}
 	return score

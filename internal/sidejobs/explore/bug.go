@@ -15,33 +15,33 @@ import (
 	"raftscope/internal/sidejobs/explore/shrink"
 )
 
-// bug is a new class of violations, or a known finding with all classes that it explains.
-type bug struct {
-	Name      string      `json:"name"`
-	Classes   []sighting  `json:"classes"`   // in the order of their texts
-	Specimens []*specimen `json:"specimens"` // at least one, from different seeds; see compareSpecimens
+// foundBug is a new class of violations, or a known finding with all classes that it explains.
+type foundBug struct {
+	Name      string          `json:"name"`
+	Classes   []classSighting `json:"classes"`   // in the order of their texts
+	Specimens []*bugScenario  `json:"specimens"` // at least one, from different seeds; see compareSpecimens
 
-	shrinking *specimen // a copy of the one that a worker has, with its text so far
-	published string    // the text in the bug's file
+	shrinking *bugScenario // a copy of the one that a worker has, with its text so far
+	published string       // the text in the bug's file
 }
 
-// sighting is a class with the first seed that showed it.
-type sighting struct {
-	knownbugs.Class
+// classSighting is a class with the first seed that showed it.
+type classSighting struct {
+	knownbugs.ViolationClass
 	Seed uint64 `json:"seed"`
 }
 
-// specimen is a scenario that shows a bug.
-type specimen struct {
-	Seed     uint64            `json:"seed"`
-	Trial    int               `json:"trial"`
-	Class    knownbugs.Class   `json:"class"`
-	Sentence string            `json:"sentence"`
-	Stage    searchstate.Stage `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
-	Original int               `json:"original"` // commands before shrinking
-	Commands int               `json:"commands"`
-	Partly   bool              `json:"partly_shrunk,omitempty"` // its stage is Shrunk, but it only got knownBudget
-	Long     bool              `json:"long,omitempty"`          // in folders of older releases: its result was long, so they tried the next specimen
+// bugScenario is a scenario that shows a bug.
+type bugScenario struct {
+	Seed     uint64                   `json:"seed"`
+	Trial    int                      `json:"trial"`
+	Class    knownbugs.ViolationClass `json:"class"`
+	Sentence string                   `json:"sentence"`
+	Stage    searchstate.Stage        `json:"stage"`    // Waiting, Shrunk or Failed; after a stop, a waiting one can be partly shrunk
+	Original int                      `json:"original"` // commands before shrinking
+	Commands int                      `json:"commands"`
+	Partly   bool                     `json:"partly_shrunk,omitempty"` // its stage is Shrunk, but it only got knownBudget
+	Long     bool                     `json:"long,omitempty"`          // in folders of older releases: its result was long, so they tried the next specimen
 
 	text string // now
 }
@@ -59,7 +59,7 @@ var (
 )
 
 // namesOf returns the names of the bugs that a class belongs to.
-func namesOf(c knownbugs.Class) []string {
+func namesOf(c knownbugs.ViolationClass) []string {
 	if !c.New() {
 		return c.Findings
 	}
@@ -74,10 +74,10 @@ func namesOf(c knownbugs.Class) []string {
 	return []string{name}
 }
 
-func (b *bug) isNew() bool { return strings.HasPrefix(b.Name, newPrefix) }
+func (b *foundBug) isNew() bool { return strings.HasPrefix(b.Name, newPrefix) }
 
 // compareBugs puts new bugs first, and then sorts by name.
-func compareBugs(a, b *bug) int {
+func compareBugs(a, b *foundBug) int {
 	return cmp.Or(falseFirst(!a.isNew(), !b.isNew()), cmp.Compare(a.Name, b.Name))
 }
 
@@ -92,7 +92,7 @@ func falseFirst(a, b bool) int {
 }
 
 // file returns the path of the bug's best scenario in the folder.
-func (b *bug) file() string {
+func (b *foundBug) file() string {
 	if b.isNew() {
 		return b.Name + ".txt"
 	}
@@ -100,7 +100,7 @@ func (b *bug) file() string {
 }
 
 // workFile returns the path of a specimen's text in the folder, before or after shrinking.
-func (b *bug) workFile(sp *specimen, stage searchstate.Stage) string {
+func (b *foundBug) workFile(sp *bugScenario, stage searchstate.Stage) string {
 	ext := ".txt"
 	if stage == searchstate.Shrunk {
 		ext = ".short"
@@ -108,9 +108,9 @@ func (b *bug) workFile(sp *specimen, stage searchstate.Stage) string {
 	return filepath.Join(workFolder, fmt.Sprintf("%s-%d-%d%s", b.Name, sp.Seed, sp.Trial, ext))
 }
 
-// see notes that a seed shows a class.
-func (b *bug) see(s sighting) {
-	i, found := slices.BinarySearchFunc(b.Classes, s, func(x, y sighting) int { return cmp.Compare(x.String(), y.String()) })
+// noteClass notes that a seed shows a class.
+func (b *foundBug) noteClass(s classSighting) {
+	i, found := slices.BinarySearchFunc(b.Classes, s, func(x, y classSighting) int { return cmp.Compare(x.String(), y.String()) })
 	if !found {
 		b.Classes = slices.Insert(b.Classes, i, s)
 	}
@@ -118,16 +118,16 @@ func (b *bug) see(s sighting) {
 }
 
 // mixed reports whether it takes several findings to explain the specimen.
-func (sp *specimen) mixed() bool { return len(sp.Class.Findings) > 1 }
+func (sp *bugScenario) mixed() bool { return len(sp.Class.Findings) > 1 }
 
 // compareClasses puts the specimen first that shows one finding alone, and then one that gets to the damage.
-func compareClasses(a, b *specimen) int {
+func compareClasses(a, b *bugScenario) int {
 	return cmp.Or(falseFirst(a.mixed(), b.mixed()), falseFirst(!random.IsDamage(a.Class.Rule), !random.IsDamage(b.Class.Rule)))
 }
 
 // compareSpecimens is the order in which specimens are shrunk. It prefers early seeds to short
 // scenarios. Otherwise, a long search would find a shorter one again and again.
-func compareSpecimens(a, b *specimen) int {
+func compareSpecimens(a, b *bugScenario) int {
 	order := cmp.Or(compareClasses(a, b), cmp.Compare(a.Seed, b.Seed))
 	if !a.Class.New() { // for a new class, the seed's first trial wins: it is shrunk at once
 		order = cmp.Or(order, cmp.Compare(a.Original, b.Original))
@@ -137,12 +137,12 @@ func compareSpecimens(a, b *specimen) int {
 
 // with returns the specimens that the bug keeps if it is offered another one. The order of the
 // offers makes no difference.
-func (b *bug) with(offer *specimen) []*specimen {
+func (b *foundBug) with(offer *bugScenario) []*bugScenario {
 	all := append(slices.Clone(b.Specimens), offer)
 	slices.SortStableFunc(all, compareSpecimens)
-	var kept []*specimen
+	var kept []*bugScenario
 	for _, sp := range all {
-		if len(kept) < specimensMax && !slices.ContainsFunc(kept, func(k *specimen) bool { return k.Seed == sp.Seed }) {
+		if len(kept) < specimensMax && !slices.ContainsFunc(kept, func(k *bugScenario) bool { return k.Seed == sp.Seed }) {
 			kept = append(kept, sp)
 		}
 	}
@@ -150,8 +150,8 @@ func (b *bug) with(offer *specimen) []*specimen {
 }
 
 // tried returns the specimens up to the first good one, or up to the next one to shrink.
-func (b *bug) tried() []*specimen {
-	i := slices.IndexFunc(b.Specimens, func(sp *specimen) bool { return sp.Stage != searchstate.Failed && !sp.Long })
+func (b *foundBug) tried() []*bugScenario {
+	i := slices.IndexFunc(b.Specimens, func(sp *bugScenario) bool { return sp.Stage != searchstate.Failed && !sp.Long })
 	if i < 0 {
 		return b.Specimens
 	}
@@ -159,7 +159,7 @@ func (b *bug) tried() []*specimen {
 }
 
 // pending returns the next specimen to shrink, or nil.
-func (b *bug) pending() *specimen {
+func (b *foundBug) pending() *bugScenario {
 	if tried := b.tried(); tried[len(tried)-1].Stage == searchstate.Waiting {
 		return tried[len(tried)-1]
 	}
@@ -168,7 +168,7 @@ func (b *bug) pending() *specimen {
 
 // best returns the specimen to show. Once nothing is pending, it ignores those after the first good
 // one, because only some runs of the same search have shrunk them.
-func (b *bug) best() *specimen {
+func (b *foundBug) best() *bugScenario {
 	if b.pending() != nil {
 		return slices.MinFunc(b.Specimens, compareResults)
 	}
@@ -176,7 +176,7 @@ func (b *bug) best() *specimen {
 }
 
 // text returns what belongs in the bug's file. Until a specimen is shrunk, that follows the shrinking.
-func (b *bug) text() string {
+func (b *foundBug) text() string {
 	sp := b.best()
 	if now := b.shrinking; now != nil && sp.Stage != searchstate.Shrunk && now.Commands < sp.Commands {
 		sp = now
@@ -188,7 +188,7 @@ func (b *bug) text() string {
 }
 
 // compareResults puts the specimen first that a reader wants to see.
-func compareResults(a, b *specimen) int {
+func compareResults(a, b *bugScenario) int {
 	return cmp.Or(falseFirst(a.Stage != searchstate.Shrunk, b.Stage != searchstate.Shrunk), falseFirst(a.Stage == searchstate.Failed, b.Stage == searchstate.Failed),
 		compareClasses(a, b), cmp.Compare(a.Commands, b.Commands), compareSpecimens(a, b))
 }

@@ -6,7 +6,7 @@ import (
 )
 
 func TestAnOlderFolderKeepsItsShortestScenario(t *testing.T) {
-	var b bug
+	var b foundBug
 	err := json.Unmarshal([]byte(`[
 		{"seed": 1, "stage": "shrunk", "original": 30, "commands": 12, "long": true},
 		{"seed": 2, "stage": "shrunk", "original": 40, "commands": 4}

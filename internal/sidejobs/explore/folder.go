@@ -22,15 +22,15 @@ const (
 	workFolder  = "work"
 )
 
-// folder is the folder of a search, locked by this process.
-type folder struct {
+// searchFolder is the folder of a search, locked by this process.
+type searchFolder struct {
 	dir  string
 	lock *os.File
 }
 
 // openFolder creates a folder if necessary, and locks it. It returns the state with all texts, or nil
 // if the folder has none. It refuses a folder with other contents.
-func openFolder(dir string) (*folder, *state, error) {
+func openFolder(dir string) (*searchFolder, *searchState, error) {
 	if err := os.MkdirAll(dir, fsutil.FolderMode); err != nil {
 		return nil, nil, fmt.Errorf("create the directory %s: %w", dir, fsutil.WhyNotCreated(dir, err))
 	}
@@ -48,7 +48,7 @@ func openFolder(dir string) (*folder, *state, error) {
 		}
 		return nil, nil, fmt.Errorf("lock %s: %w", dir, err)
 	}
-	f := &folder{dir, file}
+	f := &searchFolder{dir, file}
 	st, err := readState(dir)
 	if st != nil {
 		err = st.readTexts(dir)
@@ -89,12 +89,12 @@ func refuseLinks(dir string, names ...string) error {
 	return nil
 }
 
-func (f *folder) close() error {
+func (f *searchFolder) close() error {
 	return cmp.Or(evenWithoutLocks(fsutil.Unlock(f.lock.Fd())), f.lock.Close())
 }
 
 // setAside closes the folder, and gives it a new name like DIR-old1, which it returns.
-func (f *folder) setAside() (string, error) {
+func (f *searchFolder) setAside() (string, error) {
 	if err := f.close(); err != nil { // Windows cannot rename it while it is open
 		return "", err
 	}
@@ -119,7 +119,7 @@ func evenWithoutLocks(err error) error {
 }
 
 // write replaces a file atomically.
-func (f *folder) write(name, text string) error {
+func (f *searchFolder) write(name, text string) error {
 	path := filepath.Join(f.dir, name)
 	err := os.MkdirAll(filepath.Dir(path), fsutil.FolderMode)
 	if err == nil {
@@ -132,7 +132,7 @@ func (f *folder) write(name, text string) error {
 }
 
 // publish writes the best scenario of a bug, if that has changed.
-func (f *folder) publish(b *bug) error {
+func (f *searchFolder) publish(b *foundBug) error {
 	if text := b.text(); text != b.published {
 		if err := f.write(b.file(), text); err != nil {
 			return err
@@ -143,7 +143,7 @@ func (f *folder) publish(b *bug) error {
 }
 
 // save publishes each bug, and then writes the state.
-func (f *folder) save(st *state) error {
+func (f *searchFolder) save(st *searchState) error {
 	for _, b := range st.Bugs {
 		if err := f.publish(b); err != nil {
 			return err
@@ -158,7 +158,7 @@ func (f *folder) save(st *state) error {
 
 // adopt notes which scenarios the folder already has. If the user has edited one, it stays until
 // there is a better one.
-func (f *folder) adopt(st *state) {
+func (f *searchFolder) adopt(st *searchState) {
 	for _, b := range st.Bugs {
 		if _, err := os.Lstat(filepath.Join(f.dir, b.file())); !errors.Is(err, fs.ErrNotExist) {
 			b.published = b.text()
@@ -170,7 +170,7 @@ var workName = regexp.MustCompile(`^[\w-]+-\d+-\d+\.(txt|short)$`)
 
 // sweep removes the specimens that a saved state no longer has, and what a killed process was
 // writing. A file that stays does no harm, so it ignores errors.
-func (f *folder) sweep(st *state) {
+func (f *searchFolder) sweep(st *searchState) {
 	used := map[string]bool{}
 	for _, b := range st.Bugs {
 		for _, sp := range b.Specimens {

@@ -28,28 +28,28 @@ const (
 )
 
 var (
-	newClass   = knownbugs.Class{Rule: "log-matching", Place: "raft.go, appendEntries"}
-	knownClass = knownbugs.Class{Rule: "election-safety", Findings: []string{"torn-vote"}}
-	mixedClass = knownbugs.Class{Rule: "durable-log", Findings: []string{"torn-vote", "wrong-commit"}}
-	deathClass = knownbugs.Class{Rule: knownbugs.ProcessRule}
+	newClass   = knownbugs.ViolationClass{Rule: "log-matching", Place: "raft.go, appendEntries"}
+	knownClass = knownbugs.ViolationClass{Rule: "election-safety", Findings: []string{"torn-vote"}}
+	mixedClass = knownbugs.ViolationClass{Rule: "durable-log", Findings: []string{"torn-vote", "wrong-commit"}}
+	deathClass = knownbugs.ViolationClass{Rule: knownbugs.ProcessRule}
 )
 
 // model returns tools whose results depend only on the seed, but which take a random time.
-func model() tools {
-	return tools{
+func model() searchTools {
+	return searchTools{
 		seedLength: modelSeed,
-		run: trials(func(seed uint64, number int) (classes []knownbugs.Class, commands int) {
+		run: trials(func(seed uint64, number int) (classes []knownbugs.ViolationClass, commands int) {
 			rnd := rand.New(rand.NewPCG(seed, uint64(number)))
-			for _, c := range []knownbugs.Class{newClass, knownClass, mixedClass} {
+			for _, c := range []knownbugs.ViolationClass{newClass, knownClass, mixedClass} {
 				if rnd.IntN(8) == 0 {
 					classes = append(classes, c)
 				}
 			}
 			return classes, 10 + rnd.IntN(50)
 		}),
-		shrink: func(ctx context.Context, text string, class knownbugs.Class, opt shrink.Options) (shrink.Result, error) {
+		shrink: func(ctx context.Context, text string, class knownbugs.ViolationClass, opt shrink.Options) (shrink.Result, error) {
 			n := strings.Count(text, "step\n")
-			opt.Progress(shrink.Step{Scenario: "# shorter\n" + scenarioOf(n-1), Commands: n - 1})
+			opt.Progress(shrink.Intermediate{Scenario: "# shorter\n" + scenarioOf(n-1), Commands: n - 1})
 			d := knownbugs.Diagnosis{Class: class, Violation: rules.Violation{Sentence: "short"}}
 			if err := sleep(ctx, rand.N(time.Minute)); err != nil {
 				return shrink.Result{}, err
@@ -60,7 +60,7 @@ func model() tools {
 }
 
 // trials returns a model of random.Run, in which each trial shows what found says.
-func trials(found func(seed uint64, number int) (classes []knownbugs.Class, commands int)) func(context.Context, uint64, time.Duration, random.Options, func(random.Trial)) error {
+func trials(found func(seed uint64, number int) (classes []knownbugs.ViolationClass, commands int)) func(context.Context, uint64, time.Duration, random.Options, func(random.Trial)) error {
 	return func(ctx context.Context, seed uint64, length time.Duration, _ random.Options, each func(random.Trial)) error {
 		for number := 1; length > 0; number++ {
 			if err := sleep(ctx, rand.N(4*time.Second)); err != nil {
@@ -79,7 +79,7 @@ func trials(found func(seed uint64, number int) (classes []knownbugs.Class, comm
 	}
 }
 
-func unshrinkable(context.Context, string, knownbugs.Class, shrink.Options) (shrink.Result, error) {
+func unshrinkable(context.Context, string, knownbugs.ViolationClass, shrink.Options) (shrink.Result, error) {
 	return shrink.Result{}, shrink.ErrNotBroken
 }
 
@@ -104,8 +104,8 @@ func cell(n int) (c random.Coverage) {
 	return c
 }
 
-func modelIdentity(spec Spec) identity {
-	return identity{Spec: spec, Versions: map[string]string{"raftscope": "v1.0.0"}}
+func modelIdentity(spec Spec) searchIdentity {
+	return searchIdentity{Spec: spec, Versions: map[string]string{"raftscope": "v1.0.0"}}
 }
 
 // seeds returns the options of a search with n seeds in a new folder.
@@ -114,7 +114,7 @@ func seeds(t testing.TB, n, jobs int) Options {
 }
 
 // try runs a search for at most some virtual time.
-func try(t testing.TB, opt Options, with tools, limit time.Duration) (Summary, error) {
+func try(t testing.TB, opt Options, with searchTools, limit time.Duration) (Summary, error) {
 	t.Helper()
 	s, err := open(opt, modelIdentity(opt.Spec), with)
 	if err != nil {
@@ -128,7 +128,7 @@ func try(t testing.TB, opt Options, with tools, limit time.Duration) (Summary, e
 }
 
 // finish runs a search to its end.
-func finish(t testing.TB, opt Options, with tools) Summary {
+func finish(t testing.TB, opt Options, with searchTools) Summary {
 	t.Helper()
 	sum, err := try(t, opt, with, 1000*time.Hour)
 	if err != nil {
@@ -160,7 +160,7 @@ func set(sum Summary) string {
 	for _, b := range append(sum.New, sum.Known...) {
 		text += fmt.Sprintf("%s %d %d", b.Name, b.Count, b.Seed)
 		for _, c := range b.Classes {
-			text += fmt.Sprintf("; %s %d %d", c.Class, c.Count, c.Seed)
+			text += fmt.Sprintf("; %s %d %d", c.ViolationClass, c.Count, c.Seed)
 		}
 		text += "\n"
 	}

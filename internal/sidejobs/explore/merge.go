@@ -17,7 +17,7 @@ import (
 // A seed that several folders have counts once. Each bug keeps its shortest scenario. Open can
 // continue the result, and then explores the seeds that are missing.
 func Merge(out string, dirs ...string) (Summary, error) {
-	m := &merger{splits: map[int][]*part{}}
+	m := &stateMerger{splits: map[int][]*shardProgress{}}
 	for _, dir := range dirs {
 		st, err := readState(dir)
 		if st != nil {
@@ -56,7 +56,7 @@ func Merge(out string, dirs ...string) (Summary, error) {
 }
 
 // replace writes a state with its specimens.
-func (f *folder) replace(st *state, empty bool) error {
+func (f *searchFolder) replace(st *searchState, empty bool) error {
 	if empty { // without a state, the next attempt would refuse the files of this one
 		claim := *st
 		claim.Parts, claim.Bugs = newParts(st.Shards), nil
@@ -78,18 +78,18 @@ func (f *folder) replace(st *state, empty bool) error {
 	return nil
 }
 
-// merger adds up states.
-type merger struct {
-	first  string          // the folder that the others must fit
-	state  *state          // without its parts
-	splits map[int][]*part // by the number of shards
+// stateMerger adds up states.
+type stateMerger struct {
+	first  string                   // the folder that the others must fit
+	state  *searchState             // without its parts
+	splits map[int][]*shardProgress // by the number of shards
 }
 
-func (m *merger) add(dir string, st *state) error {
+func (m *stateMerger) add(dir string, st *searchState) error {
 	if m.state == nil {
-		m.first, m.state = dir, &state{Format: stateFormat, identity: st.identity, SeedLength: st.SeedLength}
+		m.first, m.state = dir, &searchState{Format: stateFormat, searchIdentity: st.searchIdentity, SeedLength: st.SeedLength}
 	}
-	differs := st.differs(m.state.identity)
+	differs := st.differs(m.state.searchIdentity)
 	if differs == "" && st.SeedLength != m.state.SeedLength {
 		differs = fmt.Sprintf("seeds of %s, not %s", grammar.FormatDuration(st.SeedLength), grammar.FormatDuration(m.state.SeedLength))
 	}
@@ -110,9 +110,9 @@ func (m *merger) add(dir string, st *state) error {
 	for _, theirs := range st.Bugs {
 		b, exists := m.state.bug(theirs.Name)
 		for _, s := range theirs.Classes {
-			b.see(s)
+			b.noteClass(s)
 		}
-		b.Specimens = []*specimen{slices.MinFunc(append(b.Specimens, theirs.Specimens...), compareResults)}
+		b.Specimens = []*bugScenario{slices.MinFunc(append(b.Specimens, theirs.Specimens...), compareResults)}
 		if !exists {
 			m.state.add(b)
 		}
@@ -127,7 +127,7 @@ func (m *merger) add(dir string, st *state) error {
 
 // finish returns the merged state. Parts only have sums, so those of different splits cannot be
 // added. One split must have all seeds of the others.
-func (m *merger) finish() (*state, error) {
+func (m *stateMerger) finish() (*searchState, error) {
 	if m.state == nil {
 		return nil, errors.New("there are no directories to merge")
 	}
@@ -137,7 +137,7 @@ func (m *merger) finish() (*state, error) {
 		st.Shards, st.Parts = n, m.splits[n]
 		if !slices.ContainsFunc(counts, func(other int) bool { return other != n && !st.contains(m.splits[other]) }) {
 			total, _, _ := st.total()
-			st.grow(total.Virtual)
+			st.noteCoverage(total.Virtual)
 			return &st, nil
 		}
 	}
@@ -145,8 +145,8 @@ func (m *merger) finish() (*state, error) {
 }
 
 // contains reports whether the state has counted all seeds that the parts of another split have.
-func (st *state) contains(parts []*part) bool {
-	other := state{identity: st.identity, Shards: len(parts)}
-	gap := slices.MinFunc(st.Parts, func(a, b *part) int { return cmp.Compare(st.seed(a, a.Seeds), st.seed(b, b.Seeds)) })
-	return !slices.ContainsFunc(parts, func(p *part) bool { return p.Seeds > 0 && other.seed(p, p.Seeds-1) >= st.seed(gap, gap.Seeds) })
+func (st *searchState) contains(parts []*shardProgress) bool {
+	other := searchState{searchIdentity: st.searchIdentity, Shards: len(parts)}
+	gap := slices.MinFunc(st.Parts, func(a, b *shardProgress) int { return cmp.Compare(st.seed(a, a.Seeds), st.seed(b, b.Seeds)) })
+	return !slices.ContainsFunc(parts, func(p *shardProgress) bool { return p.Seeds > 0 && other.seed(p, p.Seeds-1) >= st.seed(gap, gap.Seeds) })
 }

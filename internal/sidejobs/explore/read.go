@@ -38,7 +38,7 @@ func Saved(dir string) (opt Options, ok bool, err error) {
 
 // readState returns the state in a folder, without the texts of its specimens. It returns nil if
 // there is none.
-func readState(dir string) (*state, error) {
+func readState(dir string) (*searchState, error) {
 	if err := refuseLinks(dir, stateFile); err != nil {
 		return nil, err
 	}
@@ -47,7 +47,7 @@ func readState(dir string) (*state, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	var st *state
+	var st *searchState
 	if err == nil {
 		st, err = parseState(data)
 	}
@@ -58,7 +58,7 @@ func readState(dir string) (*state, error) {
 }
 
 // parseState trusts nothing. What it returns is safe to print, and to make paths from.
-func parseState(data []byte) (*state, error) {
+func parseState(data []byte) (*searchState, error) {
 	var head struct{ Format int }
 	if err := json.Unmarshal(data, &head); err != nil {
 		return nil, fmt.Errorf("it is damaged, or not from raftscope explore: %w", err)
@@ -66,7 +66,7 @@ func parseState(data []byte) (*state, error) {
 	if head.Format != stateFormat {
 		return nil, fmt.Errorf("it has format %d, expected %d. It is from another version of raftscope, or from another program", head.Format, stateFormat)
 	}
-	st := &state{}
+	st := &searchState{}
 	err := json.Unmarshal(data, st)
 	if err == nil {
 		err = st.check()
@@ -77,7 +77,7 @@ func parseState(data []byte) (*state, error) {
 	return st, nil
 }
 
-func (st *state) check() error {
+func (st *searchState) check() error {
 	switch {
 	case st.Seed > seedMax || !isClean(st.Flags(), st.Files) || !isClean(st.From...) || !isClean(st.Faults...):
 		return errors.New("its options are invalid")
@@ -103,7 +103,7 @@ func (st *state) check() error {
 	return nil
 }
 
-func (st *state) isValid(p *part) bool {
+func (st *searchState) isValid(p *shardProgress) bool {
 	for _, n := range p.Counts {
 		if n < 0 || n > p.Clusters {
 			return false
@@ -117,12 +117,12 @@ func (st *state) isValid(p *part) bool {
 // validName matches what is safe as the name of a file.
 var validName = regexp.MustCompile(`^[a-z][\w-]{0,150}$`)
 
-func (b *bug) isValid() bool {
-	belongs := func(c knownbugs.Class) bool {
+func (b *foundBug) isValid() bool {
+	belongs := func(c knownbugs.ViolationClass) bool {
 		return isClean(c.String()) && c.New() == b.isNew() && slices.Contains(namesOf(c), b.Name)
 	}
 	for _, s := range b.Classes {
-		if !belongs(s.Class) {
+		if !belongs(s.ViolationClass) {
 			return false
 		}
 	}
@@ -143,7 +143,7 @@ func isClean(texts ...string) bool {
 var withoutSwitches = strings.NewReplacer(" compat=on", "", " snapshot-read=off", "")
 
 // readTexts reads the scenarios of all specimens.
-func (st *state) readTexts(dir string) error {
+func (st *searchState) readTexts(dir string) error {
 	size := 0
 	for _, b := range st.Bugs {
 		for _, sp := range b.Specimens {

@@ -63,7 +63,7 @@ func FuzzState(f *testing.F) {
 			}
 		}
 		st.summary("dir", false)
-		m := &merger{splits: map[int][]*part{}}
+		m := &stateMerger{splits: map[int][]*shardProgress{}}
 		if err := m.add("dir", st); err != nil {
 			t.Fatal(err)
 		}

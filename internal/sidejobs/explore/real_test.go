@@ -26,7 +26,7 @@ func TestRealClusters(t *testing.T) {
 	if race.Enabled {
 		t.Skip("the race detector makes runs differ")
 	}
-	with := tools{seedLength: 10 * time.Second, run: random.Run, shrink: unshrinkable}
+	with := searchTools{seedLength: 10 * time.Second, run: random.Run, shrink: unshrinkable}
 	options := func(shard Shard, jobs int) Options {
 		return Options{Dir: t.TempDir(), Spec: Spec{Seed: 1, Faults: []string{"crash", "net"}}, Length: 4 * with.seedLength, Shard: shard, Jobs: jobs}
 	}

@@ -11,7 +11,7 @@ func TestAnotherBuildStartsAgain(t *testing.T) {
 		opt := seeds(t, 1, 1)
 		opt.Dir = filepath.Join(opt.Dir, "out")
 		openAs := func(version string) (*Search, error) {
-			return open(opt, identity{Spec: opt.Spec, Versions: map[string]string{"raftscope": version}}, model())
+			return open(opt, searchIdentity{Spec: opt.Spec, Versions: map[string]string{"raftscope": version}}, model())
 		}
 		for _, c := range []struct {
 			version, aside string

@@ -21,12 +21,12 @@ type Search struct {
 
 	opt    Options
 	random random.Options
-	tools  tools
-	folder *folder
+	tools  searchTools
+	folder *searchFolder
 
 	mu      sync.Mutex
 	changed *sync.Cond // there may be more work, or none will come
-	state   *state
+	state   *searchState
 	workers []searchstate.Task
 	began   time.Time     // of Run
 	before  time.Duration // virtual time that earlier processes explored
@@ -35,11 +35,11 @@ type Search struct {
 	exploring, shrinkingKnown time.Duration
 }
 
-// tools do the work. Tests replace them.
-type tools struct {
+// searchTools do the work. Tests replace them.
+type searchTools struct {
 	seedLength time.Duration
 	run        func(ctx context.Context, seed uint64, length time.Duration, opt random.Options, each func(random.Trial)) error
-	shrink     func(ctx context.Context, text string, class knownbugs.Class, opt shrink.Options) (shrink.Result, error)
+	shrink     func(ctx context.Context, text string, class knownbugs.ViolationClass, opt shrink.Options) (shrink.Result, error)
 }
 
 // Open starts a search in a folder, or continues the one that is there. The folder stays locked
@@ -55,10 +55,10 @@ func Open(opt Options) (*Search, error) {
 	if err != nil {
 		return nil, err
 	}
-	return open(opt, id, tools{random.SeedLength, random.Run, shrink.Shrink})
+	return open(opt, id, searchTools{random.SeedLength, random.Run, shrink.Shrink})
 }
 
-func open(opt Options, id identity, t tools) (*Search, error) {
+func open(opt Options, id searchIdentity, t searchTools) (*Search, error) {
 	if opt.Length != 0 && (opt.Length < LengthMin || opt.Length > LengthMax) {
 		return nil, fmt.Errorf("got a length of %s, expected %s to %s", opt.Length, LengthMin, grammar.FormatDuration(LengthMax))
 	}
@@ -79,14 +79,14 @@ func open(opt Options, id identity, t tools) (*Search, error) {
 		s.folder.close()
 		return nil, err
 	}
-	s.before = s.live().Virtual
+	s.before = s.liveCounts().Virtual
 	return s, nil
 }
 
 // takeFolder opens the folder. After a rebuild, its results say nothing about this program, and it starts a new one. A
 // search by a release is too valuable to restart unasked, so plan refuses another release.
-func (s *Search) takeFolder(id identity) (err error) {
-	if s.folder, s.state, err = openFolder(s.opt.Dir); err != nil || s.state == nil || !id.rebuilt(s.state.identity) {
+func (s *Search) takeFolder(id searchIdentity) (err error) {
+	if s.folder, s.state, err = openFolder(s.opt.Dir); err != nil || s.state == nil || !id.rebuilt(s.state.searchIdentity) {
 		return err
 	}
 	if s.SetAside, err = s.folder.setAside(); err == nil {
@@ -96,11 +96,11 @@ func (s *Search) takeFolder(id identity) (err error) {
 }
 
 // plan makes the state fit the options, or says why it cannot.
-func (s *Search) plan(id identity) error {
+func (s *Search) plan(id searchIdentity) error {
 	seedLength := min(cmp.Or(s.opt.Length, LengthMax), s.tools.seedLength)
 	if s.state == nil {
-		s.state = &state{Format: stateFormat, identity: id, SeedLength: seedLength,
-			Shards: max(s.opt.Shard.Count, 1), Parts: []*part{{Shard: s.opt.Shard.Index}}}
+		s.state = &searchState{Format: stateFormat, searchIdentity: id, SeedLength: seedLength,
+			Shards: max(s.opt.Shard.Count, 1), Parts: []*shardProgress{{Shard: s.opt.Shard.Index}}}
 	}
 	st := s.state
 	differs := st.differs(id)
@@ -113,10 +113,10 @@ func (s *Search) plan(id identity) error {
 	if seedLength > st.SeedLength { // the search was shorter than a seed, so its only seed runs again
 		st.SeedLength, st.Growth = seedLength, nil
 		for _, p := range st.Parts {
-			*p = part{Shard: p.Shard}
+			*p = shardProgress{Shard: p.Shard}
 		}
 	}
-	st.identity, st.Length = id, s.opt.Length
+	st.searchIdentity, st.Length = id, s.opt.Length
 	return nil
 }
 
@@ -142,7 +142,7 @@ func (s *Search) Run(ctx context.Context) error {
 	var all sync.WaitGroup
 	for i := range s.workers {
 		all.Go(func() {
-			if err := (&worker{s, i}).work(working); err != nil {
+			if err := (&searchWorker{s, i}).work(working); err != nil {
 				s.locked(func() {
 					if working.Err() == nil { // later errors only come from stopping
 						failure = err

@@ -124,11 +124,13 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		opt, with := seeds(t, 2, 1), model()
 		opt.SkipKnown = true
-		with.run = trials(func(uint64, int) ([]knownbugs.Class, int) { return []knownbugs.Class{knownClass, newClass}, 20 })
+		with.run = trials(func(uint64, int) ([]knownbugs.ViolationClass, int) {
+			return []knownbugs.ViolationClass{knownClass, newClass}, 20
+		})
 		var s *Search
 		var seen []string
 		inner := with.shrink
-		with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
+		with.shrink = func(ctx context.Context, text string, class knownbugs.ViolationClass, o shrink.Options) (shrink.Result, error) {
 			result, err := inner(ctx, text, class, o)
 			p := s.Progress()
 			f := p.Found[0]
@@ -156,9 +158,9 @@ func TestNewIsShrunkAtOnce(t *testing.T) {
 func TestStopKeepsWhatIsShrunk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		opt, with := seeds(t, 1, 1), model()
-		with.run = trials(func(uint64, int) ([]knownbugs.Class, int) { return []knownbugs.Class{newClass}, 12 })
+		with.run = trials(func(uint64, int) ([]knownbugs.ViolationClass, int) { return []knownbugs.ViolationClass{newClass}, 12 })
 		slow := with
-		slow.shrink = func(ctx context.Context, _ string, _ knownbugs.Class, _ shrink.Options) (shrink.Result, error) {
+		slow.shrink = func(ctx context.Context, _ string, _ knownbugs.ViolationClass, _ shrink.Options) (shrink.Result, error) {
 			<-ctx.Done()
 			return shrink.Result{Scenario: "# so far\n" + scenarioOf(8), After: 8}, ctx.Err()
 		}
@@ -176,12 +178,12 @@ func TestFileShowsTheDamage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		opt, with := seeds(t, 5, 1), model()
 		opt.SkipKnown = true
-		with.run = trials(func(seed uint64, _ int) ([]knownbugs.Class, int) {
-			class := knownbugs.Class{Rule: "cached-last-entry", Findings: []string{"leader-overwrites"}}
+		with.run = trials(func(seed uint64, _ int) ([]knownbugs.ViolationClass, int) {
+			class := knownbugs.ViolationClass{Rule: "cached-last-entry", Findings: []string{"leader-overwrites"}}
 			if seed == 11 {
 				class.Rule = "leader-append-only"
 			}
-			return []knownbugs.Class{class}, int(seed)
+			return []knownbugs.ViolationClass{class}, int(seed)
 		})
 		text, _ := os.ReadFile(finish(t, opt, with).Known[0].File)
 		for _, want := range []string{"# The invariant leader-append-only is broken: long.", "raftscope bug leader-overwrites", "raftscope shrink FILE"} {
@@ -204,16 +206,16 @@ func TestWhichKnownScenariosAreShrunk(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			opt, with := seeds(t, 4, 1), model()
-			with.run = trials(func(seed uint64, number int) ([]knownbugs.Class, int) {
+			with.run = trials(func(seed uint64, number int) ([]knownbugs.ViolationClass, int) {
 				class := knownClass
 				if int(seed-7) < tt.mixed {
 					class = mixedClass
 				}
-				return []knownbugs.Class{class}, tt.commands[seed-7] - number + 1
+				return []knownbugs.ViolationClass{class}, tt.commands[seed-7] - number + 1
 			})
 			var shrunk []int
 			inner := with.shrink
-			with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
+			with.shrink = func(ctx context.Context, text string, class knownbugs.ViolationClass, o shrink.Options) (shrink.Result, error) {
 				if class.Equal(knownClass) {
 					shrunk = append(shrunk, strings.Count(text, "\n"))
 				}
@@ -231,7 +233,7 @@ func TestOnlyNewBugsAreShrunkInFull(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
 		inner := with.shrink
-		with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
+		with.shrink = func(ctx context.Context, text string, class knownbugs.ViolationClass, o shrink.Options) (shrink.Result, error) {
 			if full := o.Budget == 0; full != class.New() {
 				t.Errorf("%s got the budget %d", class, o.Budget)
 			}
@@ -257,8 +259,8 @@ func TestKnownDoesNotStarveTheSearch(t *testing.T) {
 	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.run = trials(func(seed uint64, number int) ([]knownbugs.Class, int) {
-			return []knownbugs.Class{{Rule: "r", Findings: []string{fmt.Sprint("finding", seed, "-", number)}}}, 10
+		with.run = trials(func(seed uint64, number int) ([]knownbugs.ViolationClass, int) {
+			return []knownbugs.ViolationClass{{Rule: "r", Findings: []string{fmt.Sprint("finding", seed, "-", number)}}}, 10
 		})
 		// A seed takes 10 s, and leaves 150 s of shrinking.
 		if sum, _ := try(t, seeds(t, 0, 1), with, 5*time.Minute); sum.Seeds < 7 || sum.Seeds > 24 {
@@ -281,7 +283,7 @@ func TestScenarioThatDoesNotShowItAgain(t *testing.T) {
 func TestKilledShrinkingIsRepeated(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with, calls := model(), 0
-		with.shrink = func(ctx context.Context, text string, class knownbugs.Class, o shrink.Options) (shrink.Result, error) {
+		with.shrink = func(ctx context.Context, text string, class knownbugs.ViolationClass, o shrink.Options) (shrink.Result, error) {
 			if calls++; calls%2 == 1 {
 				return shrink.Result{}, engine.ErrDied
 			}
@@ -296,7 +298,9 @@ func TestKilledShrinkingIsRepeated(t *testing.T) {
 func TestPanicIsAnError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		with := model()
-		with.shrink = func(context.Context, string, knownbugs.Class, shrink.Options) (shrink.Result, error) { panic("oops") }
+		with.shrink = func(context.Context, string, knownbugs.ViolationClass, shrink.Options) (shrink.Result, error) {
+			panic("oops")
+		}
 		_, err := try(t, seeds(t, 12, 3), with, time.Hour)
 		wantError(t, err, "bug in raftscope: panic: oops")
 	})
@@ -315,12 +319,12 @@ func TestDeathsAreRepeated(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			with, pass := model(), 0
-			with.run = trials(func(_ uint64, number int) ([]knownbugs.Class, int) {
+			with.run = trials(func(_ uint64, number int) ([]knownbugs.ViolationClass, int) {
 				if number == 1 {
 					pass++
 				}
 				if tt.dies(pass, number) {
-					return []knownbugs.Class{deathClass}, 4
+					return []knownbugs.ViolationClass{deathClass}, 4
 				}
 				return nil, 0
 			})
@@ -340,10 +344,10 @@ func TestTroubleOfTheHost(t *testing.T) {
 		running.run = func(context.Context, uint64, time.Duration, random.Options, func(random.Trial)) error {
 			return engine.ErrHost
 		}
-		shrinking.shrink = func(context.Context, string, knownbugs.Class, shrink.Options) (shrink.Result, error) {
+		shrinking.shrink = func(context.Context, string, knownbugs.ViolationClass, shrink.Options) (shrink.Result, error) {
 			return shrink.Result{}, engine.ErrHost
 		}
-		for _, with := range []tools{running, shrinking} {
+		for _, with := range []searchTools{running, shrinking} {
 			if _, err := try(t, opt, with, time.Hour); !errors.Is(err, engine.ErrHost) {
 				t.Errorf("got %v", err)
 			}
@@ -370,15 +374,15 @@ func TestFolderIsRefused(t *testing.T) {
 	_, err = open(opt, modelIdentity(opt.Spec), model())
 	wantError(t, err, "is in use by another raftscope explore")
 	first.Close()
-	for want, change := range map[string]func(*Options, *identity){
-		`with "--seed 7", not "--seed 8"`:              func(_ *Options, id *identity) { id.Seed = 8 },
-		`with "--seed 7", not "--seed 7 --faults net"`: func(_ *Options, id *identity) { id.Faults = []string{"net"} },
-		`with "--seed 7", not "--seed 7 --nodes=5"`:    func(_ *Options, id *identity) { id.Cluster = map[string]string{"nodes": "5"} },
-		"with other files for --from":                  func(_ *Options, id *identity) { id.Files = "0123" },
-		"with raftscope v1.0.0, not v1.1.0":            func(_ *Options, id *identity) { id.Versions["raftscope"] = "v1.1.0" },
-		"with raft (unknown), not v1.7.0":              func(_ *Options, id *identity) { id.Versions["raft"] = "v1.7.0" },
-		"with all shards, not --shard 1/2":             func(o *Options, _ *identity) { o.Shard = Shard{1, 2} },
-		"has other files, like notes.txt": func(o *Options, _ *identity) {
+	for want, change := range map[string]func(*Options, *searchIdentity){
+		`with "--seed 7", not "--seed 8"`:              func(_ *Options, id *searchIdentity) { id.Seed = 8 },
+		`with "--seed 7", not "--seed 7 --faults net"`: func(_ *Options, id *searchIdentity) { id.Faults = []string{"net"} },
+		`with "--seed 7", not "--seed 7 --nodes=5"`:    func(_ *Options, id *searchIdentity) { id.Cluster = map[string]string{"nodes": "5"} },
+		"with other files for --from":                  func(_ *Options, id *searchIdentity) { id.Files = "0123" },
+		"with raftscope v1.0.0, not v1.1.0":            func(_ *Options, id *searchIdentity) { id.Versions["raftscope"] = "v1.1.0" },
+		"with raft (unknown), not v1.7.0":              func(_ *Options, id *searchIdentity) { id.Versions["raft"] = "v1.7.0" },
+		"with all shards, not --shard 1/2":             func(o *Options, _ *searchIdentity) { o.Shard = Shard{1, 2} },
+		"has other files, like notes.txt": func(o *Options, _ *searchIdentity) {
 			o.Dir = t.TempDir()
 			write(t, o.Dir, "notes.txt", "")
 		},
@@ -411,7 +415,7 @@ func TestDigest(t *testing.T) {
 }
 
 func TestNames(t *testing.T) {
-	for want, class := range map[string]knownbugs.Class{
+	for want, class := range map[string]knownbugs.ViolationClass{
 		"new-log-matching-in-raft-appendEntries": newClass,
 		"new-process":                            deathClass,
 		"new-r-in-raft-Raft-run-":                {Rule: "r", Place: "../raft.go, (*Raft).run"},

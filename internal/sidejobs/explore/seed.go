@@ -16,9 +16,9 @@ import (
 
 // seedRun is a seed that has started, but is not counted yet.
 type seedRun struct {
-	part *part
+	part *shardProgress
 	seed uint64
-	tally
+	seedCounts
 	done bool
 }
 
@@ -36,7 +36,7 @@ var errSuspect = errors.New("a cluster's process died")
 //
 // A busy computer can stall or kill a cluster's process. That is no bug, and it would change what the
 // seed tries next. So the seed starts again, and the death only counts if the same trial repeats it.
-func (w *worker) explore(ctx context.Context, run *seedRun) error {
+func (w *searchWorker) explore(ctx context.Context, run *seedRun) error {
 	defer w.spend(&w.exploring, time.Now())
 	suspects := map[int]bool{} // trials that died in the last pass that reached them
 	taken, flukes := -1, 0
@@ -83,7 +83,7 @@ func isDeath(err error) bool {
 }
 
 // take adds a trial to its seed. If it shows something new, the seed waits while that is shrunk.
-func (w *worker) take(ctx context.Context, run *seedRun, t random.Trial) error {
+func (w *searchWorker) take(ctx context.Context, run *seedRun, t random.Trial) error {
 	var err error
 	commands := 0
 	if len(t.Found) > 0 {
@@ -116,7 +116,7 @@ func (s *Search) note(run *seedRun, t random.Trial, commands int) error {
 		}
 		for _, name := range namesOf(d.Class) {
 			counts[name] = 1
-			ok, err := s.offer(name, &specimen{Seed: run.seed, Trial: t.Number, Class: d.Class, Sentence: human.Clean(d.Violation.Sentence),
+			ok, err := s.offer(name, &bugScenario{Seed: run.seed, Trial: t.Number, Class: d.Class, Sentence: human.Clean(d.Violation.Sentence),
 				Stage: searchstate.Waiting, Original: commands, Commands: commands, text: t.Scenario})
 			if err != nil {
 				return err
@@ -124,9 +124,9 @@ func (s *Search) note(run *seedRun, t random.Trial, commands int) error {
 			kept = kept || ok
 		}
 	}
-	run.add(tally{Virtual: t.Virtual, Clusters: 1, Events: int64(t.Events), Counts: counts})
+	run.add(seedCounts{Virtual: t.Virtual, Clusters: 1, Events: int64(t.Events), Counts: counts})
 	if s.state.Coverage.Add(t.Coverage) > 0 {
-		s.state.grow(s.live().Virtual)
+		s.state.noteCoverage(s.liveCounts().Virtual)
 	}
 	if kept {
 		return s.save()
@@ -135,7 +135,7 @@ func (s *Search) note(run *seedRun, t random.Trial, commands int) error {
 }
 
 // offer shows a specimen to its bug, and reports whether the bug keeps it.
-func (s *Search) offer(name string, sp *specimen) (kept bool, err error) {
+func (s *Search) offer(name string, sp *bugScenario) (kept bool, err error) {
 	b, exists := s.state.bug(name)
 	specimens := b.with(sp)
 	if kept = slices.Contains(specimens, sp); kept {
@@ -144,7 +144,7 @@ func (s *Search) offer(name string, sp *specimen) (kept bool, err error) {
 		}
 	}
 	b.Specimens = specimens
-	b.see(sighting{sp.Class, sp.Seed})
+	b.noteClass(classSighting{sp.Class, sp.Seed})
 	if !exists {
 		s.state.add(b)
 	}
@@ -158,7 +158,7 @@ func (s *Search) count(run *seedRun) error {
 	run.done = true
 	p := run.part
 	for len(p.ahead) > 0 && p.ahead[0].done {
-		p.add(p.ahead[0].tally)
+		p.add(p.ahead[0].seedCounts)
 		p.Seeds++
 		p.ahead = p.ahead[1:]
 	}

@@ -19,25 +19,27 @@ const knownBudget = shrink.DefaultBudget / 128
 
 // shrinkJob is a specimen that a worker has taken.
 type shrinkJob struct {
-	bug      *bug
-	specimen *specimen
-	result   specimen // so far; the search's lock protects it
+	bug      *foundBug
+	specimen *bugScenario
+	result   bugScenario // so far; the search's lock protects it
 }
 
 // takeNew takes the next specimen of a new bug, or returns nil. The caller has the lock.
-func (w *worker) takeNew() *shrinkJob {
-	return w.takeJob(func(b *bug, _ *specimen) bool { return b.isNew() })
+func (w *searchWorker) takeNew() *shrinkJob {
+	return w.takeJob(func(b *foundBug, _ *bugScenario) bool { return b.isNew() })
 }
 
 // takeKnown is takeNew for known findings. Until the last seed has ended, a specimen waits for all
 // seeds up to its own, because those may still replace it.
-func (w *worker) takeKnown(ended bool) *shrinkJob {
-	return w.takeJob(func(_ *bug, sp *specimen) bool { return !w.opt.SkipKnown && (ended || w.state.counted(sp.Seed)) })
+func (w *searchWorker) takeKnown(ended bool) *shrinkJob {
+	return w.takeJob(func(_ *foundBug, sp *bugScenario) bool {
+		return !w.opt.SkipKnown && (ended || w.state.counted(sp.Seed))
+	})
 }
 
 // takeJob takes a pending specimen that is ready. Each bug gets its first attempt before any gets
 // its second.
-func (w *worker) takeJob(ready func(*bug, *specimen) bool) (job *shrinkJob) {
+func (w *searchWorker) takeJob(ready func(*foundBug, *bugScenario) bool) (job *shrinkJob) {
 	for _, b := range w.state.Bugs {
 		if sp := b.pending(); sp != nil && b.shrinking == nil && ready(b, sp) && (job == nil || len(b.tried()) < len(job.bug.tried())) {
 			job = &shrinkJob{bug: b, specimen: sp, result: *sp}
@@ -52,7 +54,7 @@ func (w *worker) takeJob(ready func(*bug, *specimen) bool) (job *shrinkJob) {
 
 // shrink shrinks a specimen and saves it. If ctx ends, the specimen keeps its best version so far, and
 // the next process continues from there.
-func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
+func (w *searchWorker) shrink(ctx context.Context, job *shrinkJob) error {
 	b, given := job.bug, job.result
 	if !b.isNew() {
 		defer w.spend(&w.shrinkingKnown, time.Now())
@@ -92,13 +94,13 @@ func (w *worker) shrink(ctx context.Context, job *shrinkJob) error {
 }
 
 // attempt shrinks a specimen once: in full for a new bug, and briefly for a known one.
-func (w *worker) attempt(ctx context.Context, job *shrinkJob, given specimen) (shrink.Result, error) {
+func (w *searchWorker) attempt(ctx context.Context, job *shrinkJob, given bugScenario) (shrink.Result, error) {
 	opt := shrink.Options{Name: job.bug.Name}
 	if !job.bug.isNew() {
 		opt.Budget = knownBudget
 	}
 
-	opt.Progress = func(step shrink.Step) {
+	opt.Progress = func(step shrink.Intermediate) {
 		w.locked(func() {
 			job.result.text, job.result.Commands = step.Scenario, step.Commands
 			w.folder.publish(job.bug) // if that fails, the next save tries again and reports it

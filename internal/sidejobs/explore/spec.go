@@ -69,15 +69,15 @@ func (s Spec) Flags() string {
 	return text
 }
 
-// identity is everything that two searches must share, so that their results can be added up.
-type identity struct {
+// searchIdentity is everything that two searches must share, so that their results can be added up.
+type searchIdentity struct {
 	Spec
 	Files    string            `json:"files,omitempty"` // digest of the contents of From, whose paths may differ between machines
 	Versions map[string]string `json:"versions"`
 }
 
 // identify returns the identity of a search by this program.
-func identify(s Spec) (id identity, err error) {
+func identify(s Spec) (id searchIdentity, err error) {
 	s.Faults = slices.Compact(slices.Sorted(slices.Values(s.Faults)))
 	if len(s.Faults) == 0 {
 		s.Faults = []string{random.AllFamilies}
@@ -88,7 +88,7 @@ func identify(s Spec) (id identity, err error) {
 			return id, fmt.Errorf("--from: %w", err)
 		}
 	}
-	id = identity{Spec: s, Versions: engine.Versions()}
+	id = searchIdentity{Spec: s, Versions: engine.Versions()}
 	if id.Files, err = digest(s.From...); err != nil {
 		return id, fmt.Errorf("--from: %w", err)
 	}
@@ -110,7 +110,7 @@ func identify(s Spec) (id identity, err error) {
 const buildWord = "build "
 
 // rebuilt reports whether another program has made other, and one of the two is no release.
-func (id identity) rebuilt(other identity) bool {
+func (id searchIdentity) rebuilt(other searchIdentity) bool {
 	return !maps.Equal(id.Versions, other.Versions) && strings.Contains(id.Versions["raftscope"]+other.Versions["raftscope"], buildWord)
 }
 
@@ -145,7 +145,7 @@ func digest(paths ...string) (string, error) {
 
 // differs describes the first difference between id and other, like `"--seed 1", not "--seed 2"`. It returns ""
 // if both are the same.
-func (id identity) differs(other identity) string {
+func (id searchIdentity) differs(other searchIdentity) string {
 	both := map[string]string{}
 	maps.Copy(both, id.Versions)
 	maps.Copy(both, other.Versions)

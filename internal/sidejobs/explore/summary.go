@@ -54,7 +54,7 @@ type Bug struct {
 
 // Class is a class of violations, and how often it was seen.
 type Class struct {
-	knownbugs.Class
+	knownbugs.ViolationClass
 	Count int    `json:"count"`
 	Seed  uint64 `json:"seed"`
 }
@@ -67,7 +67,7 @@ func (s *Search) Summary() Summary {
 	return s.state.summary(s.opt.Dir, s.opt.SkipKnown)
 }
 
-func (st *state) summary(dir string, skipKnown bool) Summary {
+func (st *searchState) summary(dir string, skipKnown bool) Summary {
 	t, seeds, planned := st.total()
 	sum := Summary{Dir: dir, Spec: st.Spec, Versions: st.Versions, Shard: st.shard().String(),
 		Virtual: t.Virtual, Seeds: seeds, SeedsPlanned: planned, Clusters: t.Clusters, Events: t.Events,
@@ -92,7 +92,7 @@ func (st *state) summary(dir string, skipKnown bool) Summary {
 }
 
 // summary describes a bug. It was seen at least once, even if that seed is not counted yet.
-func (b *bug) summary(dir string, t tally, skip bool) Bug {
+func (b *foundBug) summary(dir string, t seedCounts, skip bool) Bug {
 	best := b.best()
 	sum := Bug{Name: b.Name, Count: max(t.Counts[b.Name], 1), Seed: b.Classes[0].Seed, File: filepath.Join(dir, b.file()),
 		Sentence: best.Sentence, Stage: best.Stage, Original: best.Original, Commands: best.Commands, Partly: best.Partly}
@@ -100,7 +100,7 @@ func (b *bug) summary(dir string, t tally, skip bool) Bug {
 		sum.Stage = searchstate.Skipped
 	}
 	for _, s := range b.Classes {
-		c := Class{s.Class, max(t.Counts[s.String()], 1), s.Seed}
+		c := Class{s.ViolationClass, max(t.Counts[s.String()], 1), s.Seed}
 		c.Findings = append([]string{}, c.Findings...) // a list in JSON, even if it is empty
 		if b.isNew() {
 			c.Count = sum.Count
@@ -114,7 +114,7 @@ func (b *bug) summary(dir string, t tally, skip bool) Bug {
 func (s *Search) Progress() searchstate.Progress {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	st, t := s.state, s.live()
+	st, t := s.state, s.liveCounts()
 	_, seeds, planned := st.total()
 	p := searchstate.Progress{Dir: s.opt.Dir, Seed: st.Seed, Shard: st.shard().String(),
 		Virtual: time.Duration(seeds) * st.SeedLength, Planned: time.Duration(planned) * st.SeedLength, Seeds: seeds, Clusters: t.Clusters,
@@ -134,7 +134,7 @@ func (s *Search) Progress() searchstate.Progress {
 		f := searchstate.Found{Name: b.Name, New: b.isNew(), Count: sum.Count, Seed: sum.Seed, Sentence: sum.Sentence, File: sum.File,
 			Stage: sum.Stage, Original: sum.Original, Commands: sum.Commands, Partly: sum.Partly, Scenario: b.best().text}
 		for _, c := range sum.Classes {
-			f.Classes = append(f.Classes, c.Class)
+			f.Classes = append(f.Classes, c.ViolationClass)
 		}
 		if sp := b.shrinking; sp != nil {
 			f.Stage, f.Sentence, f.Original, f.Commands, f.Scenario = searchstate.Running, sp.Sentence, sp.Original, sp.Commands, sp.text
@@ -144,12 +144,12 @@ func (s *Search) Progress() searchstate.Progress {
 	return p
 }
 
-// live returns the counts, including the seeds that are running. The caller has the lock.
-func (s *Search) live() tally {
+// liveCounts returns the counts, including the seeds that are running. The caller has the lock.
+func (s *Search) liveCounts() seedCounts {
 	t, _, _ := s.state.total()
 	for _, p := range s.state.Parts {
 		for _, run := range p.ahead {
-			t.add(run.tally)
+			t.add(run.seedCounts)
 		}
 	}
 	return t

@@ -12,14 +12,14 @@ import (
 // aheadMax limits the seeds of a shard that have started, but are not counted yet.
 const aheadMax = 4 * JobsMax
 
-// worker does one thing at a time, so it has at most one cluster.
-type worker struct {
+// searchWorker does one thing at a time, so it has at most one cluster.
+type searchWorker struct {
 	*Search
 	number int
 }
 
 // work explores and shrinks until nothing is left.
-func (w *worker) work(ctx context.Context) (err error) {
+func (w *searchWorker) work(ctx context.Context) (err error) {
 	defer func() { // a crash would lose finished seeds, and leave the terminal unusable
 		if reason := recover(); reason != nil {
 			err = fmt.Errorf("please report this bug in raftscope: panic: %v\n%s", reason, debug.Stack())
@@ -41,7 +41,7 @@ func (w *worker) work(ctx context.Context) (err error) {
 }
 
 // next waits for a seed to explore, or for a scenario to shrink. It returns neither at the end.
-func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
+func (w *searchWorker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.workers[w.number] = searchstate.Idle
@@ -70,7 +70,7 @@ func (w *worker) next(ctx context.Context) (*seedRun, *shrinkJob) {
 }
 
 // nextPart returns the part with the lowest seed that can start, or nil.
-func (s *Search) nextPart() (next *part) {
+func (s *Search) nextPart() (next *shardProgress) {
 	var lowest uint64
 	for _, p := range s.state.Parts {
 		n := p.Seeds + len(p.ahead)

@@ -29,16 +29,16 @@ type Exporter struct {
 	register  Register
 	held      map[sm.ID]*Machine
 	heldBytes int
-	recent    *Machine // one of held, or nil; most events are about the same machine as the one before
-	finished  []turn   // oldest first
+	recent    *Machine      // one of held, or nil; most events are about the same machine as the one before
+	finished  []queueTicket // oldest first
 	turns     uint64
 	now       sm.Time
 	early     int   // see Early
 	settled   sm.ID // the Writer may rely on the roots of machines up to this one
 }
 
-// turn is a place in the queue of finished machines. It is stale if the machine has run again since then.
-type turn struct {
+// queueTicket is a place in the queue of finished machines. It is stale if the machine has run again since then.
+type queueTicket struct {
 	id     sm.ID
 	number uint64
 }
@@ -125,7 +125,7 @@ func (x *Exporter) follow(e *Event) {
 		m.turn = 0
 	case m.turn == 0:
 		x.turns++
-		m.turn, x.finished = x.turns, append(x.finished, turn{m.ID, x.turns})
+		m.turn, x.finished = x.turns, append(x.finished, queueTicket{m.ID, x.turns})
 	}
 }
 

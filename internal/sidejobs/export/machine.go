@@ -51,7 +51,7 @@ type Machine struct {
 	Causes, Effects []Link      // Effects may lack those that came long after End
 	Dropped         Dropped
 
-	tracking
+	machineTracking
 }
 
 // Move is a change of state.
@@ -93,8 +93,8 @@ func (m *Machine) Attribute(key string) replay.Value {
 	return replay.Value{IsText: true}
 }
 
-// tracking is what the Exporter needs to know about a machine that it holds.
-type tracking struct {
+// machineTracking is what the Exporter needs to know about a machine that it holds.
+type machineTracking struct {
 	now     sm.State // it may have moved on since it finished
 	counted int      // how many Moves it had at End
 	closed  bool

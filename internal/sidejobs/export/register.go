@@ -18,13 +18,13 @@ type Register struct {
 	nodes []string          // the first one is empty
 	node  map[string]uint16 // positions in nodes
 
-	slots  slots // in the order of birth
-	blocks []block
+	slots  slotList // in the order of birth
+	blocks []slotBlock
 	lastID sm.ID
 }
 
-// block is the start of some slots with consecutive IDs. Only a damaged or edited recording has more than one.
-type block struct{ id, slot uint32 }
+// slotBlock is the start of some slots with consecutive IDs. Only a damaged or edited recording has more than one.
+type slotBlock struct{ id, slot uint32 }
 
 // AddKinds adds kinds of machines. If two have the same name, the first one counts. It fails with sm.ErrKind.
 func (r *Register) AddKinds(specs []sm.KindSpec) error {
@@ -111,10 +111,10 @@ func (r *Register) add(e *sm.Event) (refused string) {
 		r.node[name], r.nodes = node, append(r.nodes, name)
 	}
 	if r.slots.len() == 0 || e.Machine != r.lastID+1 {
-		r.blocks = append(r.blocks, block{uint32(e.Machine), uint32(r.slots.len())})
+		r.blocks = append(r.blocks, slotBlock{uint32(e.Machine), uint32(r.slots.len())})
 	}
 	r.lastID = e.Machine
-	r.slots.add(slot{uint32(e.Machine), kind, node})
+	r.slots.add(registerSlot{uint32(e.Machine), kind, node})
 	return ""
 }
 
@@ -135,7 +135,7 @@ func (r *Register) Ref(id sm.ID) Ref {
 }
 
 // root returns the root of the machine in slot i. The one in the slot may have got a parent since. It shortens the path for next time.
-func (r *Register) root(i int, s slot) sm.ID {
+func (r *Register) root(i int, s registerSlot) sm.ID {
 	for {
 		next, _ := r.find(sm.ID(s.root))
 		above := r.slots.get(next)

@@ -18,54 +18,54 @@ const (
 	pagesMax  = 64  // in the cache
 )
 
-// slot is what a Register knows about a machine.
-type slot struct {
+// registerSlot is what a Register knows about a machine.
+type registerSlot struct {
 	root       uint32
 	kind, node uint16
 }
 
-func (s slot) appendTo(b []byte) []byte {
+func (s registerSlot) appendTo(b []byte) []byte {
 	return binary.LittleEndian.AppendUint64(b, uint64(s.root)|uint64(s.kind)<<32|uint64(s.node)<<48)
 }
 
-func parseSlot(b []byte) slot {
+func parseSlot(b []byte) registerSlot {
 	n := binary.LittleEndian.Uint64(b)
-	return slot{uint32(n), uint16(n >> 32), uint16(n >> 48)}
+	return registerSlot{uint32(n), uint16(n >> 32), uint16(n >> 48)}
 }
 
-// slots is a list of any length. Its older part is in a temporary file, which only a long run needs. The zero value is empty.
-type slots struct {
-	old    int    // how many are in the file
-	recent []slot // those after them
+// slotList is a list of any length. Its older part is in a temporary file, which only a long run needs. The zero value is empty.
+type slotList struct {
+	old    int            // how many are in the file
+	recent []registerSlot // those after them
 	file   *os.File
 	noFile bool // it cannot be written, so all further slots stay in memory
-	cache  [pagesMax]page
+	cache  [pagesMax]slotPage
 	err    error // the first one that lost a slot
 }
 
-// page is a part of the file.
-type page struct {
+// slotPage is a part of the file.
+type slotPage struct {
 	number int
 	data   []byte
 }
 
-func (l *slots) len() int { return l.old + len(l.recent) }
+func (l *slotList) len() int { return l.old + len(l.recent) }
 
-func (l *slots) add(s slot) {
+func (l *slotList) add(s registerSlot) {
 	if len(l.recent) >= recentMax && !l.noFile {
 		l.noFile = l.spill(recentMax/2) != nil
 	}
 	l.recent = append(l.recent, s)
 }
 
-func (l *slots) get(i int) slot {
+func (l *slotList) get(i int) registerSlot {
 	if i >= l.old {
 		return l.recent[i-l.old]
 	}
 	return parseSlot(l.cached(i))
 }
 
-func (l *slots) set(i int, s slot) {
+func (l *slotList) set(i int, s registerSlot) {
 	if i >= l.old {
 		l.recent[i-l.old] = s
 		return
@@ -75,7 +75,7 @@ func (l *slots) set(i int, s slot) {
 }
 
 // spill moves the oldest n slots from memory to the file. If that fails, they stay.
-func (l *slots) spill(n int) error {
+func (l *slotList) spill(n int) error {
 	if l.file == nil {
 		file, err := os.CreateTemp("", "raftscope-machines-")
 		if err != nil {
@@ -92,12 +92,12 @@ func (l *slots) spill(n int) error {
 		return err
 	}
 	l.old, l.recent = l.old+n, slices.Delete(l.recent, 0, n)
-	l.cache = [pagesMax]page{} // the file's last page has grown
+	l.cache = [pagesMax]slotPage{} // the file's last page has grown
 	return nil
 }
 
 // cached returns the bytes of an old slot in the cache.
-func (l *slots) cached(i int) []byte {
+func (l *slotList) cached(i int) []byte {
 	number := i / pageSlots
 	p := &l.cache[number%pagesMax]
 	if p.data == nil || p.number != number {
@@ -111,7 +111,7 @@ func (l *slots) cached(i int) []byte {
 }
 
 // fails keeps the first error. It reports whether err is one.
-func (l *slots) fails(err error) bool {
+func (l *slotList) fails(err error) bool {
 	if err != nil && l.err == nil {
 		l.err = fmt.Errorf("temporary file: %w", err)
 	}
@@ -119,7 +119,7 @@ func (l *slots) fails(err error) bool {
 }
 
 // close removes the file, if there is one.
-func (l *slots) close() {
+func (l *slotList) close() {
 	if l.file != nil {
 		l.file.Close()
 		os.Remove(l.file.Name())

@@ -31,13 +31,13 @@ type commandLine struct {
 	verb     string
 	dir      string   // from -C
 	args     []string // after the verb, without -C
-	flags    []flag   // in args
+	flags    []goFlag // in args
 	packages []string // patterns, or files
-	defaults []flag   // in GOFLAGS
+	defaults []goFlag // in GOFLAGS
 }
 
-// flag is one flag of the go command, which is in args[from:to].
-type flag struct {
+// goFlag is one flag of the go command, which is in args[from:to].
+type goFlag struct {
 	name, value string
 	from, to    int
 }
@@ -129,9 +129,9 @@ func (c *commandLine) scanTest() {
 func isFlag(arg string) bool { return len(arg) > 1 && arg[0] == '-' }
 
 // flagAt reads the flag that begins at args[i]. A switch without a value has "true".
-func flagAt(args []string, i int) flag {
+func flagAt(args []string, i int) goFlag {
 	name, value, hasValue := strings.Cut(strings.TrimPrefix(args[i][1:], "-"), "=")
-	f := flag{strings.TrimPrefix(name, "test."), value, i, i + 1}
+	f := goFlag{strings.TrimPrefix(name, "test."), value, i, i + 1}
 	switch {
 	case hasValue:
 	case !slices.Contains(valueFlags, f.name):

@@ -13,22 +13,22 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// build prepares one run of the go command.
-type build struct {
+// buildSetup prepares one run of the go command.
+type buildSetup struct {
 	line    *commandLine
 	scratch string // a directory that is deleted afterwards
 	say     func(format string, args ...any)
 
 	env      goEnv
-	overlay  *overlay
+	overlay  *overlayFile
 	mod      modCopy
-	packages packages
+	packages packageList
 
 	unwatched error // why package testing does not report failures, or nil
 }
 
 // flags returns what makes the go command record. A *goError means that the go command will fail anyway.
-func (b *build) flags(ctx context.Context) ([]string, error) {
+func (b *buildSetup) flags(ctx context.Context) ([]string, error) {
 	if err := b.load(ctx); err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (b *build) flags(ctx context.Context) ([]string, error) {
 }
 
 // load asks the go command about the module and its packages.
-func (b *build) load(ctx context.Context) (err error) {
+func (b *buildSetup) load(ctx context.Context) (err error) {
 	b.env, err = b.line.readEnv(ctx)
 	if err != nil {
 		return err
@@ -110,7 +110,7 @@ func (b *build) load(ctx context.Context) (err error) {
 	return b.list(ctx)
 }
 
-func (b *build) list(ctx context.Context) (err error) {
+func (b *buildSetup) list(ctx context.Context) (err error) {
 	flags := b.mod.flags()
 	if own := b.line.value("overlay"); own != "" {
 		flags = append(flags, "-overlay="+own)
@@ -119,7 +119,7 @@ func (b *build) list(ctx context.Context) (err error) {
 	return err
 }
 
-func (b *build) checkSupported() error {
+func (b *buildSetup) checkSupported() error {
 	release, _, _ := strings.Cut(b.env.GOVERSION, " ")
 	switch {
 	case version.IsValid(release) && version.Compare(release, goOldest) < 0:
@@ -137,12 +137,12 @@ func hasVersion(pattern string) bool {
 }
 
 // withoutCalls says why nothing is redirected. That is only right for a program that records itself.
-func (b *build) withoutCalls(pl *plan) ([]string, error) {
+func (b *buildSetup) withoutCalls(pl *rewritePlan) ([]string, error) {
 	if err := cmp.Or(b.packages.firstError(), pl.fault); err != nil {
 		return nil, err
 	}
 
-	recordsItself := slices.ContainsFunc(b.packages, func(p *pkg) bool { return p.imports(recordPath) && !isRaftOrRaftscope(p) })
+	recordsItself := slices.ContainsFunc(b.packages, func(p *listedPackage) bool { return p.imports(recordPath) && !isRaftOrRaftscope(p) })
 	switch {
 	case len(pl.unreachable) > 0:
 		return nil, errors.New(inModuleCache(pl.unreachable[0]))
@@ -162,13 +162,13 @@ func inModuleCache(path string) string {
 }
 
 // libraries makes sure that the build has what the recorder imports.
-func (b *build) libraries(ctx context.Context) (libraries, error) {
+func (b *buildSetup) libraries(ctx context.Context) (linkedLibraries, error) {
 	raft := b.packages.find(raftPath)
 	if raft == nil || raft.Module == nil {
 		if err := b.packages.firstError(); err != nil {
-			return libraries{}, err
+			return linkedLibraries{}, err
 		}
-		return libraries{}, fmt.Errorf("cannot find the module of %s", raftPath)
+		return linkedLibraries{}, fmt.Errorf("cannot find the module of %s", raftPath)
 	}
 
 	editable := b.mod != "" && !b.vendored() && raft.Module.Replace == nil
@@ -187,9 +187,9 @@ func (b *build) libraries(ctx context.Context) (libraries, error) {
 }
 
 // vendored reports whether the build takes its dependencies from a vendor directory. Modules have no directory then.
-func (b *build) vendored() bool { return b.packages.find(raftPath).Module.Dir == "" }
+func (b *buildSetup) vendored() bool { return b.packages.find(raftPath).Module.Dir == "" }
 
-func (b *build) raiseRaft(ctx context.Context) error {
+func (b *buildSetup) raiseRaft(ctx context.Context) error {
 	before := b.packages
 	if err := b.mod.raiseRaft(ctx, b.line); err != nil {
 		return err

@@ -19,9 +19,9 @@ import (
 // toolArg is the first argument if the go command starts raftscope in place of a tool.
 const toolArg = "go-toolexec"
 
-// coverage is what raftscope needs to know in place of the tool.
-type coverage struct {
-	overlay  *overlay
+// coverRedirect is what raftscope needs to know in place of the tool.
+type coverRedirect struct {
+	overlay  *overlayFile
 	hookPath string
 }
 
@@ -75,7 +75,7 @@ func runTool(overlayPath, hookPath string, prefix, tool []string) error {
 	if err != nil {
 		return err
 	}
-	c := coverage{o, hookPath}
+	c := coverRedirect{o, hookPath}
 	if c.isRecorder(sources[0]) {
 		return c.skip(sources, outputs, run)
 	}
@@ -85,13 +85,13 @@ func runTool(overlayPath, hookPath string, prefix, tool []string) error {
 	return c.redirect(sources, outputs)
 }
 
-func (c coverage) isRecorder(path string) bool {
+func (c coverRedirect) isRecorder(path string) bool {
 	return c.overlay.Replace[path] != "" && strings.Contains(filepath.ToSlash(path), "/"+recorderDir+"/")
 }
 
 // skip keeps the recorder out of the user's coverage. The tool gets files without statements in place of sources, and the compiler
 // gets the real ones.
-func (c coverage) skip(sources, outputs []string, run func() error) error {
+func (c coverRedirect) skip(sources, outputs []string, run func() error) error {
 	texts := make([][]byte, len(sources))
 	for i, path := range sources {
 		text, err := c.overlay.read(path)
@@ -119,7 +119,7 @@ func (c coverage) skip(sources, outputs []string, run func() error) error {
 }
 
 // redirect changes the tool's output for each source that the plan has changed.
-func (c coverage) redirect(sources, outputs []string) error {
+func (c coverRedirect) redirect(sources, outputs []string) error {
 	for i, path := range sources {
 		planned, _ := c.overlay.read(path) // the tool has just read it
 		if c.overlay.Replace[path] == "" || !bytes.Contains(planned, []byte("import "+hookName)) {

@@ -19,7 +19,7 @@ import (
 type testRun struct {
 	dir       string // see ledger.RunEnv
 	failed    bool   // the go command. Without that, a test that did not finish is one of a child process that was killed
-	unwatched error  // see build
+	unwatched error  // see buildSetup
 }
 
 // finishTests reports each failure once, and any other cluster that has broken an invariant. It deletes the other temporary recordings.
@@ -53,7 +53,7 @@ func (c Command) finishTests(ctx context.Context, run testRun) {
 }
 
 // read returns the clusters that are worth a report: those of failed tests, and any other that has broken an invariant.
-func (run testRun) read(ctx context.Context, clusters []testCluster) (all []suspect) {
+func (run testRun) read(ctx context.Context, clusters []testCluster) (all []suspectCluster) {
 	for _, c := range clusters {
 		isOfFailedTest := run.failed && c.Result != ledger.Passed
 		if c.Test == "" || !isOfFailedTest && !needsOutcome(ctx, c.source) {
@@ -94,11 +94,11 @@ func needsOutcome(ctx context.Context, source join.Recordings) (found bool) {
 }
 
 // readCluster sums up the run of a cluster.
-func readCluster(ctx context.Context, c testCluster) suspect {
+func readCluster(ctx context.Context, c testCluster) suspectCluster {
 	reader := window.OpenSource(c.source, window.Options{})
 	defer reader.Close()
 
-	s := suspect{testCluster: c}
+	s := suspectCluster{testCluster: c}
 	var run health.Survey
 	var read omission.Input
 	s.err = reader.Scan(ctx, func(p window.Part) error {

@@ -23,24 +23,24 @@ func (e goEnv) hasModule() bool { return e.GOMOD != "" && e.GOMOD != os.DevNull 
 
 func (e goEnv) inWorkspace() bool { return e.GOWORK != "" && e.GOWORK != "off" }
 
-// pkg is what "go list" says about a package. With tests, a package can come again, with more files and a ForTest.
-type pkg struct {
+// listedPackage is what "go list" says about a package. With tests, a package can come again, with more files and a ForTest.
+type listedPackage struct {
 	ImportPath, Name, Dir, ForTest string
 	GoFiles, CgoFiles              []string
 	Imports                        []string
 	Standard                       bool
-	Module                         *module
+	Module                         *listedModule
 	Error                          *struct{ Err string }
 }
 
-type module struct {
+type listedModule struct {
 	Path, Version, Dir, GoMod string
 	Main                      bool
-	Replace                   *module
+	Replace                   *listedModule
 }
 
-// packages come after those that they import.
-type packages []*pkg
+// packageList come after those that they import.
+type packageList []*listedPackage
 
 // goError is a failure of the go command.
 type goError struct{ message string }
@@ -66,7 +66,7 @@ func (c *commandLine) readEnv(ctx context.Context) (env goEnv, err error) {
 }
 
 // list returns the packages of the build, with all their dependencies.
-func (c *commandLine) list(ctx context.Context, flags []string) (all packages, err error) {
+func (c *commandLine) list(ctx context.Context, flags []string) (all packageList, err error) {
 	args := []string{
 		"-e", "-deps", "-buildvcs=false", "-pgo=off", fmt.Sprint("-test=", c.verb == "test"),
 		"-json=ImportPath,Name,Dir,ForTest,GoFiles,CgoFiles,Imports,Standard,Module,Error",
@@ -77,7 +77,7 @@ func (c *commandLine) list(ctx context.Context, flags []string) (all packages, e
 	}
 
 	for decoder := json.NewDecoder(bytes.NewReader(out)); decoder.More(); {
-		p := new(pkg)
+		p := new(listedPackage)
 		if err := decoder.Decode(p); err != nil {
 			return nil, fmt.Errorf("read the output of go list: %w", err)
 		}
@@ -87,7 +87,7 @@ func (c *commandLine) list(ctx context.Context, flags []string) (all packages, e
 }
 
 // find returns the package with an import path, or nil.
-func (all packages) find(path string) *pkg {
+func (all packageList) find(path string) *listedPackage {
 	for _, p := range all {
 		if p.path() == path && p.Error == nil {
 			return p
@@ -97,7 +97,7 @@ func (all packages) find(path string) *pkg {
 }
 
 // firstError returns why the go command cannot load a package, or nil.
-func (all packages) firstError() error {
+func (all packageList) firstError() error {
 	for _, p := range all {
 		if p.Error != nil {
 			return &goError{p.Error.Err}
@@ -107,19 +107,21 @@ func (all packages) firstError() error {
 }
 
 // path returns the import path, without the name of a test program that can follow it.
-func (p *pkg) path() string {
+func (p *listedPackage) path() string {
 	path, _, _ := strings.Cut(p.ImportPath, " ")
 	return path
 }
 
-func (p *pkg) imports(path string) bool {
+func (p *listedPackage) imports(path string) bool {
 	return slices.ContainsFunc(p.Imports, func(i string) bool { return i == path || strings.HasPrefix(i, path+" ") })
 }
 
 // isGenerated reports whether this is the main package that the go command writes for a test.
-func (p *pkg) isGenerated() bool { return p.Name == "main" && strings.HasSuffix(p.ImportPath, ".test") }
+func (p *listedPackage) isGenerated() bool {
+	return p.Name == "main" && strings.HasSuffix(p.ImportPath, ".test")
+}
 
-func (p *pkg) files() (paths []string) {
+func (p *listedPackage) files() (paths []string) {
 	for _, name := range slices.Concat(p.GoFiles, p.CgoFiles) {
 		paths = append(paths, filepath.Join(p.Dir, name))
 	}

@@ -20,7 +20,7 @@ const raftRaised = "v1.3.11"
 type modCopy string
 
 // copyMod copies the go.mod at path, which can have another name, and its go.sum.
-func copyMod(o *overlay, path string) (modCopy, error) {
+func copyMod(o *overlayFile, path string) (modCopy, error) {
 	for _, ending := range []string{".mod", ".sum"} {
 		contents, err := o.read(strings.TrimSuffix(path, ".mod") + ending)
 		if ending == ".sum" && errors.Is(err, fs.ErrNotExist) {
@@ -68,7 +68,7 @@ func (m modCopy) raiseRaft(ctx context.Context, c *commandLine) error {
 }
 
 // raised describes each module of a build that has another version afterwards.
-func raised(before, after packages) (changes []string) {
+func raised(before, after packageList) (changes []string) {
 	for _, p := range after {
 		old := before.find(p.path())
 		if old != nil && old.Module != nil && p.Module != nil && old.Module.Version != p.Module.Version {

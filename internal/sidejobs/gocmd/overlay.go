@@ -7,16 +7,16 @@ import (
 	"path/filepath"
 )
 
-// overlay is the file of the go command's -overlay flag.
-type overlay struct {
+// overlayFile is the file of the go command's -overlay flag.
+type overlayFile struct {
 	Replace map[string]string // from an absolute path to the file that has its contents
 
 	scratch string // the directory for those files
 }
 
 // readOverlay returns the user's own overlay, or an empty one if path is "". Relative paths begin at dir.
-func readOverlay(path, dir, scratch string) (*overlay, error) {
-	o := &overlay{Replace: map[string]string{}, scratch: scratch}
+func readOverlay(path, dir, scratch string) (*overlayFile, error) {
+	o := &overlayFile{Replace: map[string]string{}, scratch: scratch}
 	if path == "" {
 		return o, nil
 	}
@@ -25,7 +25,7 @@ func readOverlay(path, dir, scratch string) (*overlay, error) {
 	if err != nil {
 		return nil, &goError{err.Error()}
 	}
-	var own overlay
+	var own overlayFile
 	if err := json.Unmarshal(data, &own); err != nil {
 		return nil, &goError{fmt.Sprintf("%s: %s", path, err)}
 	}
@@ -40,7 +40,7 @@ func readOverlay(path, dir, scratch string) (*overlay, error) {
 }
 
 // read returns a file as the go command sees it.
-func (o *overlay) read(path string) ([]byte, error) {
+func (o *overlayFile) read(path string) ([]byte, error) {
 	if other, ok := o.Replace[path]; ok {
 		path = other
 	}
@@ -48,7 +48,7 @@ func (o *overlay) read(path string) ([]byte, error) {
 }
 
 // put makes the go command see other contents at a path, which need not exist.
-func (o *overlay) put(path string, contents []byte) error {
+func (o *overlayFile) put(path string, contents []byte) error {
 	file, err := os.CreateTemp(o.scratch, "*-"+filepath.Base(path))
 	if err != nil {
 		return err
@@ -63,7 +63,7 @@ func (o *overlay) put(path string, contents []byte) error {
 }
 
 // save writes the overlay's file, and returns its path.
-func (o *overlay) save() (string, error) {
+func (o *overlayFile) save() (string, error) {
 	data, err := json.Marshal(o)
 	if err != nil {
 		return "", err

@@ -10,10 +10,10 @@ import (
 // recordPath is the package with which a program records itself.
 const recordPath = "raftscope/engine/record"
 
-// plan is the changes to the files of a build.
-type plan struct {
-	overlay *overlay
-	sources map[string]*source // by path
+// rewritePlan is the changes to the files of a build.
+type rewritePlan struct {
+	overlay *overlayFile
+	sources map[string]*sourceFile // by path
 
 	redirected  []string // the packages whose raft.NewRaft records
 	unreachable []string // those that have one in the module cache, where the go command accepts no overlay
@@ -21,8 +21,8 @@ type plan struct {
 }
 
 // newPlan redirects raft.NewRaft in all packages that allow it, and prepares the tests and programs that import one of those.
-func newPlan(all packages, o *overlay, moduleCache string) *plan {
-	pl := &plan{overlay: o, sources: map[string]*source{}}
+func newPlan(all packageList, o *overlayFile, moduleCache string) *rewritePlan {
+	pl := &rewritePlan{overlay: o, sources: map[string]*sourceFile{}}
 	calls := map[string]bool{}   // by the path of a file
 	records := map[string]bool{} // by ImportPath: the package or one of its dependencies is redirected
 
@@ -57,18 +57,18 @@ func newPlan(all packages, o *overlay, moduleCache string) *plan {
 		}
 	}
 
-	maps.DeleteFunc(pl.sources, func(path string, s *source) bool { return len(s.insertions) == 0 || isBelow(moduleCache, path) })
+	maps.DeleteFunc(pl.sources, func(path string, s *sourceFile) bool { return len(s.insertions) == 0 || isBelow(moduleCache, path) })
 	return pl
 }
 
 // isRaftOrRaftscope reports whether a plan leaves a package alone. The recorder's own raft.NewRaft would record a node twice, and the
 // simulation's has probes. For raft, see plugged.go.
-func isRaftOrRaftscope(p *pkg) bool {
+func isRaftOrRaftscope(p *listedPackage) bool {
 	return p.path() == raftPath || p.Module != nil && p.Module.Path == "raftscope"
 }
 
 // redirect reports whether a package has a raft.NewRaft. calls remembers that for each file, because tests list files again.
-func (pl *plan) redirect(p *pkg, calls map[string]bool) (found bool) {
+func (pl *rewritePlan) redirect(p *listedPackage, calls map[string]bool) (found bool) {
 	if !p.imports(raftPath) {
 		return false
 	}
@@ -84,7 +84,7 @@ func (pl *plan) redirect(p *pkg, calls map[string]bool) (found bool) {
 }
 
 // makesCluster reports whether a package lets raft start its nodes.
-func (pl *plan) makesCluster(p *pkg) bool {
+func (pl *rewritePlan) makesCluster(p *listedPackage) bool {
 	return p.imports(raftPath) && slices.ContainsFunc(p.files(), func(path string) bool {
 		s := pl.sourceWith(path, "MakeCluster")
 		return s != nil && s.makesCluster()
@@ -92,7 +92,7 @@ func (pl *plan) makesCluster(p *pkg) bool {
 }
 
 // prepare changes the tests and function main of a package. done has the files that are changed already.
-func (pl *plan) prepare(p *pkg, done map[string]bool) {
+func (pl *rewritePlan) prepare(p *listedPackage, done map[string]bool) {
 	if p.isGenerated() {
 		return
 	}
@@ -115,7 +115,7 @@ func (pl *plan) prepare(p *pkg, done map[string]bool) {
 }
 
 // sourceWith parses a file once. It returns nil if the file lacks a word, or has a fault.
-func (pl *plan) sourceWith(path, word string) *source {
+func (pl *rewritePlan) sourceWith(path, word string) *sourceFile {
 	if s := pl.sources[path]; s != nil {
 		return s
 	}
@@ -138,7 +138,7 @@ func (pl *plan) sourceWith(path, word string) *source {
 }
 
 // apply puts the changed files into the overlay.
-func (pl *plan) apply(hookPath string) error {
+func (pl *rewritePlan) apply(hookPath string) error {
 	for path, s := range pl.sources {
 		if err := pl.overlay.put(path, s.rewritten(hookPath)); err != nil {
 			return err

@@ -9,7 +9,7 @@ import (
 )
 
 // planFor returns a build whose one package calls raft.NewRaft, and its plan.
-func planFor(t *testing.T, modulePath string, inCache bool) (*build, *plan) {
+func planFor(t *testing.T, modulePath string, inCache bool) (*buildSetup, *rewritePlan) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "a.go"), []byte(`package a; import "`+raftPath+`"; var _ = raft.NewRaft`), 0o600); err != nil {
 		t.Fatal(err)
@@ -19,9 +19,9 @@ func planFor(t *testing.T, modulePath string, inCache bool) (*build, *plan) {
 		cache = dir
 	}
 
-	p := &pkg{ImportPath: modulePath + "/a", Dir: dir, GoFiles: []string{"a.go"}, Imports: []string{raftPath}, Module: &module{Path: modulePath}}
-	b := &build{line: new(commandLine), packages: packages{p}, say: t.Logf}
-	return b, newPlan(b.packages, new(overlay), cache)
+	p := &listedPackage{ImportPath: modulePath + "/a", Dir: dir, GoFiles: []string{"a.go"}, Imports: []string{raftPath}, Module: &listedModule{Path: modulePath}}
+	b := &buildSetup{line: new(commandLine), packages: packageList{p}, say: t.Logf}
+	return b, newPlan(b.packages, new(overlayFile), cache)
 }
 
 func TestDependencies(t *testing.T) {
@@ -38,7 +38,7 @@ func TestDependencies(t *testing.T) {
 
 func TestNothingIsRecordedTwice(t *testing.T) {
 	b, pl := planFor(t, "raftscope", false)
-	b.packages = append(b.packages, &pkg{ImportPath: "shop", Imports: []string{recordPath}})
+	b.packages = append(b.packages, &listedPackage{ImportPath: "shop", Imports: []string{recordPath}})
 	flags, err := b.withoutCalls(pl)
 	if len(pl.redirected)+len(flags) > 0 || err != nil {
 		t.Errorf("%q are redirected, with the flags %q and the error %v", pl.redirected, flags, err)

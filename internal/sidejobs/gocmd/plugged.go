@@ -16,7 +16,7 @@ import (
 const simulationPath = "raftscope/engine"
 
 // plugRaft gives the raft of a test its insertions, see rewrite_raft.go. If it cannot, it says what is not recorded.
-func (b *build) plugRaft(hookPath string) error {
+func (b *buildSetup) plugRaft(hookPath string) error {
 	raft := b.packages.find(raftPath)
 	if why := b.whyUnplugged(raft); why != "" {
 		b.say("warning: cannot record refused writes or raft.MakeCluster, because %s", why)
@@ -40,7 +40,7 @@ func (b *build) plugRaft(hookPath string) error {
 	return nil
 }
 
-func (b *build) whyUnplugged(raft *pkg) string {
+func (b *buildSetup) whyUnplugged(raft *listedPackage) string {
 	switch {
 	case !fitsInsertions(raft):
 		return "this raft's ApplyLog differs from that of the releases"
@@ -54,7 +54,7 @@ func (b *build) whyUnplugged(raft *pkg) string {
 
 // pluggedFiles returns the changed files of package raft, by their names. In a copy, all files change, so that stack traces keep
 // their paths.
-func (b *build) pluggedFiles(hookPath string, forCopy bool) (map[string][]byte, error) {
+func (b *buildSetup) pluggedFiles(hookPath string, forCopy bool) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	for _, p := range b.packages {
 		if p.path() != raftPath {
@@ -84,7 +84,7 @@ func (b *build) pluggedFiles(hookPath string, forCopy bool) (map[string][]byte, 
 }
 
 // replaceRaft makes the build use a copy of raft's module with some changed files. No overlay reaches the module cache.
-func (b *build) replaceRaft(m *module, files map[string][]byte) error {
+func (b *buildSetup) replaceRaft(m *listedModule, files map[string][]byte) error {
 	original := os.DirFS(m.Dir)
 	err := fs.WalkDir(original, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && !entry.IsDir() && files[name] == nil {

@@ -28,17 +28,17 @@ const (
 //go:embed standin
 var standins embed.FS
 
-// libraries says what the recorder finds in a build. It asks the sources, because a fork can have any version.
-type libraries struct {
+// linkedLibraries says what the recorder finds in a build. It asks the sources, because a fork can have any version.
+type linkedLibraries struct {
 	leaderID bool   // raft tells the ID of its leader. The recorder cannot do without
 	preVote  bool   // raft is v1.7.0 or newer
 	zstd     bool   // the program has a zstd that fits
 	msgpack  string // the import path that raft uses
 }
 
-func librariesIn(all packages) libraries {
+func librariesIn(all packageList) linkedLibraries {
 	raft := all.find(raftPath)
-	l := libraries{
+	l := linkedLibraries{
 		leaderID: mentions(raft, "func (r *Raft) LeaderWithID("),
 		preVote:  mentions(raft, "type WithPreVote "),
 		zstd:     mentions(all.find(zstdPath), "func WithDecodeAllCapLimit("),
@@ -50,7 +50,7 @@ func librariesIn(all packages) libraries {
 	return l
 }
 
-func mentions(p *pkg, text string) bool {
+func mentions(p *listedPackage, text string) bool {
 	return p != nil && slices.ContainsFunc(p.files(), func(path string) bool {
 		contents, _ := os.ReadFile(path) // the compiler reports the error
 		return bytes.Contains(contents, []byte(text))
@@ -58,7 +58,7 @@ func mentions(p *pkg, text string) bool {
 }
 
 // recorderFiles returns the recorder's source for a build, by its paths in raftscope's module.
-func recorderFiles(l libraries) (map[string][]byte, error) {
+func recorderFiles(l linkedLibraries) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	err := fs.WalkDir(raftscope.Recorder, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && !entry.IsDir() && !strings.HasSuffix(name, "_test.go") {
@@ -87,7 +87,7 @@ func recorderFiles(l libraries) (map[string][]byte, error) {
 }
 
 // relocated returns the recorder's source with import paths that begin with root.
-func relocated(l libraries, root string) (map[string][]byte, error) {
+func relocated(l linkedLibraries, root string) (map[string][]byte, error) {
 	files, err := recorderFiles(l)
 	if err != nil {
 		return nil, err

@@ -27,7 +27,7 @@ func TestRecorderHasTheDirectoriesThatItNeeds(t *testing.T) {
 		}
 	}
 
-	files, err := recorderFiles(libraries{preVote: true, zstd: true})
+	files, err := recorderFiles(linkedLibraries{preVote: true, zstd: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +48,7 @@ func TestRecorderFitsTheOldestGo(t *testing.T) {
 	tier.FullOnly(t)
 	s := newShop(t)
 	s.write("go.mod", strings.Replace(s.read("go.mod"), "module shop", "module "+recorderModule, 1))
-	files, err := relocated(libraries{preVote: true, zstd: true, msgpack: msgpackPath}, recorderModule)
+	files, err := relocated(linkedLibraries{preVote: true, zstd: true, msgpack: msgpackPath}, recorderModule)
 	s.check(err)
 	for name, text := range files {
 		s.write(name, string(text))

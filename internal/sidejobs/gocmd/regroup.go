@@ -57,16 +57,16 @@ func regroup(ctx context.Context, family []ledger.Entry) ([]ledger.Entry, error)
 	return sorted, err
 }
 
-// bundle is clusters that stay in one directory. They share a file, or it takes all of them to see that a node never joined.
-type bundle struct {
+// clusterBundle is clusters that stay in one directory. They share a file, or it takes all of them to see that a node never joined.
+type clusterBundle struct {
 	clusters []*join.Cluster // the first one started first
 	paths    []string
 }
 
-func bundlesOf(rest []*join.Cluster) (all []bundle) {
+func bundlesOf(rest []*join.Cluster) (all []clusterBundle) {
 	slices.SortStableFunc(rest, func(a, b *join.Cluster) int { return a.From.Compare(b.From) })
 	for len(rest) > 0 {
-		var b bundle
+		var b clusterBundle
 		for i := 0; i >= 0; i = slices.IndexFunc(rest, b.needs) {
 			b.clusters = append(b.clusters, rest[i])
 			b.paths = append(b.paths, rest[i].Paths...)
@@ -77,7 +77,7 @@ func bundlesOf(rest []*join.Cluster) (all []bundle) {
 	return all
 }
 
-func (b *bundle) needs(c *join.Cluster) bool {
+func (b *clusterBundle) needs(c *join.Cluster) bool {
 	return intersect(b.paths, c.Paths) || intersect(b.clusters, c.Apart)
 }
 
@@ -86,7 +86,7 @@ func intersect[T comparable](a, b []T) bool {
 }
 
 // entry returns the directory of the first node. If its test has passed, that of another node stands in.
-func (b *bundle) entry(entryOf map[string]ledger.Entry) ledger.Entry {
+func (b *clusterBundle) entry(entryOf map[string]ledger.Entry) ledger.Entry {
 	first := slices.IndexFunc(b.paths, func(path string) bool { return filepath.Dir(path) == b.clusters[0].Dir })
 	e := entryOf[b.paths[max(0, first)]]
 	for _, path := range b.paths {

@@ -23,8 +23,8 @@ import (
 //
 // So there is one report. It describes cluster 2, and counts the others.
 
-// suspect is a cluster that is worth a report.
-type suspect struct {
+// suspectCluster is a cluster that is worth a report.
+type suspectCluster struct {
 	testCluster
 	outcome   outcome.Outcome
 	err       error // why the outcome is unknown
@@ -37,7 +37,7 @@ type suspect struct {
 }
 
 // noteUse takes the end of each part of the run.
-func (s *suspect) noteUse(v replay.View) {
+func (s *suspectCluster) noteUse(v replay.View) {
 	joined := v.Timeline().Join()
 	if joined == nil || !s.failedAt.IsZero() {
 		return
@@ -61,11 +61,11 @@ func (s *suspect) noteUse(v replay.View) {
 }
 
 // failure returns the one that the cluster has recorded, or nil.
-func (s suspect) failure() *outcome.Failure { return s.outcome.Failure }
+func (s suspectCluster) failure() *outcome.TestFailure { return s.outcome.Failure }
 
 // sharesFailure reports whether two clusters tell of one failure. A line in a loop can fail twice, but then one cluster has started
 // after the failure of the other.
-func (s suspect) sharesFailure(other suspect) bool {
+func (s suspectCluster) sharesFailure(other suspectCluster) bool {
 	a, b := s.failure(), other.failure()
 	switch {
 	case s.Family != other.Family || !s.hasFailed || !other.hasFailed || s.err != nil || other.err != nil:
@@ -79,7 +79,7 @@ func (s suspect) sharesFailure(other suspect) bool {
 }
 
 // follows reports whether the failure of another cluster is all that a cluster has: its test had failed before it started.
-func (s suspect) follows(other suspect) bool {
+func (s suspectCluster) follows(other suspectCluster) bool {
 	f := other.failure()
 	if f == nil || s.failure() != nil || s.err != nil || s.Result != ledger.Failed || s.outcome.Has(outcome.Panic) {
 		return false
@@ -88,7 +88,7 @@ func (s suspect) follows(other suspect) bool {
 }
 
 // byLikelihood puts the cluster first in which a failure has most likely happened.
-func byLikelihood(a, b suspect) int {
+func byLikelihood(a, b suspectCluster) int {
 	return cmp.Or(
 		trueFirst(a.failure() != nil, b.failure() != nil),
 		trueFirst(a.outcome.Has(outcome.Panic), b.outcome.Has(outcome.Panic)),
@@ -106,21 +106,21 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
-// report has the clusters of one failure. It describes the first one.
-type report []suspect
+// failureReport has the clusters of one failure. It describes the first one.
+type failureReport []suspectCluster
 
 // reportsOf sorts clusters into reports, in the order of their first clusters.
-func reportsOf(clusters []suspect) (all []report) {
-	var followers []suspect
+func reportsOf(clusters []suspectCluster) (all []failureReport) {
+	var followers []suspectCluster
 	for _, s := range clusters {
-		i := slices.IndexFunc(all, func(r report) bool { return s.sharesFailure(r[0]) })
+		i := slices.IndexFunc(all, func(r failureReport) bool { return s.sharesFailure(r[0]) })
 		switch {
 		case slices.ContainsFunc(clusters, s.follows):
 			followers = append(followers, s)
 		case i >= 0:
 			all[i] = append(all[i], s)
 		default:
-			all = append(all, report{s})
+			all = append(all, failureReport{s})
 		}
 	}
 
@@ -140,7 +140,7 @@ func reportsOf(clusters []suspect) (all []report) {
 }
 
 // lines words the report.
-func (r report) lines() []string {
+func (r failureReport) lines() []string {
 	s := r[0]
 	advice := "To open its cluster, type: " + s.command()
 
@@ -168,10 +168,10 @@ func (r report) lines() []string {
 }
 
 // countLine counts the other clusters of a failure. The failure may be about one of them after all, so it names the worst harm.
-func countLine(others []suspect) string {
+func countLine(others []suspectCluster) string {
 	count := "The test had " + human.Count(len(others), "other cluster")
 	for _, kind := range outcome.Kinds() {
-		i := slices.IndexFunc(others, func(s suspect) bool { return s.outcome.Has(kind) })
+		i := slices.IndexFunc(others, func(s suspectCluster) bool { return s.outcome.Has(kind) })
 		if isWrong := kind.IsHarm() || kind == outcome.Answers; i >= 0 && isWrong {
 			which := human.Pick(len(others), ", with ", ". The worst had ")
 			return count + which + kind.Topic() + ". To open it, type: " + others[i].command()

@@ -18,8 +18,8 @@ const (
 	testName = "raftscopeT"
 )
 
-// source is a Go file, and the texts to insert into it.
-type source struct {
+// sourceFile is a Go file, and the texts to insert into it.
+type sourceFile struct {
 	path       string
 	text       []byte
 	positions  *token.FileSet
@@ -32,9 +32,9 @@ type insertion struct {
 	text string
 }
 
-func parseSource(path string, text []byte) (*source, error) {
+func parseSource(path string, text []byte) (*sourceFile, error) {
 	text = bytes.TrimPrefix(text, []byte("\uFEFF")) // only the first line may have this mark, and that becomes another one
-	s := &source{path: path, text: text, positions: token.NewFileSet()}
+	s := &sourceFile{path: path, text: text, positions: token.NewFileSet()}
 
 	var err error
 	s.syntax, err = parser.ParseFile(s.positions, path, text, 0)
@@ -42,7 +42,7 @@ func parseSource(path string, text []byte) (*source, error) {
 }
 
 // redirect wraps each use of raft.NewRaft in hook.Record, and reports whether there is one.
-func (s *source) redirect() (found bool) {
+func (s *sourceFile) redirect() (found bool) {
 	names := s.namesOf(raftPath)
 	ast.Inspect(s.syntax, func(n ast.Node) bool {
 		if !s.refersTo(n, names, "NewRaft") {
@@ -56,7 +56,7 @@ func (s *source) redirect() (found bool) {
 }
 
 // makesCluster reports whether a file uses one of raft's helpers for tests that call NewRaft.
-func (s *source) makesCluster() bool {
+func (s *sourceFile) makesCluster() bool {
 	names := s.namesOf(raftPath)
 	for n := range ast.Preorder(s.syntax) {
 		for _, helper := range []string{"MakeCluster", "MakeClusterNoBootstrap", "MakeClusterCustom"} {
@@ -69,7 +69,7 @@ func (s *source) makesCluster() bool {
 }
 
 // flushInMain makes function main write the recordings when it returns or panics.
-func (s *source) flushInMain() {
+func (s *sourceFile) flushInMain() {
 	for _, d := range s.syntax.Decls {
 		if f, ok := d.(*ast.FuncDecl); ok && f.Name.Name == "main" && f.Recv == nil {
 			s.beginWith(f.Body, "defer "+hookName+".Flush()")
@@ -78,7 +78,7 @@ func (s *source) flushInMain() {
 }
 
 // enterTests makes all that can be a test or a subtest begin with hook.Enter.
-func (s *source) enterTests() {
+func (s *sourceFile) enterTests() {
 	testing := s.namesOf("testing")
 	ast.Inspect(s.syntax, func(n ast.Node) bool {
 		switch f := n.(type) {
@@ -93,7 +93,7 @@ func (s *source) enterTests() {
 }
 
 // enterTest handles a function that takes a *testing.T first, and returns nothing. That of a fuzz test has more parameters.
-func (s *source) enterTest(f *ast.FuncType, body *ast.BlockStmt, testing []string) {
+func (s *sourceFile) enterTest(f *ast.FuncType, body *ast.BlockStmt, testing []string) {
 	if body == nil || f.Results.NumFields() > 0 || f.Params.NumFields() == 0 {
 		return
 	}
@@ -119,7 +119,7 @@ func (s *source) enterTest(f *ast.FuncType, body *ast.BlockStmt, testing []strin
 }
 
 // enterSuite handles the methods with which a test of a testify suite can begin.
-func (s *source) enterSuite(f *ast.FuncDecl) {
+func (s *sourceFile) enterSuite(f *ast.FuncDecl) {
 	if f.Recv.NumFields() != 1 || len(f.Recv.List[0].Names) == 0 {
 		return
 	}
@@ -133,7 +133,7 @@ func (s *source) enterSuite(f *ast.FuncDecl) {
 }
 
 // namesOf returns the names under which the file imports a package. A dot import has ".".
-func (s *source) namesOf(path string) (names []string) {
+func (s *sourceFile) namesOf(path string) (names []string) {
 	for _, spec := range s.syntax.Imports {
 		imported, _ := strconv.Unquote(spec.Path.Value)
 		switch {
@@ -148,7 +148,7 @@ func (s *source) namesOf(path string) (names []string) {
 }
 
 // refersTo reports whether n means a member of the package that is imported under the given names.
-func (s *source) refersTo(n ast.Node, names []string, member string) bool {
+func (s *sourceFile) refersTo(n ast.Node, names []string, member string) bool {
 	switch n := n.(type) {
 	case *ast.SelectorExpr:
 		x, ok := n.X.(*ast.Ident)
@@ -162,27 +162,27 @@ func (s *source) refersTo(n ast.Node, names []string, member string) bool {
 // isImported reports whether a name that the file imports is not shadowed here. No other file of the package may declare that name.
 // So the parser can tell, and go/types would only cost the time to load all dependencies. The parser only errs on the keys
 // of composite literals, and neither a function nor a type can be one.
-func (s *source) isImported(name *ast.Ident) bool {
+func (s *sourceFile) isImported(name *ast.Ident) bool {
 	return slices.Contains(s.syntax.Unresolved, name)
 }
 
-func (s *source) beginWith(body *ast.BlockStmt, statement string) {
+func (s *sourceFile) beginWith(body *ast.BlockStmt, statement string) {
 	if body != nil {
 		s.insert(body.Lbrace+1, statement+";")
 	}
 }
 
-func (s *source) surround(n ast.Node, before, after string) {
+func (s *sourceFile) surround(n ast.Node, before, after string) {
 	s.insert(n.Pos(), before)
 	s.insert(n.End(), after)
 }
 
-func (s *source) insert(at token.Pos, text string) {
+func (s *sourceFile) insert(at token.Pos, text string) {
 	s.insertions = append(s.insertions, insertion{at, text})
 }
 
 // rewritten returns the file with its insertions, and the import that they need.
-func (s *source) rewritten(hookPath string) []byte {
+func (s *sourceFile) rewritten(hookPath string) []byte {
 	all := slices.Clone(s.insertions)
 	if len(all) > 0 {
 		all = append(all, insertion{s.syntax.Name.End(), fmt.Sprintf("; import %s %q", hookName, hookPath)})
@@ -191,7 +191,7 @@ func (s *source) rewritten(hookPath string) []byte {
 }
 
 // with returns the file with some insertions, which it sorts. Line directives keep its path, lines and columns, for errors and stack traces.
-func (s *source) with(all []insertion) []byte {
+func (s *sourceFile) with(all []insertion) []byte {
 	slices.SortStableFunc(all, func(a, b insertion) int { return cmp.Compare(a.at, b.at) })
 
 	out := fmt.Appendf(nil, "//line %s:1:1\n", s.path)

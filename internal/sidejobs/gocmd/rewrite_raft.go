@@ -36,14 +36,14 @@ var raftNeeds = []string{
 var guarded = []string{"run", "runFSM", "runSnapshots", "replicate", "heartbeat", "pipelineDecode"}
 
 // fitsInsertions reports whether raft still compiles after plugRaft.
-func fitsInsertions(raft *pkg) bool {
+func fitsInsertions(raft *listedPackage) bool {
 	lacks := func(text string) bool { return !mentions(raft, text) }
 	return !slices.ContainsFunc(raftNeeds, lacks) && lacks("*logFuture) respond(")
 }
 
 // plugRaft changes a file of package raft. The file that declares NewRaft keeps its own call, with which GetConfiguration only
 // reads the stores.
-func (s *source) plugRaft() {
+func (s *sourceFile) plugRaft() {
 	isTest := strings.HasSuffix(s.path, "_test.go")
 	if isTest {
 		s.enterTests()
@@ -68,7 +68,7 @@ func (s *source) plugRaft() {
 	})
 }
 
-func (s *source) plugType(t *ast.TypeSpec) {
+func (s *sourceFile) plugType(t *ast.TypeSpec) {
 	fields, isStruct := t.Type.(*ast.StructType)
 	switch {
 	case !isStruct:
@@ -81,7 +81,7 @@ func (s *source) plugType(t *ast.TypeSpec) {
 	}
 }
 
-func (s *source) plugMethod(f *ast.FuncDecl) {
+func (s *sourceFile) plugMethod(f *ast.FuncDecl) {
 	switch {
 	case f.Recv == nil || s.textOf(f.Recv) != "(r *Raft)":
 	case slices.Contains(guarded, f.Name.Name):
@@ -96,6 +96,6 @@ func (s *source) plugMethod(f *ast.FuncDecl) {
 	}
 }
 
-func (s *source) textOf(n ast.Node) string {
+func (s *sourceFile) textOf(n ast.Node) string {
 	return string(s.text[s.positions.Position(n.Pos()).Offset:s.positions.Position(n.End()).Offset])
 }

@@ -57,7 +57,7 @@ var (
 )
 
 // watchFailures makes package testing report failures to package hook. If the toolchain does not allow that, it sets b.unwatched.
-func (b *build) watchFailures() error {
+func (b *buildSetup) watchFailures() error {
 	testing := b.packages.find("testing")
 	if testing == nil {
 		return nil
@@ -94,7 +94,7 @@ func plugTesting(path string, text []byte) (_ []byte, fits bool) {
 	return append(s.with(s.insertions), testingAdditions...), fits
 }
 
-func (s *source) plugTestingMethod(f *ast.FuncDecl) {
+func (s *sourceFile) plugTestingMethod(f *ast.FuncDecl) {
 	switch s.textOf(f.Recv) + f.Name.Name {
 	case "(c *common)Fail", "(c *common)FailNow":
 		s.beginWith(f.Body, `c.raftscopeFails("")`)

@@ -34,8 +34,8 @@ func TestToolchains(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		b := build{env: goEnv{GOMODCACHE: filepath.Join(dir, c.moduleCache)}, packages: packages{{ImportPath: "testing", Dir: dir}}}
-		b.overlay = &overlay{Replace: map[string]string{}, scratch: dir}
+		b := buildSetup{env: goEnv{GOMODCACHE: filepath.Join(dir, c.moduleCache)}, packages: packageList{{ImportPath: "testing", Dir: dir}}}
+		b.overlay = &overlayFile{Replace: map[string]string{}, scratch: dir}
 		if err := b.watchFailures(); err != nil || b.unwatched != c.want || (len(b.overlay.Replace) > 0) != (c.want == nil) {
 			t.Errorf("%+v: got %v and %v, with the overlay %v", c, err, b.unwatched, b.overlay.Replace)
 		}

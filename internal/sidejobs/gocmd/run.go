@@ -48,9 +48,9 @@ func (c Command) Run(ctx context.Context) (status int, err error) {
 	}
 	defer os.RemoveAll(scratch)
 
-	b := &build{line: line, scratch: scratch, say: c.say}
+	b := &buildSetup{line: line, scratch: scratch, say: c.say}
 	flags, err := b.flagsUntilSignal(ctx, signals)
-	if stop, ok := errors.AsType[stopped](err); ok {
+	if stop, ok := errors.AsType[signalError](err); ok {
 		return statusOfSignal(stop.signal), nil
 	}
 	if _, ok := errors.AsType[*goError](err); ok {
@@ -71,7 +71,7 @@ func (c Command) runBroken(args []string, fault error, signals <-chan os.Signal)
 	return status, err
 }
 
-func (c Command) runRecorded(ctx context.Context, b *build, flags []string, signals <-chan os.Signal) (int, error) {
+func (c Command) runRecorded(ctx context.Context, b *buildSetup, flags []string, signals <-chan os.Signal) (int, error) {
 	line := b.line
 	var env []string
 	kept := os.Getenv(ledger.RecordEnv)

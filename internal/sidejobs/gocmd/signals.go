@@ -7,10 +7,10 @@ import (
 	"syscall"
 )
 
-// stopped is the error if a signal came before the go command has started.
-type stopped struct{ signal os.Signal }
+// signalError is the error if a signal came before the go command has started.
+type signalError struct{ signal os.Signal }
 
-func (s stopped) Error() string { return s.signal.String() }
+func (s signalError) Error() string { return s.signal.String() }
 
 // catchSignals catches the signals that end a program. One that is ignored, as under nohup, stays so for the go command.
 func catchSignals() chan os.Signal {
@@ -24,7 +24,7 @@ func catchSignals() chan os.Signal {
 }
 
 // flagsUntilSignal is flags, which can take long if the go command downloads modules.
-func (b *build) flagsUntilSignal(ctx context.Context, signals <-chan os.Signal) ([]string, error) {
+func (b *buildSetup) flagsUntilSignal(ctx context.Context, signals <-chan os.Signal) ([]string, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
@@ -42,7 +42,7 @@ func (b *build) flagsUntilSignal(ctx context.Context, signals <-chan os.Signal) 
 	case sig := <-signals:
 		cancel()
 		<-ended
-		return nil, stopped{sig}
+		return nil, signalError{sig}
 	}
 }
 

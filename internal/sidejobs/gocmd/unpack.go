@@ -26,7 +26,7 @@ const (
 )
 
 // addRecorder makes the recorder part of the build, and returns the import path of package hook.
-func (b *build) addRecorder(l libraries) (hookPath string, err error) {
+func (b *buildSetup) addRecorder(l linkedLibraries) (hookPath string, err error) {
 	if b.vendored() {
 		return b.addToMainModule(l)
 	}
@@ -44,7 +44,7 @@ func (b *build) addRecorder(l libraries) (hookPath string, err error) {
 }
 
 // require adds the recorder's module, which is in dir.
-func (b *build) require(dir string) error {
+func (b *buildSetup) require(dir string) error {
 	return b.editMod(func(f *modfile.File) error {
 		f.AddNewRequire(recorderModule, "v0.0.0", false)
 		return f.AddReplace(recorderModule, "", dir, "")
@@ -52,7 +52,7 @@ func (b *build) require(dir string) error {
 }
 
 // editMod changes the copy of go.mod. A workspace accepts no copy, but reads an overlay for any of its modules.
-func (b *build) editMod(edit func(*modfile.File) error) error {
+func (b *buildSetup) editMod(edit func(*modfile.File) error) error {
 	goMod, err := b.goMod()
 	if err != nil {
 		return err
@@ -73,7 +73,7 @@ func (b *build) editMod(edit func(*modfile.File) error) error {
 }
 
 // goMod returns the path of the go.mod that the go command reads, or of one in its workspace.
-func (b *build) goMod() (string, error) {
+func (b *buildSetup) goMod() (string, error) {
 	if b.mod != "" {
 		return string(b.mod), nil
 	}
@@ -89,7 +89,7 @@ func (b *build) goMod() (string, error) {
 }
 
 // addToMainModule adds the recorder in a directory that only the overlay has. With a vendor directory, no module can be added.
-func (b *build) addToMainModule(l libraries) (hookPath string, err error) {
+func (b *buildSetup) addToMainModule(l linkedLibraries) (hookPath string, err error) {
 	goMod, err := b.goMod()
 	if err != nil {
 		return "", err
@@ -122,7 +122,7 @@ func (b *build) addToMainModule(l libraries) (hookPath string, err error) {
 }
 
 // isRequired reports whether the main module may import a package of the build. Before Go 1.17, go.mod leaves out indirect dependencies.
-func (b *build) isRequired(goMod []byte, importPath string) bool {
+func (b *buildSetup) isRequired(goMod []byte, importPath string) bool {
 	p := b.packages.find(importPath)
 	f, err := modfile.ParseLax("go.mod", goMod, nil)
 	if err != nil || p == nil || p.Module == nil {

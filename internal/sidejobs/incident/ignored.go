@@ -40,7 +40,7 @@ func markIgnored(files *evidence.Files, arguments, used []string, story *serverl
 	if story != nil {
 		for _, f := range story.Files {
 			if f.Unread == nil && withinAny(f.Path, ignored) { // the others are among the FlawedLogs
-				files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: f.What(), Matters: true})
+				files.Unused = append(files.Unused, evidence.UnusedFile{Path: f.Path, What: f.What(), Matters: true})
 			}
 		}
 	}

@@ -31,10 +31,10 @@ import (
 
 // Incident is what the files of a cluster say. It has a Cluster, a Story, or both.
 type Incident struct {
-	Cluster *evidence.Cluster `json:"files,omitempty"` // nil without data folders
-	Story   *serverlog.Story  `json:"logs,omitempty"`  // nil without server logs
-	Unused  []evidence.Unused `json:"unused,omitempty"`
-	Unread  []evidence.Unused `json:"unread,omitempty"` // the files that could not be read in full
+	Cluster *evidence.Cluster     `json:"files,omitempty"` // nil without data folders
+	Story   *serverlog.Story      `json:"logs,omitempty"`  // nil without server logs
+	Unused  []evidence.UnusedFile `json:"unused,omitempty"`
+	Unread  []evidence.UnusedFile `json:"unread,omitempty"` // the files that could not be read in full
 }
 
 // NothingError says that the paths have neither a server's data nor its log.
@@ -73,7 +73,7 @@ func OpenPacked(ctx context.Context, copies *archive.Copies, paths []string, nam
 		}
 		if err != nil {
 			failed = err
-			files.Unreadable = append(files.Unreadable, evidence.Unused{Path: path, What: reason(path, err)})
+			files.Unreadable = append(files.Unreadable, evidence.UnusedFile{Path: path, What: reason(path, err)})
 			continue
 		}
 		if s.Format == "" && hasUnusableLog(path, found) { // its snapshots alone would look like a short log
@@ -119,7 +119,7 @@ func addOthers(files *evidence.Files, copies *archive.Copies, found store.Found)
 	}
 	for _, other := range found.Others {
 		skipped := other.Role == store.MayBeData || mayHoldLog(copies, found, other)
-		u := evidence.Unused{Path: other.Path, What: other.What, Skipped: skipped, Partly: other.What == archive.CutOff}
+		u := evidence.UnusedFile{Path: other.Path, What: other.What, Skipped: skipped, Partly: other.What == archive.CutOff}
 		if isRaftDB(other.Path) {
 			files.Unreadable = append(files.Unreadable, u)
 		} else {
@@ -189,7 +189,7 @@ func readPeers(files *evidence.Files, copies *archive.Copies, paths []string) {
 			peers, err = evidence.ParsePeers(path, data)
 		}
 		if err != nil {
-			files.BadPeers = append(files.BadPeers, evidence.Unused{Path: path, What: reason(path, err)})
+			files.BadPeers = append(files.BadPeers, evidence.UnusedFile{Path: path, What: reason(path, err)})
 		} else {
 			files.Peers = append(files.Peers, peers)
 		}
@@ -197,19 +197,19 @@ func readPeers(files *evidence.Files, copies *archive.Copies, paths []string) {
 }
 
 // lonePeers describes files that can only be checked against data folders.
-func lonePeers(peers []evidence.Peers) (all []evidence.Unused) {
+func lonePeers(peers []evidence.Peers) (all []evidence.UnusedFile) {
 	for _, p := range peers {
 		what := "a peers.json with " + human.Plural(len(p.Members), "server") + ", which can only be checked against their data directories"
 		if p.HasBOM {
 			what += " (raft refuses its byte order mark, so save it as UTF-8 without a BOM)"
 		}
-		all = append(all, evidence.Unused{Path: p.Path, What: what})
+		all = append(all, evidence.UnusedFile{Path: p.Path, What: what})
 	}
 	return all
 }
 
 // nothing returns the error for paths without anything to open. It says what they are instead.
-func nothing(paths []string, unused []evidence.Unused) error {
+func nothing(paths []string, unused []evidence.UnusedFile) error {
 	const most = 3
 	var all []string
 	for _, u := range unused[:min(len(unused), most)] {

@@ -57,7 +57,7 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 	if c != nil {
 		opt.Stored = storedIn(c)
 		for _, s := range c.Servers {
-			known := serverlog.Known{Name: s.Name}
+			known := serverlog.KnownServer{Name: s.Name}
 			if !s.Assumed {
 				known.ID, known.Address = s.ID, s.Address
 			}
@@ -67,7 +67,7 @@ func readLogs(ctx context.Context, files *evidence.Files, logs []serverlog.Input
 	story, err := serverlog.Read(ctx, logs, opt)
 	if unread, ok := errors.AsType[*serverlog.NoLinesError](err); ok {
 		for _, f := range unread.Files {
-			files.Unused = append(files.Unused, evidence.Unused{Path: f.Path, What: f.What(), Skipped: f.Unread != nil})
+			files.Unused = append(files.Unused, evidence.UnusedFile{Path: f.Path, What: f.What(), Skipped: f.Unread != nil})
 		}
 		return nil, nil
 	}
@@ -91,7 +91,7 @@ func identities(story *serverlog.Story) (all []evidence.Identity) {
 }
 
 // reachedBy returns how far a server got, according to its own lines.
-func reachedBy(server string, story *serverlog.Story) (r evidence.Reached) {
+func reachedBy(server string, story *serverlog.Story) (r evidence.LoggedProgress) {
 	for _, e := range story.Events {
 		switch {
 		case e.Server != server:

@@ -17,15 +17,15 @@ import (
 )
 
 // noteSkipped makes the story warn of the files that were not read, and may hold a log. Any unread file rules out an all-clear.
-func (in *Incident) noteSkipped(copies *archive.Copies, found store.Found, unreadable []evidence.Unused) {
+func (in *Incident) noteSkipped(copies *archive.Copies, found store.Found, unreadable []evidence.UnusedFile) {
 	if in.Story == nil {
 		return
 	}
 
-	var files []evidence.Unused
+	var files []evidence.UnusedFile
 	for _, other := range found.Others {
 		if !isRaftDB(other.Path) && mayHoldLog(copies, found, other) {
-			files = append(files, evidence.Unused{Path: other.Path, What: other.What, Partly: other.What == archive.CutOff})
+			files = append(files, evidence.UnusedFile{Path: other.Path, What: other.What, Partly: other.What == archive.CutOff})
 		}
 	}
 	switch {
@@ -35,9 +35,9 @@ func (in *Incident) noteSkipped(copies *archive.Copies, found store.Found, unrea
 		files = append(files, unreadable...)
 	}
 
-	var skipped []serverlog.Skipped
+	var skipped []serverlog.SkippedFile
 	for _, u := range files {
-		skipped = append(skipped, serverlog.Skipped{Path: u.Path, What: u.What, Partly: u.Partly})
+		skipped = append(skipped, serverlog.SkippedFile{Path: u.Path, What: u.What, Partly: u.Partly})
 	}
 	in.Story.Lacks(skipped...)
 }
@@ -48,11 +48,11 @@ func mayHoldLog(copies *archive.Copies, found store.Found, other store.Other) bo
 }
 
 // flawedLogs returns the files of a story that have unread lines. The story may be nil.
-func flawedLogs(story *serverlog.Story) (all []evidence.Unused) {
+func flawedLogs(story *serverlog.Story) (all []evidence.UnusedFile) {
 	if story != nil {
 		for _, f := range story.Files {
 			if f.Unread != nil {
-				all = append(all, evidence.Unused{Path: f.Path, What: f.What()})
+				all = append(all, evidence.UnusedFile{Path: f.Path, What: f.What()})
 			}
 		}
 	}

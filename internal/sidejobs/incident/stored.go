@@ -12,7 +12,7 @@ import (
 )
 
 // storedIn returns the terms and the members of a cluster's files. The sides of a split each have their own, so it returns none then.
-func storedIn(c *evidence.Cluster) (stored serverlog.Stored) {
+func storedIn(c *evidence.Cluster) (stored serverlog.StoredState) {
 	if c.Sides != nil {
 		return stored
 	}

@@ -8,8 +8,8 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// Outdated is the error of Steps if the files that it follows no longer continue its run. Open them again with Options.After.
-type Outdated struct {
+// OutdatedError is the error of Steps if the files that it follows no longer continue its run. Open them again with Options.After.
+type OutdatedError struct {
 	NewCluster bool     // it has replaced that of the run
 	Merged     *Cluster // the run's cluster has become a part of this one. Use it as Options.Cluster
 	File       string   // shows the new cluster, or else has appeared with calls from the run's past
@@ -18,7 +18,7 @@ type Outdated struct {
 }
 
 // Error implements error.
-func (o *Outdated) Error() string {
+func (o *OutdatedError) Error() string {
 	switch {
 	case o.Merged != nil:
 		return human.JoinAnd(o.Merged.Nodes) + " have become one cluster"
@@ -29,12 +29,12 @@ func (o *Outdated) Error() string {
 }
 
 // leavesOut reports whether a life is of an earlier cluster. o may be nil.
-func (o *Outdated) leavesOut(key lifeKey) bool { return o != nil && o.superseded[key] }
+func (o *OutdatedError) leavesOut(key lifeKey) bool { return o != nil && o.superseded[key] }
 
 // outdated returns the error for a life that does not continue the run. isOld picks the lives of the cluster that it replaces. It is nil
 // if the cluster is the same.
-func (r *Run) outdated(by *life, isOld func(*life) bool) *Outdated {
-	o := &Outdated{NewCluster: isOld != nil, File: by.path(), superseded: map[lifeKey]bool{}}
+func (r *Run) outdated(by *serverLife, isOld func(*serverLife) bool) *OutdatedError {
+	o := &OutdatedError{NewCluster: isOld != nil, File: by.path(), superseded: map[lifeKey]bool{}}
 	for key, l := range r.lifeOf {
 		if l.excluded || (isOld != nil && isOld(l)) {
 			o.superseded[key] = true
@@ -43,11 +43,11 @@ func (r *Run) outdated(by *life, isOld func(*life) bool) *Outdated {
 	return o
 }
 
-// kinship says whether a new life is of the cluster that is followed.
-type kinship uint8
+// clusterMatch says whether a new life is of the cluster that is followed.
+type clusterMatch uint8
 
 const (
-	undecided kinship = iota
+	undecided clusterMatch = iota
 	sameCluster
 	otherCluster
 )
@@ -59,7 +59,7 @@ func (r *Run) admitNewLives(now time.Duration) (decided bool, err error) {
 	for again := true; again; {
 		again = false
 		for _, l := range r.lives {
-			if l.admitted || r.kinshipOf(l) != sameCluster {
+			if l.admitted || r.clusterMatchOf(l) != sameCluster {
 				continue
 			}
 			if isLate := l.server.begun == 0 && l.begin() < now-silenceMax; isLate {
@@ -73,40 +73,42 @@ func (r *Run) admitNewLives(now time.Duration) (decided bool, err error) {
 	decided = true
 	for _, l := range r.lives {
 		decided = decided && l.admitted
-		if l.admitted || r.kinshipOf(l) != otherCluster {
+		if l.admitted || r.clusterMatchOf(l) != otherCluster {
 			continue
 		}
 
 		// A user who has chosen one of several clusters stays with it while it runs.
-		isChosen := func(old *life) bool { return old.admitted && r.options.Cluster != nil }
-		l.excluded = slices.ContainsFunc(r.lives, func(old *life) bool { return isChosen(old) && old.outlasts(l) })
-		mayStillRun := slices.ContainsFunc(r.lives, func(old *life) bool { return isChosen(old) && r.holdsUp(old) })
+		isChosen := func(old *serverLife) bool { return old.admitted && r.options.Cluster != nil }
+		l.excluded = slices.ContainsFunc(r.lives, func(old *serverLife) bool { return isChosen(old) && old.outlasts(l) })
+		mayStillRun := slices.ContainsFunc(r.lives, func(old *serverLife) bool { return isChosen(old) && r.holdsUp(old) })
 		if !l.excluded && !mayStillRun {
-			return false, r.outdated(l, func(old *life) bool { return old.admitted || !old.listed })
+			return false, r.outdated(l, func(old *serverLife) bool { return old.admitted || !old.listed })
 		}
 	}
-	r.forget(func(l *life) bool { return l.excluded })
+	r.forget(func(l *serverLife) bool { return l.excluded })
 	return decided, nil
 }
 
-// kinshipOf judges a new life by its disk, its members, and by who else still runs. Ties prove nothing yet: each run of a program
+// clusterMatchOf judges a new life by its disk, its members, and by who else still runs. Ties prove nothing yet: each run of a program
 // begins with the same requests.
-func (r *Run) kinshipOf(l *life) kinship {
-	some := func(is func(old *life) bool) bool {
-		return slices.ContainsFunc(r.lives, func(old *life) bool { return old.admitted && is(old) })
+func (r *Run) clusterMatchOf(l *serverLife) clusterMatch {
+	some := func(is func(old *serverLife) bool) bool {
+		return slices.ContainsFunc(r.lives, func(old *serverLife) bool { return old.admitted && is(old) })
 	}
-	stillRuns := func(old *life) bool { return old.outlasts(l) }
-	isDouble := func(old *life) bool { return old.server == l.server && old.last().file.path != l.first().file.path }
+	stillRuns := func(old *serverLife) bool { return old.outlasts(l) }
+	isDouble := func(old *serverLife) bool {
+		return old.server == l.server && old.last().file.path != l.first().file.path
+	}
 
 	isKnown := some(l.isAcquainted)
-	hasOwnMembers := !isKnown && len(l.members) > 0 && some(func(old *life) bool { return len(old.members) > 0 })
+	hasOwnMembers := !isKnown && len(l.members) > 0 && some(func(old *serverLife) bool { return len(old.members) > 0 })
 	startsBlank := l.first().after == calls.AfterStart && l.terms.stored <= 1 // a bootstrap stores term 1
-	hasForgotten := startsBlank && some(func(old *life) bool { return old.server == l.server && !old.terms.isFresh() })
+	hasForgotten := startsBlank && some(func(old *serverLife) bool { return old.server == l.server && !old.terms.isFresh() })
 
 	switch {
-	case hasOwnMembers, some(func(old *life) bool { return isDouble(old) && stillRuns(old) }):
+	case hasOwnMembers, some(func(old *serverLife) bool { return isDouble(old) && stillRuns(old) }):
 		return otherCluster
-	case some(func(old *life) bool { return isDouble(old) && r.isLive(old) }):
+	case some(func(old *serverLife) bool { return isDouble(old) && r.isLive(old) }):
 		return undecided
 	case isKnown && !hasForgotten, some(stillRuns): // a wiped or new server can join those that run
 		return sameCluster
@@ -117,11 +119,11 @@ func (r *Run) kinshipOf(l *life) kinship {
 }
 
 // outlasts reports whether a life has written since a newer one appeared.
-func (l *life) outlasts(newer *life) bool { return l.grew.After(newer.appeared) }
+func (l *serverLife) outlasts(newer *serverLife) bool { return l.grew.After(newer.appeared) }
 
 // isAcquainted reports whether two lives have a server in common: their own, or a member.
-func (l *life) isAcquainted(other *life) bool {
-	has := func(s *server) bool { return s == other.server || other.members[s] }
+func (l *serverLife) isAcquainted(other *serverLife) bool {
+	has := func(s *knownServer) bool { return s == other.server || other.members[s] }
 	for s := range l.members {
 		if has(s) {
 			return true
@@ -134,8 +136,8 @@ func (l *life) isAcquainted(other *life) bool {
 func (r *Run) checkNewLives() error {
 	known := r.lineages()
 	for _, l := range r.lives {
-		isOther := func(old *life) bool { return !old.listed || known.of(old) != known.of(l) }
-		contradicts := func(old *life) bool {
+		isOther := func(old *serverLife) bool { return !old.listed || known.of(old) != known.of(l) }
+		contradicts := func(old *serverLife) bool {
 			isSettled := old.initial && l.initial && l.server != old.server // the rules of raft judge servers that were opened as one cluster
 			return old.number < l.number && !isSettled && isOther(old) && l.terms.contradicts(&old.terms)
 		}

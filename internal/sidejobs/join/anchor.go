@@ -6,35 +6,35 @@ import (
 	"raftscope/engine/record/calls"
 )
 
-// anchor is a request that both of its ends can recognize without a clock.
+// anchorRequest is a request that both of its ends can recognize without a clock.
 //
 // A request with entries, a snapshot or a vote is recognized by its contents. Heartbeats and empty requests repeat, but raft sends
 // them at random intervals (randomTimeout in util.go). So a series of them is recognized by its rhythm.
-type anchor struct {
+type anchorRequest struct {
 	key         uint64
-	first, last exchange // of a series; equal for a single request
+	first, last roundTrip // of a series; equal for a single request
 }
 
-// exchange is when a request began and when it was answered, on the clock of one of its ends.
-type exchange struct{ from, to time.Duration }
+// roundTrip is when a request began and when it was answered, on the clock of one of its ends.
+type roundTrip struct{ from, to time.Duration }
 
 // resembles reports whether two anchors with the same key took equally long.
-func (a *anchor) resembles(b *anchor) bool {
+func (a *anchorRequest) resembles(b *anchorRequest) bool {
 	x, y := a.last.from-a.first.from, b.last.from-b.first.from
 	return (x - y).Abs() <= x/200
 }
 
-// track keeps a limited number of anchors, spread evenly over time. Of each window of time, it keeps the one with the least key. The
+// anchorSampler keeps a limited number of anchors, spread evenly over time. Of each window of time, it keeps the one with the least key. The
 // other end has other windows, but it mostly picks the same anchors.
-type track struct {
-	anchors []anchor
+type anchorSampler struct {
+	anchors []anchorRequest
 	shift   uint // a window has 2^shift ns
 }
 
 // shiftMin gives windows of about 1 ms.
 const shiftMin = 20
 
-func (t *track) add(a anchor, limit int) {
+func (t *anchorSampler) add(a anchorRequest, limit int) {
 	t.shift = max(t.shift, shiftMin)
 	t.put(a)
 	for len(t.anchors) > limit {
@@ -46,7 +46,7 @@ func (t *track) add(a anchor, limit int) {
 	}
 }
 
-func (t *track) put(a anchor) {
+func (t *anchorSampler) put(a anchorRequest) {
 	n := len(t.anchors)
 	switch {
 	case n == 0 || t.anchors[n-1].last.to>>t.shift != a.last.to>>t.shift:
@@ -59,37 +59,37 @@ func (t *track) put(a anchor) {
 // beats is the number of requests in a series. Its rhythm has about 27 bits of information.
 const beats = 33
 
-// rhythm follows the heartbeats, or the empty requests, of one direction.
-type rhythm struct {
-	recent  [beats]exchange // a ring
+// heartbeatSeries follows the heartbeats, or the empty requests, of one direction.
+type heartbeatSeries struct {
+	recent  [beats]roundTrip // a ring
 	count   int
 	pattern uint32 // a bit for each interval: it is longer than the one before
 }
 
 // add returns the series that ends with x, once there is one.
-func (r *rhythm) add(x exchange) (a anchor, ok bool) {
-	back := func(n int) exchange { return r.recent[(r.count+beats-n)%beats] }
+func (r *heartbeatSeries) add(x roundTrip) (a anchorRequest, ok bool) {
+	back := func(n int) roundTrip { return r.recent[(r.count+beats-n)%beats] }
 	r.pattern <<= 1
 	if x.from-back(1).from > back(1).from-back(2).from {
 		r.pattern |= 1
 	}
 	r.recent[r.count%beats] = x
 	r.count++
-	return anchor{uint64(r.pattern & (1<<(beats-2) - 1)), back(beats), x}, r.count >= beats
+	return anchorRequest{uint64(r.pattern & (1<<(beats-2) - 1)), back(beats), x}, r.count >= beats
 }
 
-// flow has the anchors of the requests in one direction between a life and another server.
-type flow struct {
-	single, series      track
-	heartbeats, empties rhythm
-	current, longest    entries
+// anchorFlow has the anchors of the requests in one direction between a life and another server.
+type anchorFlow struct {
+	single, series      anchorSampler
+	heartbeats, empties heartbeatSeries
+	current, longest    sentEntries
 }
 
-// entries is a range of entries that a leader has sent exactly once, in some requests.
-type entries struct{ term, first, last, requests uint64 }
+// sentEntries is a range of entries that a leader has sent exactly once, in some requests.
+type sentEntries struct{ term, first, last, requests uint64 }
 
 // add takes a request that has got a response. limit is the number of anchors in a track.
-func (f *flow) add(req calls.Request, x exchange, limit int) {
+func (f *anchorFlow) add(req calls.Request, x roundTrip, limit int) {
 	switch {
 	case req.RPC == calls.RequestPreVote: // a candidate repeats it until it wins
 	case isIdle(req):
@@ -102,12 +102,12 @@ func (f *flow) add(req calls.Request, x exchange, limit int) {
 			f.series.add(a, limit)
 		}
 	default:
-		f.single.add(anchor{hash(req, 0), x, x}, limit)
+		f.single.add(anchorRequest{hash(req, 0), x, x}, limit)
 		f.extend(req)
 	}
 }
 
-func (f *flow) extend(req calls.Request) {
+func (f *anchorFlow) extend(req calls.Request) {
 	if req.RPC != calls.AppendEntries {
 		return
 	}
@@ -115,13 +115,13 @@ func (f *flow) extend(req calls.Request) {
 	switch c := &f.current; {
 	case c.term == req.Term && from < c.last: // entries that are sent again prove nothing
 		if f.longest.term == req.Term && from < f.longest.last {
-			f.longest = entries{}
+			f.longest = sentEntries{}
 		}
-		*c = entries{term: req.Term, first: max(to, c.last), last: max(to, c.last)}
+		*c = sentEntries{term: req.Term, first: max(to, c.last), last: max(to, c.last)}
 	case c.term == req.Term && from == c.last:
 		c.last, c.requests = to, c.requests+1
 	default:
-		*c = entries{req.Term, from, to, 1}
+		*c = sentEntries{req.Term, from, to, 1}
 	}
 	if f.current.requests > f.longest.requests {
 		f.longest = f.current
@@ -129,7 +129,7 @@ func (f *flow) extend(req calls.Request) {
 }
 
 // interrupt notes a gap in the recording.
-func (f *flow) interrupt() { f.heartbeats.count, f.empties.count = 0, 0 }
+func (f *anchorFlow) interrupt() { f.heartbeats.count, f.empties.count = 0, 0 }
 
 // hash is the same in every process, so that the same files always give the same run.
 func hash(r calls.Request, salt uint64) (h uint64) {

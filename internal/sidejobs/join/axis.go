@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// group is lives that messages tie together, directly or through others. Only their times can be compared.
-type group struct {
-	lives     []*life
-	reference *life // the one that has sent the most
+// lifeGroup is lives that messages tie together, directly or through others. Only their times can be compared.
+type lifeGroup struct {
+	lives     []*serverLife
+	reference *serverLife // the one that has sent the most
 }
 
-func (g *group) shift(by time.Duration) {
+func (g *lifeGroup) shift(by time.Duration) {
 	for _, l := range g.lives {
 		for i := range l.clock.knots {
 			l.clock.knots[i].axis += by
@@ -24,21 +24,21 @@ func (g *group) shift(by time.Duration) {
 //
 // No single clock can be the axis, because followers do not talk to each other, and every server can die. So the axis follows the
 // points from the first to the last, and advances like the clock of the leader at that time.
-func buildAxis(lives []*life, points []point) (groups []*group) {
-	queues, sent := map[*life][]*point{}, map[*life]int{}
+func buildAxis(lives []*serverLife, points []syncPoint) (groups []*lifeGroup) {
+	queues, sent := map[*serverLife][]*syncPoint{}, map[*serverLife]int{}
 	for i := range points {
 		p := &points[i]
 		queues[p.a], queues[p.b] = append(queues[p.a], p), append(queues[p.b], p)
 		sent[p.sender()]++
 	}
 	for _, l := range lives {
-		l.clock, l.group, l.tied = clock{}, &group{lives: []*life{l}}, len(queues[l]) > 0
-		slices.SortStableFunc(queues[l], func(p, q *point) int { return cmp.Compare(p.on(l), q.on(l)) })
+		l.clock, l.group, l.tied = lifeClock{}, &lifeGroup{lives: []*serverLife{l}}, len(queues[l]) > 0
+		slices.SortStableFunc(queues[l], func(p, q *syncPoint) int { return cmp.Compare(p.on(l), q.on(l)) })
 	}
 	inOrder(lives, queues, addPoint)
 	for _, l := range lives {
 		if len(l.clock.knots) == 0 {
-			l.clock.knots = []knot{{own: l.first().at}}
+			l.clock.knots = []clockKnot{{own: l.first().at}}
 		}
 		g := l.group
 		if g.reference == nil {
@@ -51,21 +51,21 @@ func buildAxis(lives []*life, points []point) (groups []*group) {
 	return groups
 }
 
-func (p *point) sender() *life {
+func (p *syncPoint) sender() *serverLife {
 	if p.sent {
 		return p.a
 	}
 	return p.b
 }
 
-func (p *point) other(l *life) *life {
+func (p *syncPoint) other(l *serverLife) *serverLife {
 	if l == p.a {
 		return p.b
 	}
 	return p.a
 }
 
-func (p *point) on(l *life) time.Duration {
+func (p *syncPoint) on(l *serverLife) time.Duration {
 	if l == p.a {
 		return p.own[0]
 	}
@@ -74,9 +74,9 @@ func (p *point) on(l *life) time.Duration {
 
 // inOrder visits each point after the earlier ones of both its lives. Within their margins, points can form a cycle. It then leaves
 // one of them out.
-func inOrder(lives []*life, queues map[*life][]*point, visit func(*point)) {
-	done, waiting := map[*point]bool{}, map[*life]bool{}
-	head := func(l *life) *point {
+func inOrder(lives []*serverLife, queues map[*serverLife][]*syncPoint, visit func(*syncPoint)) {
+	done, waiting := map[*syncPoint]bool{}, map[*serverLife]bool{}
+	head := func(l *serverLife) *syncPoint {
 		for ; len(queues[l]) > 0; queues[l] = queues[l][1:] {
 			if !done[queues[l][0]] {
 				return queues[l][0]
@@ -85,7 +85,7 @@ func inOrder(lives []*life, queues map[*life][]*point, visit func(*point)) {
 		return nil
 	}
 	for _, l := range lives {
-		for stack := []*life{l}; len(stack) > 0; {
+		for stack := []*serverLife{l}; len(stack) > 0; {
 			top := stack[len(stack)-1]
 			p := head(top)
 			switch {
@@ -109,25 +109,25 @@ func inOrder(lives []*life, queues map[*life][]*point, visit func(*point)) {
 // pauseMin is the shortest pause that is told from an error of the clocks.
 const pauseMin = 10 * time.Millisecond
 
-// guess is where a life expects a point on the axis.
-type guess struct {
-	life      *life
+// axisEstimate is where a life expects a point on the axis.
+type axisEstimate struct {
+	life      *serverLife
 	own, axis time.Duration
 	margin    time.Duration // with a usual drift since its last knot
 	worst     time.Duration // with the largest drift
 }
 
-func (p *point) guess(l *life) guess {
+func (p *syncPoint) guess(l *serverLife) axisEstimate {
 	if len(l.clock.knots) == 0 {
-		return guess{life: l, own: p.on(l), margin: wallMax / 8}
+		return axisEstimate{life: l, own: p.on(l), margin: wallMax / 8}
 	}
 	k := l.clock.last()
 	age := p.on(l) - k.own
-	return guess{l, p.on(l), k.axis + age, k.margin + scale(age, rateUsual), k.margin + scale(age, rateMax)}
+	return axisEstimate{l, p.on(l), k.axis + age, k.margin + scale(age, rateUsual), k.margin + scale(age, rateMax)}
 }
 
 // addPoint adds a knot to both lives of p. One of them leads, and the other takes its time.
-func addPoint(p *point) {
+func addPoint(p *syncPoint) {
 	lead, other := p.guess(p.sender()), p.guess(p.other(p.sender()))
 	if lead.margin > other.margin+2*p.margin {
 		lead, other = other, lead
@@ -146,12 +146,12 @@ func addPoint(p *point) {
 		}
 		paused = lead.axis - other.axis
 	}
-	lead.life.clock.add(knot{own: lead.own, axis: lead.axis})
-	other.life.clock.add(knot{own: other.own, axis: lead.axis, margin: p.margin, paused: paused})
+	lead.life.clock.add(clockKnot{own: lead.own, axis: lead.axis})
+	other.life.clock.add(clockKnot{own: other.own, axis: lead.axis, margin: p.margin, paused: paused})
 }
 
 // absorb moves the lives of another group into g, and shifts their clocks.
-func (g *group) absorb(other *group, by time.Duration) {
+func (g *lifeGroup) absorb(other *lifeGroup, by time.Duration) {
 	other.shift(by)
 	for _, l := range other.lives {
 		l.group = g
@@ -160,7 +160,7 @@ func (g *group) absorb(other *group, by time.Duration) {
 }
 
 // add appends k, unless the clock would have to stop or run backward for it. k.paused is the time since the last knot.
-func (c *clock) add(k knot) {
+func (c *lifeClock) add(k clockKnot) {
 	if len(c.knots) > 0 {
 		last := c.last()
 		if k.own <= last.own || k.axis-last.axis < (k.own-last.own+1)/2 {

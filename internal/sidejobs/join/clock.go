@@ -5,29 +5,29 @@ import (
 	"time"
 )
 
-// clock maps the times of a life to the axis, the time that all lives share. It never falls.
-type clock struct {
-	knots []knot // both of their times rise; there is at least one
-	hint  int    // where the last search ended
+// lifeClock maps the times of a life to the axis, the time that all lives share. It never falls.
+type lifeClock struct {
+	knots []clockKnot // both of their times rise; there is at least one
+	hint  int         // where the last search ended
 
 	isExact bool // it is the clock of the axis
 }
 
-// knot is a moment whose time on the axis is known. Between two knots, the clock runs at a steady speed.
-type knot struct {
+// clockKnot is a moment whose time on the axis is known. Between two knots, the clock runs at a steady speed.
+type clockKnot struct {
 	own, axis time.Duration
 	margin    time.Duration
 	paused    time.Duration // for how long the clock was stopped between the first knot and this one
 }
 
 // at returns the time on the axis for a time of the life.
-func (c *clock) at(own time.Duration) time.Duration {
+func (c *lifeClock) at(own time.Duration) time.Duration {
 	at, _ := c.read(own)
 	return at
 }
 
 // read is at, and also returns how far the result may be off.
-func (c *clock) read(own time.Duration) (at, margin time.Duration) {
+func (c *lifeClock) read(own time.Duration) (at, margin time.Duration) {
 	i := c.find(own)
 	k := &c.knots[i]
 	since := own - k.own
@@ -49,15 +49,15 @@ func (c *clock) read(own time.Duration) (at, margin time.Duration) {
 }
 
 // find returns the index of the last knot at or before a time, or 0.
-func (c *clock) find(own time.Duration) int {
+func (c *lifeClock) find(own time.Duration) int {
 	if i := c.hint; c.knots[i].own > own || i+1 < len(c.knots) && c.knots[i+1].own <= own {
 		c.hint = max(sort.Search(len(c.knots), func(i int) bool { return c.knots[i].own > own })-1, 0)
 	}
 	return c.hint
 }
 
-// own is the inverse of at. It also returns for how long the clock had been stopped by then.
-func (c *clock) own(axis time.Duration) (own, paused time.Duration) {
+// lifeTime is the inverse of at. It also returns for how long the clock had been stopped by then.
+func (c *lifeClock) lifeTime(axis time.Duration) (own, paused time.Duration) {
 	i := max(sort.Search(len(c.knots), func(i int) bool { return c.knots[i].axis > axis })-1, 0)
 	k := &c.knots[i]
 	since := axis - k.axis
@@ -69,5 +69,5 @@ func (c *clock) own(axis time.Duration) (own, paused time.Duration) {
 	return k.own + scale(next.own-k.own, part), k.paused + scale(next.paused-k.paused, part)
 }
 
-func (c *clock) first() *knot { return &c.knots[0] }
-func (c *clock) last() *knot  { return &c.knots[len(c.knots)-1] }
+func (c *lifeClock) first() *clockKnot { return &c.knots[0] }
+func (c *lifeClock) last() *clockKnot  { return &c.knots[len(c.knots)-1] }

@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/explain/unjoined"
 )
 
-// Ambiguous is the error of Open if the files have several clusters, and none has replaced all others. Choose one of Clusters.
-type Ambiguous struct{ error }
+// AmbiguousError is the error of Open if the files have several clusters, and none has replaced all others. Choose one of Clusters.
+type AmbiguousError struct{ error }
 
 // separate finds the clusters in the files, unless the caller has chosen one.
 func (r *Run) separate(ctx context.Context) error {
@@ -24,12 +24,14 @@ func (r *Run) separate(ctx context.Context) error {
 	if err != nil || len(all) <= 1 {
 		return err
 	}
-	r.pin = pin{}
+	r.pin = axisPin{}
 	return r.align() // equal requests may have tied lives of different clusters
 }
 
 // areApart reports whether two lives are known to be of different clusters.
-func areApart(a, b *life) bool { return a.cluster != nil && b.cluster != nil && a.cluster != b.cluster }
+func areApart(a, b *serverLife) bool {
+	return a.cluster != nil && b.cluster != nil && a.cluster != b.cluster
+}
 
 // checkCluster fails if the files are of different clusters. But it leaves out those that a newer one has replaced.
 func (r *Run) checkCluster() error {
@@ -44,20 +46,20 @@ func (r *Run) checkCluster() error {
 func (r *Run) keepNewest() error {
 	all := clustersOf(r.lives)
 	for _, c := range all {
-		c.lives = slices.DeleteFunc(c.lives, func(l *life) bool { return !l.listed }) // a cut has left them out
+		c.lives = slices.DeleteFunc(c.lives, func(l *serverLife) bool { return !l.listed }) // a cut has left them out
 	}
 
 	replaced := replacedOf(all)
-	current := slices.DeleteFunc(slices.Clone(all), func(c *cluster) bool { return replaced[c] })
+	current := slices.DeleteFunc(slices.Clone(all), func(c *lifeCluster) bool { return replaced[c] })
 	if len(current) == 0 { // the wall clocks contradict each other
 		current = all
 	}
 	if len(current) > 1 {
-		return Ambiguous{current[0].differsFrom(current[1])}
+		return AmbiguousError{current[0].differsFrom(current[1])}
 	}
 
 	r.unjoined = current[0].unjoined(all)
-	isOld := func(l *life) bool { return l.cluster != current[0] }
+	isOld := func(l *serverLife) bool { return l.cluster != current[0] }
 	for _, l := range r.lives {
 		if isOld(l) {
 			r.replaced = max(r.replaced, l.end())
@@ -76,11 +78,11 @@ func (r *Run) Unjoined() unjoined.Nodes {
 }
 
 // differsFrom returns the error that says why two clusters are not one.
-func (c *cluster) differsFrom(other *cluster) error {
+func (c *lifeCluster) differsFrom(other *lifeCluster) error {
 	if a, b := c.find(other, contradict); a != nil {
 		return mixed(a, b, "their leaders or logs contradict each other")
 	}
-	if a, b := c.find(other, (*life).isTwinOf); a != nil {
+	if a, b := c.find(other, (*serverLife).isTwinOf); a != nil {
 		return ranAtOnce(a, b)
 	}
 	if a, b := c.find(other, areKin); a != nil {
@@ -89,20 +91,20 @@ func (c *cluster) differsFrom(other *cluster) error {
 	return mixed(c.lives[0], other.lives[0], "they have no member in common")
 }
 
-func mixed(a, b *life, why string) error {
+func mixed(a, b *serverLife, why string) error {
 	return fmt.Errorf("%s and %s are of different clusters: %s. Open the files of one cluster", a.path(), b.path(), why)
 }
 
-func ranAtOnce(a, b *life) error {
+func ranAtOnce(a, b *serverLife) error {
 	return fmt.Errorf("%s and %s have two servers with the ID %q that ran at the same time, expected the files of one cluster", a.path(), b.path(), a.server.ID)
 }
 
-// lineages says which groups are known to be of one cluster. It maps a group to another one of them, up to a last one.
-type lineages map[*group]*group
+// lineageSet says which groups are known to be of one cluster. It maps a group to another one of them, up to a last one.
+type lineageSet map[*lifeGroup]*lifeGroup
 
 // lineages connects the groups of a server that has restarted with its disk, even if the disk has lost entries.
-func (r *Run) lineages() lineages {
-	all := lineages{}
+func (r *Run) lineages() lineageSet {
+	all := lineageSet{}
 	for _, s := range r.roster.all() {
 		for i := 1; i < len(s.lives); i++ {
 			before, l := s.lives[i-1], s.lives[i]
@@ -115,7 +117,7 @@ func (r *Run) lineages() lineages {
 	return all
 }
 
-func (all lineages) of(l *life) *group {
+func (all lineageSet) of(l *serverLife) *lifeGroup {
 	g := l.group
 	for all[g] != nil {
 		g = all[g]
@@ -141,14 +143,14 @@ const sharedMin = 32
 
 // shouldTie reports whether l has sent so many of the entries that a follower has received from it, that they must share anchors.
 // A gap can hide that requests were repeated, and those are no anchors.
-func (l *life) shouldTie(follower *life) bool {
+func (l *serverLife) shouldTie(follower *serverLife) bool {
 	to, from := l.peers[follower.server], follower.peers[l.server]
 	if to == nil || from == nil || l.stretches > 1 || follower.stretches > 1 {
 		return false
 	}
 	x, y := to.sent.longest, from.received.longest
 	first, last := max(x.first, y.first), min(x.last, y.last)
-	covers := func(e entries) bool {
+	covers := func(e sentEntries) bool {
 		part := float64(last-first) / float64(e.last-e.first)
 		return part >= 1.0/16 && part*float64(e.requests) >= sharedMin
 	}

@@ -45,7 +45,7 @@ func Clusters(ctx context.Context, paths []string, opt Options) ([]*Cluster, err
 		return nil, err
 	}
 
-	files := map[*life][]string{}
+	files := map[*serverLife][]string{}
 	for _, l := range r.lives {
 		for i, e := range l.found {
 			if i == 0 || e.file != l.found[i-1].file {
@@ -62,12 +62,12 @@ func Clusters(ctx context.Context, paths []string, opt Options) ([]*Cluster, err
 	if err != nil {
 		return nil, err
 	}
-	slices.SortStableFunc(found, func(c, d *cluster) int { return nodename.Compare(c.dir(), d.dir()) })
+	slices.SortStableFunc(found, func(c, d *lifeCluster) int { return nodename.Compare(c.dir(), d.dir()) })
 	return r.describe(found, files), nil
 }
 
 // keepEnds spares the survey the middle of a life.
-func (l *life) keepEnds() {
+func (l *serverLife) keepEnds() {
 	found := l.takeFound()
 	first, last := found[0].number, found[len(found)-1].number
 	var bytes uint64
@@ -76,12 +76,12 @@ func (l *life) keepEnds() {
 	}
 
 	kept := max(endBatches, endBytes*uint64(len(found))/max(bytes, 1))
-	l.found = slices.DeleteFunc(found, func(e entry) bool { return min(e.number-first, last-e.number) >= kept })
+	l.found = slices.DeleteFunc(found, func(e batchInfo) bool { return min(e.number-first, last-e.number) >= kept })
 }
 
-func (r *Run) describe(found []*cluster, files map[*life][]string) (all []*Cluster) {
+func (r *Run) describe(found []*lifeCluster, files map[*serverLife][]string) (all []*Cluster) {
 	owners := map[lifeKey]*Cluster{}
-	described := map[*cluster]*Cluster{}
+	described := map[*lifeCluster]*Cluster{}
 	replaced := replacedOf(found)
 	for i, c := range found {
 		d := &Cluster{Number: i + 1, Dir: c.dir(), From: date(c.lives[0].born()), To: date(c.died()), Replaced: replaced[c], owners: owners}
@@ -118,7 +118,7 @@ func (r *Run) describe(found []*cluster, files map[*life][]string) (all []*Clust
 var furtherDir = regexp.MustCompile(`^cluster-\d+$`)
 
 // homeOf returns the directory that a life shares with the other servers of its program or test.
-func (r *Run) homeOf(l *life) string {
+func (r *Run) homeOf(l *serverLife) string {
 	dir := filepath.Dir(l.path())
 	switch name := filepath.Base(dir); {
 	case r.options.Home != nil:
@@ -129,16 +129,16 @@ func (r *Run) homeOf(l *life) string {
 	return dir
 }
 
-func (c *cluster) dir() string { return filepath.Dir(c.lives[0].path()) }
+func (c *lifeCluster) dir() string { return filepath.Dir(c.lives[0].path()) }
 
-func (c *cluster) died() (last time.Duration) {
+func (c *lifeCluster) died() (last time.Duration) {
 	for _, l := range c.lives {
 		last = max(last, l.died())
 	}
 	return last
 }
 
-func nodesOf(lives []*life) (names []string) {
+func nodesOf(lives []*serverLife) (names []string) {
 	for _, l := range lives {
 		names = append(names, l.server.Node)
 	}
@@ -146,10 +146,10 @@ func nodesOf(lives []*life) (names []string) {
 	return slices.Compact(names)
 }
 
-func haveOneID(a, b *life) bool { return a.server == b.server }
+func haveOneID(a, b *serverLife) bool { return a.server == b.server }
 
-// loner returns a life of the only member that the cluster ever had, or nil.
-func (c *cluster) loner() (only *life) {
+// soleMember returns a life of the only member that the cluster ever had, or nil.
+func (c *lifeCluster) soleMember() (only *serverLife) {
 	for _, l := range c.lives {
 		switch {
 		case l.isEmpty():
@@ -163,37 +163,37 @@ func (c *cluster) loner() (only *life) {
 }
 
 // apart returns the clusters that c could have been one with, see Cluster.Apart. Clusters with an ID in common are meant to be two.
-func (c *cluster) apart(all []*cluster) []*cluster {
-	return slices.DeleteFunc(slices.Clone(all), func(other *cluster) bool {
-		hasLoner := c.loner() != nil || other.loner() != nil
+func (c *lifeCluster) apart(all []*lifeCluster) []*lifeCluster {
+	return slices.DeleteFunc(slices.Clone(all), func(other *lifeCluster) bool {
+		hasLoner := c.soleMember() != nil || other.soleMember() != nil
 		return !hasLoner || !c.has(other, ranTogether) || c.has(other, haveOneID)
 	})
 }
 
 // unjoined returns the nodes in c or next to it that never joined.
-func (c *cluster) unjoined(all []*cluster) unjoined.Nodes {
-	joined := map[*server]bool{}
+func (c *lifeCluster) unjoined(all []*lifeCluster) unjoined.Nodes {
+	joined := map[*knownServer]bool{}
 	for _, l := range c.lives {
 		joined[l.server] = joined[l.server] || !l.isEmpty() || !l.evidence.started
 	}
-	empty := slices.DeleteFunc(slices.Clone(c.lives), func(l *life) bool { return joined[l.server] })
+	empty := slices.DeleteFunc(slices.Clone(c.lives), func(l *serverLife) bool { return joined[l.server] })
 
-	var alone []*life
+	var alone []*serverLife
 	for _, other := range c.apart(all) {
-		alone = append(alone, c.loner(), other.loner())
+		alone = append(alone, c.soleMember(), other.soleMember())
 	}
-	alone = slices.DeleteFunc(alone, func(l *life) bool { return l == nil })
+	alone = slices.DeleteFunc(alone, func(l *serverLife) bool { return l == nil })
 	return unjoined.Nodes{Empty: nodesOf(empty), Alone: nodesOf(alone)}
 }
 
 // replacedOf returns the clusters that a later one has replaced. It only compares the wall clock of a server with itself.
-func replacedOf(all []*cluster) map[*cluster]bool {
-	sharePlace := func(a, b *life) bool { return haveOneID(a, b) && areNeighbors(a, b) }
-	outlasts := func(a, b *life) bool { return haveOneID(a, b) && (a.born() >= b.born() || a.isTwinOf(b)) }
+func replacedOf(all []*lifeCluster) map[*lifeCluster]bool {
+	sharePlace := func(a, b *serverLife) bool { return haveOneID(a, b) && areNeighbors(a, b) }
+	outlasts := func(a, b *serverLife) bool { return haveOneID(a, b) && (a.born() >= b.born() || a.isTwinOf(b)) }
 
-	replaced := map[*cluster]bool{}
+	replaced := map[*lifeCluster]bool{}
 	for _, c := range all {
-		if !slices.ContainsFunc(all, func(later *cluster) bool { return c.has(later, sharePlace) && !c.has(later, outlasts) }) {
+		if !slices.ContainsFunc(all, func(later *lifeCluster) bool { return c.has(later, sharePlace) && !c.has(later, outlasts) }) {
 			continue
 		}
 		replaced[c] = true

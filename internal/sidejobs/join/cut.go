@@ -24,11 +24,11 @@ const (
 // entries estimates how many entries the files have. The indexes alone would also count those that a server has skipped
 // with a snapshot, so the result is at most what the operations of one server can have stored.
 func (r *Run) entries() uint64 {
-	var indexes extent
+	var indexes numberRange
 	var busiest uint64
-	operations := map[*server]uint64{}
+	operations := map[*knownServer]uint64{}
 	for _, l := range r.lives {
-		var counts extent
+		var counts numberRange
 		for _, e := range l.found {
 			if !e.skimmed {
 				indexes.add(e.newest)
@@ -41,13 +41,13 @@ func (r *Run) entries() uint64 {
 	return min(indexes.length(), busiest*entriesPerOperation)
 }
 
-// extent is the range of some numbers.
-type extent struct {
+// numberRange is the range of some numbers.
+type numberRange struct {
 	low, high uint64
 	isSet     bool
 }
 
-func (x *extent) add(n uint64) {
+func (x *numberRange) add(n uint64) {
 	if !x.isSet || n < x.low {
 		x.low = n
 	}
@@ -55,7 +55,7 @@ func (x *extent) add(n uint64) {
 	x.isSet = true
 }
 
-func (x extent) length() uint64 { return x.high - x.low }
+func (x numberRange) length() uint64 { return x.high - x.low }
 
 // limitWrites chooses a cut if the files have more writes than Options.WritesMax.
 func (r *Run) limitWrites() {
@@ -80,11 +80,11 @@ func (r *Run) cutEarly(ctx context.Context) error {
 	if r.options.Cut == nil || r.total/3 <= surveyedMax {
 		return nil
 	}
-	all := map[*life][]entry{}
+	all := map[*serverLife][]batchInfo{}
 	for _, l := range r.lives {
 		all[l] = l.takeFound()
 	}
-	keep := func(wanted func(*life, entry) bool) {
+	keep := func(wanted func(*serverLife, batchInfo) bool) {
 		for _, l := range r.lives {
 			found := all[l]
 			for _, e := range found {
@@ -94,9 +94,9 @@ func (r *Run) cutEarly(ctx context.Context) error {
 			}
 		}
 	}
-	keep(func(*life, entry) bool { return false })
+	keep(func(*serverLife, batchInfo) bool { return false })
 	for _, f := range r.files {
-		defer func(before file) { f.damaged, f.first = before.damaged, before.first }(*f) // the survey finds it again
+		defer func(before recordingFile) { f.damaged, f.first = before.damaged, before.first }(*f) // the survey finds it again
 	}
 	if err := r.surveyAll(ctx); err != nil {
 		return err
@@ -108,7 +108,7 @@ func (r *Run) cutEarly(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	keep(func(l *life, e entry) bool {
+	keep(func(l *serverLife, e batchInfo) bool {
 		at, margin := l.clock.read(e.at)
 		margin += endReach + e.until - e.at
 		return date(at+margin).After(from) && date(at-margin).Before(to)
@@ -116,7 +116,7 @@ func (r *Run) cutEarly(ctx context.Context) error {
 	r.total = r.read
 	for _, l := range r.lives {
 		r.released += len(all[l]) - len(l.found)
-		l.survey, l.batches = survey{}, nil
+		l.lifeSurvey, l.batches = lifeSurvey{}, nil
 		for _, e := range l.found {
 			r.total += 2 * int64(e.length)
 		}
@@ -144,13 +144,13 @@ func (r *Run) cut() error {
 		return err
 	}
 	for _, l := range r.lives {
-		late := func(e entry) bool { return date(l.clock.at(e.at)).After(to) }
+		late := func(e batchInfo) bool { return date(l.clock.at(e.at)).After(to) }
 		if late(*l.last()) {
 			l.ending = Unknown
 		}
-		l.batches = slices.DeleteFunc(l.batches, func(e entry) bool { return date(l.clock.at(e.until)).Before(from) || late(e) })
+		l.batches = slices.DeleteFunc(l.batches, func(e batchInfo) bool { return date(l.clock.at(e.until)).Before(from) || late(e) })
 	}
-	r.forget(func(l *life) bool { return len(l.batches) == 0 })
+	r.forget(func(l *serverLife) bool { return len(l.batches) == 0 })
 	if len(r.lives) == 0 {
 		return errors.New("nothing was recorded in that time")
 	}

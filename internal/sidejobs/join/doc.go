@@ -47,7 +47,7 @@
 // # Following
 //
 // With Options.Follow, a step is returned once all running servers have reported up to its time (follow.go). Only a request with
-// several possible causes waits for their answers, for at most that second. Servers that start later are found (watch.go), and
+// several possible causes waits for their answers, for at most that second. Servers that start later are found, and
 // join the run unless they are a new cluster (admit.go). If two clusters begin to talk, they are opened again as one (regroup.go).
 //
 // # Events

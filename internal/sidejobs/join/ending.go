@@ -22,20 +22,20 @@ const (
 	contactsMax = 256
 )
 
-// contacts says when a life has heard from a peer. Its times are those of the life.
-type contacts struct {
-	spans         []contact
+// contactHistory says when a life has heard from a peer. Its times are those of the life.
+type contactHistory struct {
+	spans         []contactSpan
 	asked, failed time.Duration // the first request and the first failure since it last heard; zero if there is none
 }
 
-type contact struct {
+type contactSpan struct {
 	from, to time.Duration
 	lost     bool // then the peer no longer answered
 	refused  bool // and nobody listened at its address
 }
 
 // begin notes a Send or a Receive.
-func (c *contacts) begin(sent bool, at time.Duration) {
+func (c *contactHistory) begin(sent bool, at time.Duration) {
 	if !sent {
 		c.hear(at)
 	} else if c.asked == 0 {
@@ -43,7 +43,7 @@ func (c *contacts) begin(sent bool, at time.Duration) {
 	}
 }
 
-func (c *contacts) hear(at time.Duration) {
+func (c *contactHistory) hear(at time.Duration) {
 	c.interrupt()
 	n := len(c.spans)
 	if n > 0 && !c.spans[n-1].lost && at-c.spans[n-1].to < tailMax {
@@ -54,7 +54,7 @@ func (c *contacts) hear(at time.Duration) {
 	if n == contactsMax {
 		c.spans = slices.Delete(c.spans, 0, n/2)
 	}
-	c.spans = append(c.spans, contact{from: at, to: at})
+	c.spans = append(c.spans, contactSpan{from: at, to: at})
 }
 
 // refusals are how transports say that nobody listens: TCP on Unix and on Windows, and raft's InmemTransport. A process that is only
@@ -62,7 +62,7 @@ func (c *contacts) hear(at time.Duration) {
 var refusals = []string{"connection refused", "actively refused", "failed to connect to peer"}
 
 // fail notes the error of a Send.
-func (c *contacts) fail(at time.Duration, failure string) {
+func (c *contactHistory) fail(at time.Duration, failure string) {
 	c.failed = cmp.Or(c.failed, at)
 
 	isRefusal := slices.ContainsFunc(refusals, func(words string) bool { return strings.Contains(failure, words) })
@@ -72,16 +72,16 @@ func (c *contacts) fail(at time.Duration, failure string) {
 }
 
 // wait notes that the life has run until a time.
-func (c *contacts) wait(until time.Duration) {
+func (c *contactHistory) wait(until time.Duration) {
 	if n := len(c.spans); n > 0 && (c.failed > 0 && until-c.failed > failedFor || c.asked > 0 && until-c.asked > unansweredFor) {
 		c.spans[n-1].lost = true
 	}
 }
 
-func (c *contacts) interrupt() { c.asked, c.failed = 0, 0 }
+func (c *contactHistory) interrupt() { c.asked, c.failed = 0, 0 }
 
 // endingOf says why the last stretch of l ends. next is the server's next life, or nil.
-func endingOf(l, next *life) Ending {
+func endingOf(l, next *serverLife) Ending {
 	switch {
 	case l.shutDown:
 		return ShutDown

@@ -16,8 +16,8 @@ import (
 	"raftscope/replay/frames"
 )
 
-// file is one of the files of a run.
-type file struct {
+// recordingFile is one of the files of a run.
+type recordingFile struct {
 	path string
 	name string      // see Options.Name
 	info fs.FileInfo // identifies it, even if it is renamed
@@ -29,14 +29,14 @@ type file struct {
 	first   int64 // the offset of the first damage
 }
 
-func (f *file) damage(offset int64) {
+func (f *recordingFile) damage(offset int64) {
 	if f.damaged++; f.damaged == 1 {
 		f.first = offset
 	}
 }
 
 // find returns where the file is now. A server renames its file when it rotates it.
-func (f *file) find() string {
+func (f *recordingFile) find() string {
 	if info, err := os.Stat(f.path); f.info == nil || err == nil && os.SameFile(info, f.info) {
 		return f.path
 	}
@@ -49,7 +49,7 @@ func (f *file) find() string {
 	return f.path
 }
 
-func (f *file) stat() (fs.FileInfo, error) {
+func (f *recordingFile) stat() (fs.FileInfo, error) {
 	if f.open != nil {
 		return f.open.Stat()
 	}
@@ -61,7 +61,7 @@ func (f *file) stat() (fs.FileInfo, error) {
 }
 
 // fail returns err with the file's path.
-func (f *file) fail(err error) error {
+func (f *recordingFile) fail(err error) error {
 	return fmt.Errorf("open recording %s: %w", f.name, fsutil.Reason(err))
 }
 
@@ -86,15 +86,15 @@ func checkMagic(f *os.File) error {
 // openMax is how many files are open at once.
 const openMax = 64
 
-// reader reads frames from any number of files.
-type reader struct {
-	open     []*file // the one that was used last is at the end
+// frameReader reads frames from any number of files.
+type frameReader struct {
+	open     []*recordingFile // the one that was used last is at the end
 	buf      []byte
 	unpacker wire.Unpacker
 }
 
 // use returns f as an open file. It is valid until the next call.
-func (r *reader) use(f *file) (*os.File, error) {
+func (r *frameReader) use(f *recordingFile) (*os.File, error) {
 	if i := slices.Index(r.open, f); i >= 0 {
 		r.open = append(slices.Delete(r.open, i, i+1), f)
 		return f.open, nil
@@ -118,21 +118,21 @@ func (r *reader) use(f *file) (*os.File, error) {
 	return open, nil
 }
 
-func (r *reader) release(f *file) {
+func (r *frameReader) release(f *recordingFile) {
 	if i := slices.Index(r.open, f); i >= 0 {
 		_ = f.open.Close() // it was only read
 		f.open, r.open = nil, slices.Delete(r.open, i, i+1)
 	}
 }
 
-func (r *reader) close() {
+func (r *frameReader) close() {
 	for len(r.open) > 0 {
 		r.release(r.open[0])
 	}
 }
 
 // bytes returns up to n bytes of f, fewer at its end. They are valid until the next call.
-func (r *reader) bytes(f *file, offset int64, n int) ([]byte, error) {
+func (r *frameReader) bytes(f *recordingFile, offset int64, n int) ([]byte, error) {
 	open, err := r.use(f)
 	if err != nil {
 		return nil, err
@@ -145,7 +145,7 @@ func (r *reader) bytes(f *file, offset int64, n int) ([]byte, error) {
 }
 
 // header returns the header of the frame at an offset. It fails with a *wire.Bad if there is no intact one.
-func (r *reader) header(f *file, offset int64) (h wire.FrameHeader, err error) {
+func (r *frameReader) header(f *recordingFile, offset int64) (h wire.FrameHeader, err error) {
 	b, err := r.bytes(f, offset, wire.FrameHeaderLen)
 	if err != nil {
 		return h, err
@@ -160,7 +160,7 @@ func (r *reader) header(f *file, offset int64) (h wire.FrameHeader, err error) {
 }
 
 // frame returns the frame at an offset, with its payload unpacked. It fails with a *wire.Bad if there is no intact frame.
-func (r *reader) frame(f *file, offset int64) (h wire.FrameHeader, payload []byte, err error) {
+func (r *frameReader) frame(f *recordingFile, offset int64) (h wire.FrameHeader, payload []byte, err error) {
 	if h, err = r.header(f, offset); err != nil {
 		return h, nil, err
 	}
@@ -176,7 +176,7 @@ func (r *reader) frame(f *file, offset int64) (h wire.FrameHeader, payload []byt
 }
 
 // batch reads a batch that a scan has found. It fails with a *wire.Bad if its records are damaged.
-func (r *reader) batch(e *entry) (*calls.Batch, error) {
+func (r *frameReader) batch(e *batchInfo) (*calls.Batch, error) {
 	h, payload, err := r.frame(e.file, e.offset)
 	if isBad(err) && e.skimmed && h.PayloadCRC == e.sum {
 		return nil, err

@@ -25,12 +25,12 @@ const (
 
 func scale(d time.Duration, rate float64) time.Duration { return time.Duration(float64(d) * rate) }
 
-// segment is the samples between two jumps of a clock, in order. There is at least one.
-type segment []sample
+// sampleSegment is the samples between two jumps of a clock, in order. There is at least one.
+type sampleSegment []offsetSample
 
 // fit returns the points of a pair in order, and those of its longest segment.
-func fit(p pair, samples []sample) (points, longest []point) {
-	slices.SortFunc(samples, func(x, y sample) int {
+func fit(p lifePair, samples []offsetSample) (points, longest []syncPoint) {
+	slices.SortFunc(samples, func(x, y offsetSample) int {
 		return cmp.Or(cmp.Compare(x.at, y.at), cmp.Compare(x.lo, y.lo), cmp.Compare(x.hi, y.hi))
 	})
 	segments, most := split(withoutOutliers(slices.Compact(samples))), 0
@@ -52,7 +52,7 @@ func fit(p pair, samples []sample) (points, longest []point) {
 }
 
 // split begins a new segment at each sample that contradicts those before it.
-func split(samples []sample) (segments []segment) {
+func split(samples []offsetSample) (segments []sampleSegment) {
 	first, bounds := 0, samples[0]
 	for i, s := range samples {
 		if bounds = s.within(bounds, 0, rateMax); bounds.lo > bounds.hi {
@@ -63,7 +63,7 @@ func split(samples []sample) (segments []segment) {
 }
 
 // withoutOutliers removes the samples that too few others agree with. Their ends belong to different requests.
-func withoutOutliers(samples []sample) (kept []sample) {
+func withoutOutliers(samples []offsetSample) (kept []offsetSample) {
 	segments := split(samples)
 	for _, s := range segments {
 		if len(s) >= agreeMin {
@@ -71,21 +71,23 @@ func withoutOutliers(samples []sample) (kept []sample) {
 		}
 	}
 	if kept == nil {
-		return slices.MaxFunc(segments, func(x, y segment) int { return len(x) - len(y) })
+		return slices.MaxFunc(segments, func(x, y sampleSegment) int { return len(x) - len(y) })
 	}
 	return kept
 }
 
 // within narrows s by what another sample proves, if the rate differs from trend by at most doubt.
-func (s sample) within(other sample, trend, doubt float64) sample {
+func (s offsetSample) within(other offsetSample, trend, doubt float64) offsetSample {
 	moved, spread := scale(s.at-other.at, trend), scale((s.at-other.at).Abs(), doubt)
 	s.lo, s.hi = max(s.lo, other.lo+moved-spread), min(s.hi, other.hi+moved+spread)
 	return s
 }
 
 // trim removes slow requests from both ends. They may have waited for a paused server, and belong to neither side of the jump.
-func (s segment) trim() segment {
-	slow := func(x sample, near segment) bool { return x.width() > 4*near.best().width()+time.Millisecond }
+func (s sampleSegment) trim() sampleSegment {
+	slow := func(x offsetSample, near sampleSegment) bool {
+		return x.width() > 4*near.best().width()+time.Millisecond
+	}
 	for slow(s[0], s[:min(len(s), 64)]) {
 		s = s[1:]
 	}
@@ -96,12 +98,12 @@ func (s segment) trim() segment {
 }
 
 // best returns the sample with the shortest round trip.
-func (s segment) best() sample {
-	return slices.MinFunc(s, func(x, y sample) int { return cmp.Compare(x.width(), y.width()) })
+func (s sampleSegment) best() offsetSample {
+	return slices.MinFunc(s, func(x, y offsetSample) int { return cmp.Compare(x.width(), y.width()) })
 }
 
 // trend returns the average rate, and how far the rate may be from it.
-func (s segment) trend() (trend, doubt float64) {
+func (s sampleSegment) trend() (trend, doubt float64) {
 	third := (len(s) + 2) / 3
 	x, y := s[:third].best(), s[len(s)-third:].best()
 	if twice := 2 * float64(y.at-x.at); float64(x.width()+y.width()) < twice*rateUsual {
@@ -111,7 +113,7 @@ func (s segment) trend() (trend, doubt float64) {
 }
 
 // narrow returns the samples, each narrowed by all others, and whether they agree.
-func (s segment) narrow(trend, doubt float64) (narrowed segment, agree bool) {
+func (s sampleSegment) narrow(trend, doubt float64) (narrowed sampleSegment, agree bool) {
 	narrowed, agree = slices.Clone(s), true
 	for i := 1; i < len(s); i++ {
 		narrowed[i] = narrowed[i].within(narrowed[i-1], trend, doubt)
@@ -124,7 +126,7 @@ func (s segment) narrow(trend, doubt float64) (narrowed segment, agree bool) {
 }
 
 // points returns points in the middle between the bounds. They follow the clocks wherever these go, and need not be on a line.
-func (s segment) points(p pair) (points []point) {
+func (s sampleSegment) points(p lifePair) (points []syncPoint) {
 	trend, doubt := s.trend()
 	narrowed, agree := s.narrow(trend, doubt)
 	for !agree && doubt < 2*rateMax {
@@ -135,7 +137,7 @@ func (s segment) points(p pair) (points []point) {
 	}
 	for i, x := range narrowed {
 		if i == 0 || i == len(s)-1 || x.at-points[len(points)-1].own[0] >= spacing {
-			points = append(points, point{p, [2]time.Duration{x.at, x.at + x.lo + x.width()/2}, x.width().Abs()/2 + 1, x.sent})
+			points = append(points, syncPoint{p, [2]time.Duration{x.at, x.at + x.lo + x.width()/2}, x.width().Abs()/2 + 1, x.sent})
 		}
 	}
 	return points

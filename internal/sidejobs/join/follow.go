@@ -31,15 +31,15 @@ type Present struct {
 	Silent map[string]sm.Time // by node: the last recorded moment of each server that has stopped writing, but may still run
 }
 
-// following is the part of a Run for Options.Follow.
-type following struct {
-	followed []*file   // the current file of each server
-	polled   time.Time // when it last looked at the files
+// followState is the part of a Run for Options.Follow.
+type followState struct {
+	followed []*recordingFile // the current file of each server
+	polled   time.Time        // when it last looked at the files
 
 	searches, alignments throttle
 	aligned              int // how many batches the last alignment had
 
-	strangers strangers
+	unknownPeers unknownPeers
 }
 
 // throttle keeps costly work from taking more than a small part of the time.
@@ -55,13 +55,15 @@ func (t *throttle) run(work func() error) error {
 }
 
 // isLive reports whether more of a life is expected soon.
-func (r *Run) isLive(l *life) bool { return r.polled.Sub(l.grew) < silenceMax }
+func (r *Run) isLive(l *serverLife) bool { return r.polled.Sub(l.grew) < silenceMax }
 
 // holdsUp reports whether the steps of the others must wait for a life.
-func (r *Run) holdsUp(l *life) bool { return r.isLive(l) && l == l.server.lives[len(l.server.lives)-1] }
+func (r *Run) holdsUp(l *serverLife) bool {
+	return r.isLive(l) && l == l.server.lives[len(l.server.lives)-1]
+}
 
 // isSettling reports whether a life is new, and no messages tie its clock to the others yet.
-func (l *life) isSettling() bool {
+func (l *serverLife) isSettling() bool {
 	return !l.tied && len(l.members) != 1 && l.last().until-l.first().at < settleMax
 }
 
@@ -82,7 +84,7 @@ func (r *Run) horizon() time.Duration {
 
 // newContact returns when a life began to hear from a server whose files do not grow, if that was just now. That server has probably
 // started or woken up, and its first batch is still to come. Otherwise it returns never.
-func (r *Run) newContact(l *life) time.Duration {
+func (r *Run) newContact(l *serverLife) time.Duration {
 	first := never
 	for s, p := range l.peers {
 		spans := p.contacts.spans
@@ -138,7 +140,7 @@ func (r *Run) silent() map[string]sm.Time {
 }
 
 // mayContinue reports whether the last stretch of a life can still grow.
-func (l *life) mayContinue() bool { return l.ending == Unknown || l.ending == Silent }
+func (l *serverLife) mayContinue() bool { return l.ending == Unknown || l.ending == Silent }
 
 // awaited says what the join waits for, see Options.Waits.
 func (r *Run) awaited() string {
@@ -194,7 +196,7 @@ func (r *Run) settle(ctx context.Context) error {
 		l.admitted = true // Open checks that they are one cluster
 		l.initial = true
 	}
-	r.pin = pin{} // another life may be the reference by now
+	r.pin = axisPin{} // another life may be the reference by now
 	return r.align()
 }
 
@@ -229,7 +231,7 @@ func (r *Run) poll(ctx context.Context) error {
 	}
 
 	// A known clock stays good for a while, so new steps need not wait for an alignment.
-	lacksClock := slices.ContainsFunc(r.lives, func(l *life) bool { return !l.admitted })
+	lacksClock := slices.ContainsFunc(r.lives, func(l *serverLife) bool { return !l.admitted })
 	if r.aligned == r.batches || !(lacksClock || r.alignments.isDue()) {
 		return nil
 	}
@@ -238,7 +240,7 @@ func (r *Run) poll(ctx context.Context) error {
 }
 
 // pollFile scans what is new in f.
-func (r *Run) pollFile(ctx context.Context, f *file) error {
+func (r *Run) pollFile(ctx context.Context, f *recordingFile) error {
 	info, err := f.stat()
 	switch {
 	case err != nil || info.Size() == f.info.Size() && info.ModTime().Equal(f.info.ModTime()): // old files get deleted
@@ -252,7 +254,7 @@ func (r *Run) pollFile(ctx context.Context, f *file) error {
 }
 
 // pollRotation follows the new file, if a server has renamed its current one.
-func (r *Run) pollRotation(ctx context.Context, current **file) error {
+func (r *Run) pollRotation(ctx context.Context, current **recordingFile) error {
 	old := *current
 	if info, err := os.Stat(old.path); err != nil || os.SameFile(info, old.info) {
 		return nil
@@ -262,7 +264,7 @@ func (r *Run) pollRotation(ctx context.Context, current **file) error {
 		return nil
 	}
 	*current = next
-	added := []*file{next}
+	added := []*recordingFile{next}
 	for _, path := range rotatedSince(old) { // it may have rotated more than once
 		if f, err := r.openFile(path); err == nil {
 			added = append(added, f)
@@ -282,7 +284,7 @@ func (r *Run) pollRotation(ctx context.Context, current **file) error {
 }
 
 // rotatedSince returns the files that the server has rotated after f.
-func rotatedSince(f *file) (paths []string) {
+func rotatedSince(f *recordingFile) (paths []string) {
 	dir := filepath.Dir(f.path)
 	server, _ := spool.Stem(f.path)
 	entries, _ := os.ReadDir(dir) // without them, a stretch ends as Missing
@@ -298,7 +300,7 @@ func rotatedSince(f *file) (paths []string) {
 }
 
 // wait waits a moment, and takes what the servers have written since.
-func (m *merger) wait(ctx context.Context) error {
+func (m *stepMerger) wait(ctx context.Context) error {
 	r := m.run
 	if r.options.Reaches != nil {
 		r.options.Reaches(Present{At: sm.Time(m.now - r.origin), Silent: r.silent()})
@@ -315,7 +317,7 @@ func (m *merger) wait(ctx context.Context) error {
 	if r.horizon() == -never {
 		return nil
 	}
-	hasNewLives := slices.ContainsFunc(r.lives, func(l *life) bool { return !l.admitted })
+	hasNewLives := slices.ContainsFunc(r.lives, func(l *serverLife) bool { return !l.admitted })
 	if decided, err := r.admitNewLives(m.now); !decided {
 		return err
 	}
@@ -345,10 +347,10 @@ func (m *merger) wait(ctx context.Context) error {
 const describeEvery = 5 * time.Second
 
 // pause returns the step for when there is no other for now. Time passes without calls too, up to where the servers have reported.
-func (m *merger) pause() Step {
+func (m *stepMerger) pause() Step {
 	if -never < m.unread && m.unread < never {
 		reached := m.unread - m.uncertainty // the next alignment can move a clock back
-		if l := m.earliest(func(*item) bool { return true }); l != nil {
+		if l := m.earliest(func(*laneItem) bool { return true }); l != nil {
 			reached = min(reached, l.head().at)
 		}
 		m.now = max(m.now, reached)
@@ -357,7 +359,7 @@ func (m *merger) pause() Step {
 }
 
 // reportLate calls Options.Late if the run has passed a step, and the error of the clocks does not explain that.
-func (m *merger) reportLate(it *item) {
+func (m *stepMerger) reportLate(it *laneItem) {
 	options := &m.run.options
 	if by := m.now - it.at; options.Follow && options.Late != nil && by > m.uncertainty {
 		options.Late(by)
@@ -365,17 +367,17 @@ func (m *merger) reportLate(it *item) {
 }
 
 // isCertain reports whether a step needs no lookahead, because later calls cannot change its link.
-func (m *merger) isCertain(it *item) bool {
+func (m *stepMerger) isCertain(it *laneItem) bool {
 	known := func(at time.Duration) bool { return at+m.uncertainty < m.unread }
 	switch msg := it.message; {
 	case !known(it.at):
 		return false
-	case msg == nil || msg.twins == nil:
+	case msg == nil || msg.equals == nil:
 		return true
 	case !msg.sent:
 		return msg.isClear(known)
 	case it.answers && msg.outcome == responded: // this decides the Receives before it
-		return !slices.ContainsFunc(msg.twins.receives, func(r *message) bool {
+		return !slices.ContainsFunc(msg.equals.receives, func(r *messageEnd) bool {
 			return r.at <= msg.answered+slack(msg, r) && !r.isClear(known)
 		})
 	}

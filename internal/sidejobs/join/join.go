@@ -21,7 +21,7 @@ type Options struct {
 	// continues after all servers have shut down.
 	Watch []string
 	// After is the error with which the last run over these files ended, or nil. The clusters that it has left behind stay out.
-	After *Outdated
+	After *OutdatedError
 	// Reaches, if it is set, is called after each step with the phase Waits.
 	Reaches func(Present)
 	// Late, if it is set, is called for each step that gets a later time than its own, because the others had not waited for it.
@@ -52,20 +52,20 @@ type Options struct {
 // Run is the joined recordings. Any goroutine may call its methods, but only one at a time may use Steps or Close.
 type Run struct {
 	options Options
-	reader  reader
-	files   []*file
-	lives   []*life
-	lifeOf  map[lifeKey]*life
-	roster  roster
-	peers   peers
+	reader  frameReader
+	files   []*recordingFile
+	lives   []*serverLife
+	lifeOf  map[lifeKey]*serverLife
+	roster  serverRoster
+	peers   peerCache
 
-	confirmed map[pair]bool
-	pin       pin
+	confirmed map[lifePair]bool
+	pin       axisPin
 	unjoined  unjoined.Nodes
 	replaced  time.Duration // when an earlier cluster in the same files ended; zero if there is none
 	shortened string        // says what Options.WritesMax has left out; empty if nothing
 
-	following
+	followState
 
 	batches    int   // how many the scans have found
 	released   int   // how many of those the lives no longer list
@@ -91,10 +91,10 @@ func Open(ctx context.Context, paths []string, opt Options) (*Run, error) {
 }
 
 func newRun(opt Options) *Run {
-	r := &Run{options: opt, lifeOf: map[lifeKey]*life{}, confirmed: map[pair]bool{}, room: roomMin}
+	r := &Run{options: opt, lifeOf: map[lifeKey]*serverLife{}, confirmed: map[lifePair]bool{}, room: roomMin}
 	r.polled = time.Now()
-	r.peers = peers{&r.roster, map[calls.ServerID]*server{}}
-	r.roster.known = map[calls.ServerID]*server{}
+	r.peers = peerCache{&r.roster, map[calls.ServerID]*knownServer{}}
+	r.roster.known = map[calls.ServerID]*knownServer{}
 	return r
 }
 

@@ -7,35 +7,35 @@ import (
 	"raftscope/engine/record/calls"
 )
 
-// lane has the steps of one server that are read, but not yet returned.
-type lane struct {
-	server *server
-	queue  [][]item // a list for each batch; none is empty
+// serverLane has the steps of one server that are read, but not yet returned.
+type serverLane struct {
+	server *knownServer
+	queue  [][]laneItem // a list for each batch; none is empty
 
-	life    *life // the one that is being read; nil at first
-	next    int   // the index of its next batch
-	stretch *stretch
+	life    *serverLife // the one that is being read; nil at first
+	next    int         // the index of its next batch
+	stretch *stretchState
 
 	received, unlinked, lost uint64 // not yet added to the server's counts
 }
 
-// item is a step, with its time on the axis.
-type item struct {
+// laneItem is a step, with its time on the axis.
+type laneItem struct {
 	at      time.Duration
-	stretch *stretch
+	stretch *stretchState
 	call    calls.Call
-	message *message // of a Send, a Receive or their Answer
+	message *messageEnd // of a Send, a Receive or their Answer
 	phase   Phase
 	answers bool // it is the Answer
 }
 
-// stretch is a Stretch while it is read.
-type stretch struct {
+// stretchState is a Stretch while it is read.
+type stretchState struct {
 	Stretch
-	life     *life
+	life     *serverLife
 	until    time.Duration // on the axis; it rises while the stretch is read
-	open     map[calls.Op]*message
-	advanced map[*server]bool // the peer has answered a request that is not idle, so later ones are new
+	open     map[calls.Op]*messageEnd
+	advanced map[*knownServer]bool // the peer has answered a request that is not idle, so later ones are new
 }
 
 // operationsMax is how many requests of a stretch can wait for their answers. Further ones are not linked.
@@ -44,14 +44,14 @@ const operationsMax = 1 << 14
 // entriesMax is how many entries a stretch may add to its log. The reader of the steps needs memory for each.
 const entriesMax = 250_000
 
-func (l *lane) head() *item {
+func (l *serverLane) head() *laneItem {
 	if len(l.queue) == 0 {
 		return nil
 	}
 	return &l.queue[0][0]
 }
 
-func (l *lane) pop() {
+func (l *serverLane) pop() {
 	if l.queue[0] = l.queue[0][1:]; len(l.queue[0]) == 0 {
 		l.queue[0] = nil
 		l.queue = l.queue[1:]
@@ -59,7 +59,7 @@ func (l *lane) pop() {
 }
 
 // upcoming returns the batch that is next, and its life. They are nil if there is none.
-func (l *lane) upcoming() (*life, *entry) {
+func (l *serverLane) upcoming() (*serverLife, *batchInfo) {
 	switch {
 	case l.life != nil && l.next < len(l.life.batches):
 		return l.life, &l.life.batches[l.next]
@@ -71,7 +71,7 @@ func (l *lane) upcoming() (*life, *entry) {
 }
 
 // load reads the next batch of a lane.
-func (m *merger) load(l *lane) error {
+func (m *stepMerger) load(l *serverLane) error {
 	life, e := l.upcoming()
 	b, err := m.run.reader.batch(e)
 	if err != nil {
@@ -83,20 +83,20 @@ func (m *merger) load(l *lane) error {
 		l.life, l.next = life, 0
 		l.server.begun++
 	}
-	items := make([]item, 0, len(b.Records)+2*len(b.Pauses)+1)
+	items := make([]laneItem, 0, len(b.Records)+2*len(b.Pauses)+1)
 	if l.stretch == nil {
-		l.stretch = &stretch{Node: l.server.Node, Head: b.Head, life: life, open: map[calls.Op]*message{}, advanced: map[*server]bool{}}
+		l.stretch = &stretchState{Node: l.server.Node, Head: b.Head, life: life, open: map[calls.Op]*messageEnd{}, advanced: map[*knownServer]bool{}}
 		if l.next > 0 {
 			l.stretch.Lost = life.batches[l.next-1].lost(e)
 		}
-		items = append(items, item{at: life.clock.at(e.at), stretch: l.stretch, phase: Begins})
+		items = append(items, laneItem{at: life.clock.at(e.at), stretch: l.stretch, phase: Begins})
 	}
 	pauses := b.Pauses
 	addPauses := func(before time.Duration) {
 		for ; len(pauses) > 0 && pauses[0].From < before; pauses = pauses[1:] {
 			items = append(items,
-				item{at: life.clock.at(pauses[0].From), stretch: l.stretch, phase: Pauses},
-				item{at: life.clock.at(min(pauses[0].To, before)), stretch: l.stretch, phase: Resumes})
+				laneItem{at: life.clock.at(pauses[0].From), stretch: l.stretch, phase: Pauses},
+				laneItem{at: life.clock.at(min(pauses[0].To, before)), stretch: l.stretch, phase: Resumes})
 		}
 	}
 	for _, record := range b.Records {
@@ -108,7 +108,7 @@ func (m *merger) load(l *lane) error {
 			}
 			at++ // in virtual time, the other servers have steps at the same moment that came before it
 		}
-		items = append(items, item{at: at, stretch: l.stretch, call: record.Call, phase: Calls})
+		items = append(items, laneItem{at: at, stretch: l.stretch, call: record.Call, phase: Calls})
 		m.matcher.note(&items[len(items)-1], margin)
 	}
 	addPauses(b.Until)
@@ -126,14 +126,14 @@ func (m *merger) load(l *lane) error {
 const batchesKept = 1 << 10
 
 // release forgets old batches, and returns their number. The first one stays, because the life begins with it.
-func (l *lane) release() int {
+func (l *serverLane) release() int {
 	n := l.next - batchesKept
 	l.life.batches, l.next = slices.Delete(l.life.batches, 1, 1+n), l.next-n
 	return n
 }
 
 // endStretch ends the lane's stretch, if the last batch that was read is its last.
-func (m *merger) endStretch(l *lane) {
+func (m *stepMerger) endStretch(l *serverLane) {
 	s := l.stretch
 	if s == nil {
 		return
@@ -151,11 +151,11 @@ func (m *merger) endStretch(l *lane) {
 	default:
 		return
 	}
-	m.push(l, []item{{at: s.until, stretch: s, phase: Ends}})
+	m.push(l, []laneItem{{at: s.until, stretch: s, phase: Ends}})
 	l.stretch = nil
 }
 
-func (m *merger) push(l *lane, items []item) {
+func (m *stepMerger) push(l *serverLane, items []laneItem) {
 	if len(items) > 0 {
 		l.queue = append(l.queue, items)
 		m.queued += len(items)

@@ -11,20 +11,20 @@ import (
 	"raftscope/replay/frames"
 )
 
-// life is what the files have of one call of raft.NewRaft.
-type life struct {
+// serverLife is what the files have of one call of raft.NewRaft.
+type serverLife struct {
 	number  int // in the order in which the lives were found
-	server  *server
-	batches []entry // by number, without duplicates
-	found   []entry // by a scan; the survey moves them to batches
+	server  *knownServer
+	batches []batchInfo // by number, without duplicates
+	found   []batchInfo // by a scan; the survey moves them to batches
 
-	cluster  *cluster // nil until Run.partition has seen it
-	home     string   // see Run.homeOf
-	excluded bool     // by Options.Cluster or Options.After
+	cluster  *lifeCluster // nil until Run.partition has seen it
+	home     string       // see Run.homeOf
+	excluded bool         // by Options.Cluster or Options.After
 
-	survey
-	clock  clock
-	group  *group
+	lifeSurvey
+	clock  lifeClock
+	group  *lifeGroup
 	tied   bool      // messages or a shared clock tie it to another life
 	grew   time.Time // when its last batch was found
 	listed bool      // it is in Run.lives
@@ -37,9 +37,9 @@ type life struct {
 	initial   bool      // Open has found it
 }
 
-// entry describes a batch, and says where it is.
-type entry struct {
-	file        *file
+// batchInfo describes a batch, and says where it is.
+type batchInfo struct {
+	file        *recordingFile
 	offset      int64
 	length, sum uint32 // of the frame; sum is the checksum of its payload
 
@@ -59,7 +59,7 @@ type entry struct {
 const wallMax = 150 * 365 * 24 * time.Hour
 
 // lifeFor returns the life of a batch.
-func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
+func (r *Run) lifeFor(b *calls.Batch) (*serverLife, error) {
 	key := lifeKey{b.Server.ID, b.Life}
 	if l := r.lifeOf[key]; l != nil {
 		return l, nil
@@ -68,19 +68,19 @@ func (r *Run) lifeFor(b *calls.Batch) (*life, error) {
 		return nil, fmt.Errorf("%w: more than %d starts of servers. Open fewer files", frames.ErrTooLarge, livesMax)
 	}
 	if r.options.Cluster.excludes(key) || r.options.After.leavesOut(key) {
-		r.lifeOf[key] = &life{excluded: true, appeared: r.polled}
+		r.lifeOf[key] = &serverLife{excluded: true, appeared: r.polled}
 		return r.lifeOf[key], nil
 	}
 	s, err := r.roster.recorded(b.Server)
 	if err != nil {
 		return nil, err
 	}
-	r.lifeOf[key] = &life{number: len(r.lifeOf), server: s, appeared: r.polled}
+	r.lifeOf[key] = &serverLife{number: len(r.lifeOf), server: s, appeared: r.polled}
 	return r.lifeOf[key], nil
 }
 
 // addBatch adds a batch to its life.
-func (r *Run) addBatch(l *life, e entry) error {
+func (r *Run) addBatch(l *serverLife, e batchInfo) error {
 	l.grew = r.polled
 	if l.excluded {
 		return nil
@@ -101,7 +101,7 @@ func (r *Run) addBatch(l *life, e entry) error {
 }
 
 // describe sets the fields that come from the head of a batch.
-func (e *entry) describe(b *calls.Batch) {
+func (e *batchInfo) describe(b *calls.Batch) {
 	e.number, e.at, e.until, e.after, e.before, e.dropped = b.Number, b.At, b.Until, b.After, b.Operations, b.Dropped
 	e.oldest, e.newest, e.stop, e.skimmed = b.State.First, b.State.End, b.Stop, false
 	e.wall = min(max(time.Duration(b.Wall.UnixNano()), 0), wallMax)
@@ -113,45 +113,47 @@ type lifeKey struct {
 }
 
 // takeFound returns the batches that scans have found since the last call, in order. Of two copies, the longer one is first.
-func (l *life) takeFound() []entry {
+func (l *serverLife) takeFound() []batchInfo {
 	found := l.found
 	l.found = nil
-	slices.SortStableFunc(found, func(a, b entry) int { return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(b.until, a.until)) })
+	slices.SortStableFunc(found, func(a, b batchInfo) int {
+		return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(b.until, a.until))
+	})
 	return found
 }
 
-func (l *life) first() *entry { return &l.batches[0] }
-func (l *life) last() *entry  { return &l.batches[len(l.batches)-1] }
+func (l *serverLife) first() *batchInfo { return &l.batches[0] }
+func (l *serverLife) last() *batchInfo  { return &l.batches[len(l.batches)-1] }
 
-func (l *life) path() string { return l.first().file.name }
+func (l *serverLife) path() string { return l.first().file.name }
 
 // begin and end return the times of the life's first and last step on the axis.
-func (l *life) begin() time.Duration { return l.clock.at(l.first().at) }
-func (l *life) end() time.Duration   { return l.clock.at(l.last().until) }
+func (l *serverLife) begin() time.Duration { return l.clock.at(l.first().at) }
+func (l *serverLife) end() time.Duration   { return l.clock.at(l.last().until) }
 
 // near returns the index of the last batch that begins at or before a time of the life, or 0.
-func (l *life) near(own time.Duration) int {
+func (l *serverLife) near(own time.Duration) int {
 	return max(sort.Search(len(l.batches), func(i int) bool { return l.batches[i].at > own })-1, 0)
 }
 
 // wall returns the server's wall clock at a time of the life.
-func (l *life) wall(own time.Duration) time.Duration {
+func (l *serverLife) wall(own time.Duration) time.Duration {
 	e := &l.batches[l.near(own)]
 	return e.wall + own - e.at
 }
 
 // continues reports whether next is in the same stretch as e, the batch before it.
-func (e *entry) continues(next *entry) bool {
+func (e *batchInfo) continues(next *batchInfo) bool {
 	return next.number == e.number+1 && next.after == calls.AfterBatch && (next.dropped == e.dropped || e.lost(next) == 0)
 }
 
 // lost returns how many operations are missing between e and next.
-func (e *entry) lost(next *entry) uint64 {
+func (e *batchInfo) lost(next *batchInfo) uint64 {
 	return next.before - min(next.before, e.before+uint64(e.operations))
 }
 
 // gap says why a stretch ends with batch i, which is not the last one.
-func (l *life) gap(i int) Ending {
+func (l *serverLife) gap(i int) Ending {
 	e, next := &l.batches[i], &l.batches[i+1]
 	if next.number == e.number+1 {
 		switch next.after {

@@ -27,71 +27,71 @@ const (
 // isIdle reports whether r is a heartbeat or an empty AppendEntries. Raft sends the same one again and again.
 func isIdle(r calls.Request) bool { return r.RPC == calls.AppendEntries && r.Entries == 0 }
 
-// message is one end of a request: a Send or a Receive, with its Answer. Its times are on the axis.
-type message struct {
-	stretch *stretch
+// messageEnd is one end of a request: a Send or a Receive, with its Answer. Its times are on the axis.
+type messageEnd struct {
+	stretch *stretchState
 	op      calls.Op
 	request calls.Request
 	sent    bool // it is a Send
 
 	at, margin time.Duration
-	outcome    outcome
+	outcome    answerStatus
 	answered   time.Duration
 	response   calls.Response
 
-	twins    *twins   // nil once it cannot be linked any more
-	other    *message // the other end
-	afterGap bool     // a Send that may have a twin from before its stretch
-	doubtful bool     // a Send that may belong to a Receive that was left unlinked
+	equals   *equalRequests // nil once it cannot be linked any more
+	other    *messageEnd    // the other end
+	afterGap bool           // a Send that may have a twin from before its stretch
+	doubtful bool           // a Send that may belong to a Receive that was left unlinked
 
 	begun, ended bool // its steps have been returned
 }
 
-// outcome says what is known about the Answer of a message.
-type outcome uint8
+// answerStatus says what is known about the Answer of a message.
+type answerStatus uint8
 
 const (
-	pending outcome = iota
+	pending answerStatus = iota
 	responded
 	failed
 )
 
-// twins are the equal requests from one server to another that are not linked yet, in the order of their times.
-type twins struct {
-	key             route
-	sends, receives []*message
+// equalRequests are the equal requests from one server to another that are not linked yet, in the order of their times.
+type equalRequests struct {
+	key             requestKey
+	sends, receives []*messageEnd
 	crowded         time.Duration // some are left out, and none before this time can be linked
 }
 
-type route struct {
-	from, to *server
+type requestKey struct {
+	from, to *knownServer
 	request  calls.Request
 }
 
-// matcher finds the Send of each Receive. It leaves a Receive unlinked if it could belong to several.
-type matcher struct {
-	peers     *peers
-	twins     map[route]*twins
-	lingering []lingering // oldest first
+// messageMatcher finds the Send of each Receive. It leaves a Receive unlinked if it could belong to several.
+type messageMatcher struct {
+	peers     *peerCache
+	equals    map[requestKey]*equalRequests
+	lingering []lingeringSend // oldest first
 }
 
-type lingering struct {
-	send  *message
+type lingeringSend struct {
+	send  *messageEnd
 	until time.Duration
 }
 
 // note takes a call that has just been read.
-func (m *matcher) note(it *item, margin time.Duration) {
+func (m *messageMatcher) note(it *laneItem, margin time.Duration) {
 	s := it.stretch
 	switch c := it.call.(type) {
 	case calls.Send:
-		it.message = &message{stretch: s, op: c.Op, request: c.Request, sent: true, at: it.at, margin: margin}
+		it.message = &messageEnd{stretch: s, op: c.Op, request: c.Request, sent: true, at: it.at, margin: margin}
 		to := m.peers.find(c.To)
 		it.message.afterGap = s.Head.After != calls.AfterStart && (isIdle(c.Request) || !s.advanced[to])
-		m.add(it.message, route{s.life.server, to, c.Request})
+		m.add(it.message, requestKey{s.life.server, to, c.Request})
 	case calls.Receive:
-		it.message = &message{stretch: s, op: c.Op, request: c.Request, at: it.at, margin: margin}
-		m.add(it.message, route{m.peers.find(c.From), s.life.server, c.Request})
+		it.message = &messageEnd{stretch: s, op: c.Op, request: c.Request, at: it.at, margin: margin}
+		m.add(it.message, requestKey{m.peers.find(c.From), s.life.server, c.Request})
 	case calls.Answer:
 		msg := s.open[c.Op]
 		if msg == nil {
@@ -102,53 +102,53 @@ func (m *matcher) note(it *item, margin time.Duration) {
 		msg.outcome, msg.answered, msg.response, msg.margin = responded, it.at, c.Response, max(msg.margin, margin)
 		if c.Err != "" {
 			msg.outcome = failed
-		} else if msg.sent && msg.twins != nil && !isIdle(msg.request) {
-			s.advanced[msg.twins.key.to] = true
+		} else if msg.sent && msg.equals != nil && !isIdle(msg.request) {
+			s.advanced[msg.equals.key.to] = true
 		}
 	}
 }
 
-func (m *matcher) add(msg *message, key route) {
+func (m *messageMatcher) add(msg *messageEnd, key requestKey) {
 	open := msg.stretch.open
 	if key.from == nil || key.to == nil || key.from == key.to || len(open) == operationsMax || open[msg.op] != nil {
 		return
 	}
 	key.request.Size = 0 // it is rounded in a stripped file
-	t := m.twins[key]
+	t := m.equals[key]
 	if t == nil {
-		t = &twins{key: key, crowded: -never}
-		m.twins[key] = t
+		t = &equalRequests{key: key, crowded: -never}
+		m.equals[key] = t
 	}
 	list := t.list(msg)
 	if len(*list) == twinsMax {
 		t.crowded = max(t.crowded, msg.at+lookahead)
 		return
 	}
-	*list, msg.twins, open[msg.op] = append(*list, msg), t, msg
+	*list, msg.equals, open[msg.op] = append(*list, msg), t, msg
 }
 
-func (t *twins) list(msg *message) *[]*message {
+func (t *equalRequests) list(msg *messageEnd) *[]*messageEnd {
 	if msg.sent {
 		return &t.sends
 	}
 	return &t.receives
 }
 
-func (m *matcher) remove(msg *message) {
-	t := msg.twins
+func (m *messageMatcher) remove(msg *messageEnd) {
+	t := msg.equals
 	if t == nil {
 		return
 	}
 	list := t.list(msg)
 	i := slices.Index(*list, msg)
-	*list, msg.twins = slices.Delete(*list, i, i+1), nil
+	*list, msg.equals = slices.Delete(*list, i, i+1), nil
 	if len(t.sends)+len(t.receives) == 0 {
-		delete(m.twins, t.key)
+		delete(m.equals, t.key)
 	}
 }
 
 // ready reports whether all causes of a step have been returned.
-func (m *matcher) ready(it *item) bool {
+func (m *messageMatcher) ready(it *laneItem) bool {
 	msg := it.message
 	switch {
 	case msg == nil:
@@ -156,8 +156,8 @@ func (m *matcher) ready(it *item) bool {
 		m.decide(msg)
 		return msg.other == nil || msg.other.begun
 	case msg.sent && it.answers && msg.outcome == responded:
-		for msg.twins != nil && len(msg.twins.receives) > 0 {
-			r := msg.twins.receives[0]
+		for msg.equals != nil && len(msg.equals.receives) > 0 {
+			r := msg.equals.receives[0]
 			if r.at > msg.answered+slack(msg, r) {
 				break
 			}
@@ -170,7 +170,7 @@ func (m *matcher) ready(it *item) bool {
 }
 
 // pass notes that a step of a message is returned.
-func (m *matcher) pass(it *item, now time.Duration) {
+func (m *messageMatcher) pass(it *laneItem, now time.Duration) {
 	switch msg := it.message; {
 	case !it.answers:
 		msg.begun = true
@@ -184,7 +184,7 @@ func (m *matcher) pass(it *item, now time.Duration) {
 }
 
 // end notes that a stretch has ended.
-func (m *matcher) end(s *stretch, now time.Duration) {
+func (m *messageMatcher) end(s *stretchState, now time.Duration) {
 	for _, op := range slices.Sorted(maps.Keys(s.open)) {
 		m.linger(s.open[op], now)
 	}
@@ -192,16 +192,16 @@ func (m *matcher) end(s *stretch, now time.Duration) {
 }
 
 // linger keeps a Send without a response for a while.
-func (m *matcher) linger(msg *message, now time.Duration) {
+func (m *messageMatcher) linger(msg *messageEnd, now time.Duration) {
 	for len(m.lingering) > 0 && (m.lingering[0].until < now || len(m.lingering) == lingeringMax) {
 		m.remove(m.lingering[0].send)
 		m.lingering = m.lingering[1:]
 	}
-	t := msg.twins
+	t := msg.equals
 	if t == nil {
 		return
 	}
-	m.lingering = append(m.lingering, lingering{msg, now + lateMax})
+	m.lingering = append(m.lingering, lingeringSend{msg, now + lateMax})
 	// Heartbeats to a dead server fail by the thousand. A few are enough to make a late one doubtful.
 	if slices.Index(t.sends, msg) >= candidatesMax/2 && t.sends[0].ended {
 		m.remove(t.sends[0])
@@ -209,13 +209,13 @@ func (m *matcher) linger(msg *message, now time.Duration) {
 }
 
 // decide links a Receive, or gives it up.
-func (m *matcher) decide(r *message) {
-	if r.twins == nil {
+func (m *messageMatcher) decide(r *messageEnd) {
+	if r.equals == nil {
 		return
 	}
-	var room [candidatesMax]*message
-	candidates := r.twins.candidates(r, room[:0])
-	if s := r.twins.choose(r, candidates); s != nil {
+	var room [candidatesMax]*messageEnd
+	candidates := r.equals.candidates(r, room[:0])
+	if s := r.equals.choose(r, candidates); s != nil {
 		r.other, s.other = s, r
 		m.remove(s)
 	} else {
@@ -227,20 +227,20 @@ func (m *matcher) decide(r *message) {
 }
 
 // isClear reports whether a Receive can be decided already. known says whether all calls up to a time are read.
-func (r *message) isClear(known func(time.Duration) bool) bool {
-	var room [candidatesMax]*message
-	candidates := r.twins.candidates(r, room[:0])
+func (r *messageEnd) isClear(known func(time.Duration) bool) bool {
+	var room [candidatesMax]*messageEnd
+	candidates := r.equals.candidates(r, room[:0])
 
 	// A request that was only sent once need not be answered. Retries are told apart by their answers.
-	isOnlyTry := len(candidates) == 1 && len(r.twins.receives) == 1 && r.twins.choose(r, candidates) != nil
-	isOpen := func(s *message) bool { return s.outcome == pending || !known(s.answered) }
+	isOnlyTry := len(candidates) == 1 && len(r.equals.receives) == 1 && r.equals.choose(r, candidates) != nil
+	isOpen := func(s *messageEnd) bool { return s.outcome == pending || !known(s.answered) }
 	return known(r.at) && (isOnlyTry || !slices.ContainsFunc(candidates, isOpen))
 }
 
-func (r *message) unlink() { r.other.other, r.other = nil, nil }
+func (r *messageEnd) unlink() { r.other.other, r.other = nil, nil }
 
 // candidates returns the Sends that a Receive can belong to. If there are more than fit into room, it returns the newest.
-func (t *twins) candidates(r *message, room []*message) []*message {
+func (t *equalRequests) candidates(r *messageEnd, room []*messageEnd) []*messageEnd {
 	for _, s := range slices.Backward(t.sends) {
 		if len(room) < cap(room) && fits(s, r) {
 			room = append(room, s)
@@ -250,13 +250,13 @@ func (t *twins) candidates(r *message, room []*message) []*message {
 }
 
 // choose returns the candidate that r must belong to, or nil.
-func (t *twins) choose(r *message, candidates []*message) (chosen *message) {
+func (t *equalRequests) choose(r *messageEnd, candidates []*messageEnd) (chosen *messageEnd) {
 	if r.at < t.crowded {
 		return nil
 	}
 	// A Send with a response has been received. If no other Receive fits, then this is the one.
 	for _, s := range candidates {
-		if s.outcome == responded && !slices.ContainsFunc(t.receives, func(rival *message) bool { return rival != r && fits(s, rival) }) {
+		if s.outcome == responded && !slices.ContainsFunc(t.receives, func(rival *messageEnd) bool { return rival != r && fits(s, rival) }) {
 			if chosen != nil {
 				return nil
 			}
@@ -274,13 +274,13 @@ func (t *twins) choose(r *message, candidates []*message) (chosen *message) {
 }
 
 // isLeft reports whether r belongs to s, its only candidate. It may instead belong to a Send that is in no file.
-func (t *twins) isLeft(s, r *message) bool {
+func (t *equalRequests) isLeft(s, r *messageEnd) bool {
 	slack := slack(s, r)
 	late := r.at > s.at+slack+retryMin
 	if r.at+slack > s.stretch.until && (late || s.outcome == failed) || s.afterGap && late && s.outcome != responded {
 		return false
 	}
-	var room [2]*message
+	var room [2]*messageEnd
 	for _, rival := range t.receives[:min(len(t.receives), candidatesMax)] {
 		if rival != r && rival.at <= s.stretch.until && fits(s, rival) && len(t.candidates(rival, room[:0])) == 1 {
 			return false
@@ -290,7 +290,7 @@ func (t *twins) isLeft(s, r *message) bool {
 }
 
 // fits reports whether a Send and a Receive of equal requests can be the same message.
-func fits(s, r *message) bool {
+func fits(s, r *messageEnd) bool {
 	slack := slack(s, r)
 	switch {
 	case s.at > r.at+slack || s.stretch.life.group != r.stretch.life.group:
@@ -305,4 +305,4 @@ func fits(s, r *message) bool {
 	return r.outcome == responded && r.answered <= s.answered+slack && r.response == s.response
 }
 
-func slack(s, r *message) time.Duration { return s.margin + r.margin + slackMin }
+func slack(s, r *messageEnd) time.Duration { return s.margin + r.margin + slackMin }

@@ -45,11 +45,11 @@ func (r *Run) Steps(ctx context.Context) iter.Seq2[Step, error] {
 	}
 }
 
-// merger merges the steps of all servers.
-type merger struct {
+// stepMerger merges the steps of all servers.
+type stepMerger struct {
 	run     *Run
-	lanes   []*lane
-	matcher *matcher
+	lanes   []*serverLane
+	matcher *messageMatcher
 
 	now    time.Duration // of the last step
 	unread time.Duration // everything before this time is read
@@ -61,8 +61,8 @@ type merger struct {
 	described   time.Time     // when it last described the clocks
 }
 
-func newMerger(r *Run) *merger {
-	m := &merger{run: r, matcher: &matcher{peers: &r.peers, twins: map[route]*twins{}}, now: r.origin, unread: -never, horizon: never}
+func newMerger(r *Run) *stepMerger {
+	m := &stepMerger{run: r, matcher: &messageMatcher{peers: &r.peers, equals: map[requestKey]*equalRequests{}}, now: r.origin, unread: -never, horizon: never}
 	if m.following = r.options.Follow; m.following {
 		m.horizon = r.horizon()
 		m.uncertainty = r.uncertainty()
@@ -71,25 +71,25 @@ func newMerger(r *Run) *merger {
 	return m
 }
 
-func (m *merger) addLanes() {
+func (m *stepMerger) addLanes() {
 	for _, s := range m.run.roster.all() {
-		if len(s.lives) > 0 && !slices.ContainsFunc(m.lanes, func(l *lane) bool { return l.server == s }) {
-			m.lanes = append(m.lanes, &lane{server: s})
+		if len(s.lives) > 0 && !slices.ContainsFunc(m.lanes, func(l *serverLane) bool { return l.server == s }) {
+			m.lanes = append(m.lanes, &serverLane{server: s})
 		}
 	}
 }
 
 // nextLane returns the lane that has the next step, or nil if the files have no more.
-func (m *merger) nextLane(ctx context.Context) (*lane, error) {
+func (m *stepMerger) nextLane(ctx context.Context) (*serverLane, error) {
 	for {
-		if first := m.earliest(func(*item) bool { return true }); first != nil && m.hasRead(first.head()) {
+		if first := m.earliest(func(*laneItem) bool { return true }); first != nil && m.hasRead(first.head()) {
 			if m.matcher.ready(first.head()) {
 				return first, nil
 			}
 			// The clocks have left an error: this step waits for one that seems to be later.
-			unread := m.earliest(func(it *item) bool { return !m.hasRead(it) })
-			overtakes := func(it *item) bool { return m.following && unread != nil && it.at > unread.head().at }
-			if other := m.earliest(func(it *item) bool { return m.hasRead(it) && !overtakes(it) && m.matcher.ready(it) }); other != nil {
+			unread := m.earliest(func(it *laneItem) bool { return !m.hasRead(it) })
+			overtakes := func(it *laneItem) bool { return m.following && unread != nil && it.at > unread.head().at }
+			if other := m.earliest(func(it *laneItem) bool { return m.hasRead(it) && !overtakes(it) && m.matcher.ready(it) }); other != nil {
 				return other, nil
 			}
 			if unread == nil {
@@ -103,7 +103,7 @@ func (m *merger) nextLane(ctx context.Context) (*lane, error) {
 }
 
 // hasRead reports whether the lanes are read far enough for a step.
-func (m *merger) hasRead(it *item) bool {
+func (m *stepMerger) hasRead(it *laneItem) bool {
 	if isAllRead := m.following && m.unread == m.horizon; isAllRead && m.isCertain(it) {
 		return true
 	}
@@ -116,7 +116,7 @@ func (m *merger) hasRead(it *item) bool {
 }
 
 // earliest returns the lane with the earliest step that ok accepts, or nil.
-func (m *merger) earliest(ok func(*item) bool) (first *lane) {
+func (m *stepMerger) earliest(ok func(*laneItem) bool) (first *serverLane) {
 	at := never
 	for _, l := range m.lanes {
 		if it := l.head(); it != nil && it.at < at && ok(it) {
@@ -127,8 +127,8 @@ func (m *merger) earliest(ok func(*item) bool) (first *lane) {
 }
 
 // breakCycle returns a lane although all wait for each other. So a link is wrong, and it is removed if that is still possible.
-func (m *merger) breakCycle(first *lane) *lane {
-	l := m.earliest(func(it *item) bool { return !it.answers })
+func (m *stepMerger) breakCycle(first *serverLane) *serverLane {
+	l := m.earliest(func(it *laneItem) bool { return !it.answers })
 	if l == nil {
 		return first
 	}
@@ -137,7 +137,7 @@ func (m *merger) breakCycle(first *lane) *lane {
 }
 
 // readMore reads the batch that begins first, and reports whether that has changed anything.
-func (m *merger) readMore(ctx context.Context) (more bool, err error) {
+func (m *stepMerger) readMore(ctx context.Context) (more bool, err error) {
 	if err := ctx.Err(); err != nil {
 		return false, err
 	}
@@ -155,7 +155,7 @@ func (m *merger) readMore(ctx context.Context) (more bool, err error) {
 }
 
 // behind returns the lane whose next batch begins first, and when. They are nil and never if all is read.
-func (m *merger) behind() (first *lane, at time.Duration) {
+func (m *stepMerger) behind() (first *serverLane, at time.Duration) {
 	at = never
 	for _, l := range m.lanes {
 		if life, e := l.upcoming(); e != nil && life.clock.at(e.at) < at {
@@ -166,7 +166,7 @@ func (m *merger) behind() (first *lane, at time.Duration) {
 }
 
 // take removes the first step of a lane.
-func (m *merger) take(l *lane) Step {
+func (m *stepMerger) take(l *serverLane) Step {
 	it := l.head()
 	m.reportLate(it)
 	m.now = max(m.now, it.at)
@@ -197,7 +197,7 @@ func (m *merger) take(l *lane) Step {
 }
 
 // count updates the counts of the servers.
-func (m *merger) count() {
+func (m *stepMerger) count() {
 	m.run.roster.update(func() {
 		for _, l := range m.lanes {
 			s := l.server

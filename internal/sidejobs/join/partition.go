@@ -10,15 +10,15 @@ import (
 // comparedMax is how many lives of a cluster or a server a costly comparison looks at.
 const comparedMax = 64
 
-// cluster is lives that the evidence connects.
-type cluster struct{ lives []*life }
+// lifeCluster is lives that the evidence connects.
+type lifeCluster struct{ lives []*serverLife }
 
 // partition gives each life its cluster, and returns the clusters in the order of their starts. Each life begins alone, and the
 // strongest evidence merges first. Weaker evidence gives way to more objections.
-func (r *Run) partition(ctx context.Context) ([]*cluster, error) {
+func (r *Run) partition(ctx context.Context) ([]*lifeCluster, error) {
 	lives := slices.SortedStableFunc(slices.Values(r.lives), byBirth)
 	for _, l := range lives {
-		l.cluster = &cluster{[]*life{l}}
+		l.cluster = &lifeCluster{[]*serverLife{l}}
 		l.home = r.homeOf(l)
 	}
 
@@ -36,10 +36,10 @@ func (r *Run) partition(ctx context.Context) ([]*cluster, error) {
 	return all, ctx.Err()
 }
 
-func byBirth(a, b *life) int { return cmp.Compare(a.born(), b.born()) }
+func byBirth(a, b *serverLife) int { return cmp.Compare(a.born(), b.born()) }
 
-func clustersOf(lives []*life) (all []*cluster) {
-	seen := map[*cluster]bool{}
+func clustersOf(lives []*serverLife) (all []*lifeCluster) {
+	seen := map[*lifeCluster]bool{}
 	for _, l := range lives {
 		if !seen[l.cluster] {
 			seen[l.cluster] = true
@@ -49,11 +49,11 @@ func clustersOf(lives []*life) (all []*cluster) {
 	return all
 }
 
-// relation is something that can hold between two lives.
-type relation func(a, b *life) bool
+// lifeRelation is something that can hold between two lives.
+type lifeRelation func(a, b *serverLife) bool
 
 // find returns a life of each cluster between which a relation holds, or nil.
-func (c *cluster) find(other *cluster, holds relation) (_, _ *life) {
+func (c *lifeCluster) find(other *lifeCluster, holds lifeRelation) (_, _ *serverLife) {
 	for _, a := range c.lives[max(0, len(c.lives)-comparedMax):] {
 		for _, b := range other.lives[:min(len(other.lives), comparedMax)] {
 			if holds(a, b) {
@@ -64,15 +64,15 @@ func (c *cluster) find(other *cluster, holds relation) (_, _ *life) {
 	return nil, nil
 }
 
-func (c *cluster) has(other *cluster, holds relation) bool {
+func (c *lifeCluster) has(other *lifeCluster, holds lifeRelation) bool {
 	a, _ := c.find(other, holds)
 	return a != nil
 }
 
 // merge moves the lives of another cluster into c, unless there is an objection. Twins always are one.
-func (c *cluster) merge(other *cluster, objections ...relation) {
-	objects := func(holds relation) bool { return c.has(other, holds) }
-	if c == other || objects((*life).isTwinOf) || slices.ContainsFunc(objections, objects) {
+func (c *lifeCluster) merge(other *lifeCluster, objections ...lifeRelation) {
+	objects := func(holds lifeRelation) bool { return c.has(other, holds) }
+	if c == other || objects((*serverLife).isTwinOf) || slices.ContainsFunc(objections, objects) {
 		return
 	}
 
@@ -83,18 +83,18 @@ func (c *cluster) merge(other *cluster, objections ...relation) {
 	other.lives = nil
 }
 
-func areKin(a, b *life) bool        { return a.evidence.sharesSeat(&b.evidence) }
-func areNeighbors(a, b *life) bool  { return a.home == b.home }
-func areConcurrent(a, b *life) bool { return a.overlap(b) > 0 }
-func ranTogether(a, b *life) bool   { return areNeighbors(a, b) && areConcurrent(a, b) }
-func contradict(a, b *life) bool    { return a.terms.contradicts(&b.terms) }
+func areKin(a, b *serverLife) bool        { return a.evidence.sharesSeat(&b.evidence) }
+func areNeighbors(a, b *serverLife) bool  { return a.home == b.home }
+func areConcurrent(a, b *serverLife) bool { return a.overlap(b) > 0 }
+func ranTogether(a, b *serverLife) bool   { return areNeighbors(a, b) && areConcurrent(a, b) }
+func contradict(a, b *serverLife) bool    { return a.terms.contradicts(&b.terms) }
 
-func repeatCommits(a, b *life) bool {
+func repeatCommits(a, b *serverLife) bool {
 	return a.server == b.server && a.evidence.hearsSameCommits(&b.evidence)
 }
 
 // beginAnew reports whether an ID starts again with other, blank stores.
-func beginAnew(a, b *life) bool {
+func beginAnew(a, b *serverLife) bool {
 	if a.born() > b.born() {
 		a, b = b, a
 	}
@@ -122,17 +122,17 @@ const (
 	missMin = 50 * time.Microsecond
 )
 
-// claim says that a life may have sent a talk that another one has received.
-type claim struct {
-	sender, receiver *life
+// senderCandidate says that a life may have sent a talk that another one has received.
+type senderCandidate struct {
+	sender, receiver *serverLife
 	echoes           bool
 	miss             time.Duration // how far the receiver's times are outside of the sender's calls, on average
 }
 
-func (c claim) isAddressed() bool { return c.sender.evidence.seats[c.receiver.evidence.self] }
+func (c senderCandidate) isAddressed() bool { return c.sender.evidence.seats[c.receiver.evidence.self] }
 
 // compare sorts the better claim first. Wall clocks can be wrong, and an address can be translated, so none of this is required.
-func (c claim) compare(d claim) int {
+func (c senderCandidate) compare(d senderCandidate) int {
 	return cmp.Or(
 		prefer(c.miss <= missMin, d.miss <= missMin),
 		prefer(c.isAddressed(), d.isAddressed()),
@@ -145,8 +145,8 @@ func (c claim) compare(d claim) int {
 
 // mergeByMessages merges each life with those whose requests it has received. Their histories may contradict each other: the rules
 // of raft judge that.
-func (r *Run) mergeByMessages(ctx context.Context, lives []*life) error {
-	var best []claim
+func (r *Run) mergeByMessages(ctx context.Context, lives []*serverLife) error {
+	var best []senderCandidate
 	for _, l := range lives {
 		for _, t := range l.evidence.talks {
 			if t.sent {
@@ -157,12 +157,12 @@ func (r *Run) mergeByMessages(ctx context.Context, lives []*life) error {
 				return err
 			}
 			if len(claims) > 0 {
-				best = append(best, slices.MinFunc(claims, claim.compare))
+				best = append(best, slices.MinFunc(claims, senderCandidate.compare))
 			}
 		}
 	}
 
-	slices.SortStableFunc(best, claim.compare)
+	slices.SortStableFunc(best, senderCandidate.compare)
 	for _, c := range best {
 		if areConcurrent(c.sender, c.receiver) {
 			c.sender.cluster.merge(c.receiver.cluster)
@@ -175,19 +175,19 @@ func (r *Run) mergeByMessages(ctx context.Context, lives []*life) error {
 }
 
 // claimsOn returns the lives that may have sent what l has received. Every run of a program has the same first requests.
-func (r *Run) claimsOn(l *life, received *talk) (all []claim, err error) {
+func (r *Run) claimsOn(l *serverLife, received *requestSeries) (all []senderCandidate, err error) {
 	for _, sender := range received.peer.lives {
-		sent := sender.evidence.talkOn[topic{l.server, true, received.rpc, received.term}]
+		sent := sender.evidence.talkOn[requestSeriesKey{l.server, true, received.rpc, received.term}]
 		isLeader := received.commitMax > 0 || len(received.pulse) > 0 // a vote at another time proves too little
 		if sent != nil && (isLeader || areConcurrent(sender, l)) {
-			all = append(all, claim{sender, l, received.echoes(sent), missMax})
+			all = append(all, senderCandidate{sender, l, received.matchesHeartbeats(sent), missMax})
 		}
 	}
 	if len(all) < 2 {
 		return all, nil
 	}
 
-	slices.SortStableFunc(all, claim.compare)
+	slices.SortStableFunc(all, senderCandidate.compare)
 	for i, c := range all[:min(len(all), comparedMax)] {
 		if areConcurrent(c.sender, l) && err == nil {
 			all[i].miss, err = r.missOf(c, received.opening)
@@ -197,10 +197,10 @@ func (r *Run) claimsOn(l *life, received *talk) (all []claim, err error) {
 }
 
 // missOf compares some received requests with what the sender of a claim was sending at that time.
-func (r *Run) missOf(c claim, received []request) (time.Duration, error) {
+func (r *Run) missOf(c senderCandidate, received []surveyedRequest) (time.Duration, error) {
 	first := received[0].from
 	own := c.receiver.wall(first) - c.sender.born() + c.sender.first().at
-	var sent excerpt
+	var sent requestExcerpt
 	if err := r.excerpt(&sent, c.sender, c.receiver.server, true, own); err != nil {
 		return 0, err
 	}
@@ -222,11 +222,11 @@ func (r *Run) missOf(c claim, received []request) (time.Duration, error) {
 }
 
 // mergeByStores merges each life that starts with used stores with the one that has left them, even if they have lost entries.
-func mergeByStores(lives []*life) {
-	left := map[*server][]*life{} // the lives whose stores nobody has opened since
-	restarted := map[*life]bool{}
+func mergeByStores(lives []*serverLife) {
+	left := map[*knownServer][]*serverLife{} // the lives whose stores nobody has opened since
+	restarted := map[*serverLife]bool{}
 	for _, l := range lives {
-		candidates := slices.DeleteFunc(slices.Clone(left[l.server]), func(before *life) bool {
+		candidates := slices.DeleteFunc(slices.Clone(left[l.server]), func(before *serverLife) bool {
 			// Two clusters can start from copies of one fixture.
 			e := &before.evidence
 			isCopy := !restarted[before] && e.started && e.from == l.evidence.from && e.from.term < e.to.term
@@ -237,14 +237,14 @@ func mergeByStores(lives []*life) {
 			before := slices.MinFunc(candidates, l.comparePredecessors)
 			before.cluster.merge(l.cluster)
 			restarted[l] = true
-			left[l.server] = slices.DeleteFunc(left[l.server], func(other *life) bool { return other == before })
+			left[l.server] = slices.DeleteFunc(left[l.server], func(other *serverLife) bool { return other == before })
 		}
 		left[l.server] = append(left[l.server], l)
 	}
 }
 
 // canReopen reports whether l may have started with the stores of an earlier life.
-func (l *life) canReopen(before *life) bool {
+func (l *serverLife) canReopen(before *serverLife) bool {
 	switch {
 	case !l.evidence.started || l.startsBlank() || l.isTwinOf(before):
 		return false
@@ -255,14 +255,14 @@ func (l *life) canReopen(before *life) bool {
 }
 
 // fits reports whether l starts with the stores as another life has left them. The recording of a killed one ends too early.
-func (l *life) fits(before *life) bool {
+func (l *serverLife) fits(before *serverLife) bool {
 	found, left := l.evidence.from, before.evidence.to
 	hasGrown := found.term >= left.term && found.index >= left.index
 	return found.equals(left) || hasGrown && !before.shutDown
 }
 
 // comparePredecessors sorts the life first that has more likely left its stores to l.
-func (l *life) comparePredecessors(a, b *life) int {
+func (l *serverLife) comparePredecessors(a, b *serverLife) int {
 	return cmp.Or(
 		prefer(a.cluster == l.cluster, b.cluster == l.cluster),
 		prefer(areKin(l, a), areKin(l, b)),
@@ -275,22 +275,22 @@ func (l *life) comparePredecessors(a, b *life) int {
 }
 
 // mergeByMembers merges the clusters that have a member in common, but no recorded message. The nearest come first.
-func mergeByMembers(ctx context.Context, lives []*life) {
-	kinThat := func(holds relation) func(c, d *cluster) bool {
-		return func(c, d *cluster) bool {
-			return c.has(d, func(a, b *life) bool { return holds(a, b) && areKin(a, b) })
+func mergeByMembers(ctx context.Context, lives []*serverLife) {
+	kinThat := func(holds lifeRelation) func(c, d *lifeCluster) bool {
+		return func(c, d *lifeCluster) bool {
+			return c.has(d, func(a, b *serverLife) bool { return holds(a, b) && areKin(a, b) })
 		}
 	}
 	mergeAll(ctx, lives, kinThat(ranTogether), contradict, repeatCommits)
 	mergeAll(ctx, lives, kinThat(areNeighbors), beginAnew, contradict)
 	mergeAll(ctx, lives, kinThat(areConcurrent), beginAnew, contradict)
-	mergeAll(ctx, lives, func(c, d *cluster) bool { return c.misses(d) || d.misses(c) }, contradict)
-	mergeAll(ctx, lives, func(c, d *cluster) bool { return c.has(d, areKin) }, beginAnew, contradict)
+	mergeAll(ctx, lives, func(c, d *lifeCluster) bool { return c.misses(d) || d.misses(c) }, contradict)
+	mergeAll(ctx, lives, func(c, d *lifeCluster) bool { return c.has(d, areKin) }, beginAnew, contradict)
 }
 
 // misses reports whether another cluster is only a blank member of c that no message has reached, although c still ran.
-func (c *cluster) misses(other *cluster) bool {
-	if !other.isSilent() || c.loner() != nil || !c.has(other, areKin) {
+func (c *lifeCluster) misses(other *lifeCluster) bool {
+	if !other.isSilent() || c.soleMember() != nil || !c.has(other, areKin) {
 		return false
 	}
 
@@ -307,30 +307,32 @@ func (c *cluster) misses(other *cluster) bool {
 }
 
 // isSilent reports whether the cluster is one server that has never talked, or taken part in an election.
-func (c *cluster) isSilent() bool {
-	speaks := func(l *life) bool { return len(l.peers) > 0 || !l.evidence.to.isBlank() || !haveOneID(l, c.lives[0]) }
+func (c *lifeCluster) isSilent() bool {
+	speaks := func(l *serverLife) bool {
+		return len(l.peers) > 0 || !l.evidence.to.isBlank() || !haveOneID(l, c.lives[0])
+	}
 	return len(c.lives) > 0 && !slices.ContainsFunc(c.lives, speaks)
 }
 
 // mergeStrays adds the lives without any configuration to the cluster next to them.
-func mergeStrays(ctx context.Context, lives []*life) {
-	strayThat := func(holds relation) func(c, d *cluster) bool {
-		return func(c, d *cluster) bool { return (c.isStray() || d.isStray()) && c.has(d, holds) }
+func mergeStrays(ctx context.Context, lives []*serverLife) {
+	strayThat := func(holds lifeRelation) func(c, d *lifeCluster) bool {
+		return func(c, d *lifeCluster) bool { return (c.isStray() || d.isStray()) && c.has(d, holds) }
 	}
 	mergeAll(ctx, lives, strayThat(ranTogether), beginAnew, contradict)
 	mergeAll(ctx, lives, strayThat(areNeighbors), beginAnew, contradict)
 
-	if configured := slices.DeleteFunc(clustersOf(lives), (*cluster).isStray); len(configured) <= 1 {
+	if configured := slices.DeleteFunc(clustersOf(lives), (*lifeCluster).isStray); len(configured) <= 1 {
 		mergeAll(ctx, lives, strayThat(areConcurrent), contradict)
 	}
 }
 
-func (c *cluster) isStray() bool {
-	return !slices.ContainsFunc(c.lives, func(l *life) bool { return len(l.members) > 0 })
+func (c *lifeCluster) isStray() bool {
+	return !slices.ContainsFunc(c.lives, func(l *serverLife) bool { return len(l.members) > 0 })
 }
 
 // mergeAll merges all pairs of clusters that belong together, unless there is an objection.
-func mergeAll(ctx context.Context, lives []*life, belong func(c, d *cluster) bool, objections ...relation) {
+func mergeAll(ctx context.Context, lives []*serverLife, belong func(c, d *lifeCluster) bool, objections ...lifeRelation) {
 	all := clustersOf(lives)
 	for i := 1; i < len(all) && ctx.Err() == nil; i++ {
 		later := all[i]

@@ -13,20 +13,20 @@ func (r *Run) align() error {
 	if err != nil || len(r.lives) == 0 {
 		return err
 	}
-	size := func(g *group) (batches int) {
+	size := func(g *lifeGroup) (batches int) {
 		for _, l := range g.lives {
 			batches += len(l.batches)
 		}
 		return batches
 	}
 	if r.pin.life == nil {
-		l := slices.MaxFunc(groups, func(g, h *group) int { return size(g) - size(h) }).reference
-		r.pin = pin{l, l.first().at, l.first().wall}
+		l := slices.MaxFunc(groups, func(g, h *lifeGroup) int { return size(g) - size(h) }).reference
+		r.pin = axisPin{l, l.first().at, l.first().wall}
 	}
 	main := r.pin.life.group
 	main.shift(r.pin.axis - r.pin.life.clock.at(r.pin.own))
-	placed := map[*group]bool{main: true}
-	slices.SortStableFunc(groups, func(g, h *group) int {
+	placed := map[*lifeGroup]bool{main: true}
+	slices.SortStableFunc(groups, func(g, h *lifeGroup) int {
 		return cmp.Or(cmp.Compare(g.reference.terms.now.term, h.reference.terms.now.term), cmp.Compare(g.reference.first().wall, h.reference.first().wall))
 	})
 	for _, g := range groups {
@@ -36,9 +36,9 @@ func (r *Run) align() error {
 		}
 	}
 	for _, s := range r.roster.all() {
-		slices.SortStableFunc(s.lives[s.begun:], func(a, b *life) int { return cmp.Compare(a.begin(), b.begin()) })
+		slices.SortStableFunc(s.lives[s.begun:], func(a, b *serverLife) int { return cmp.Compare(a.begin(), b.begin()) })
 		for i, l := range s.lives {
-			var next *life
+			var next *serverLife
 			if i+1 < len(s.lives) {
 				next = s.lives[i+1]
 			}
@@ -49,7 +49,7 @@ func (r *Run) align() error {
 }
 
 // groups gives each life a clock and a group.
-func (r *Run) groups() ([]*group, error) {
+func (r *Run) groups() ([]*lifeGroup, error) {
 	if shareOneClock(r.lives) {
 		return exactAxis(r.lives), nil
 	}
@@ -60,27 +60,27 @@ func (r *Run) groups() ([]*group, error) {
 	return buildAxis(r.lives, points), nil
 }
 
-// pin fixes the axis: a time of one life has this time on it. At first, that is the life's wall clock.
-type pin struct {
-	life      *life
+// axisPin fixes the axis: a time of one life has this time on it. At first, that is the life's wall clock.
+type axisPin struct {
+	life      *serverLife
 	own, axis time.Duration
 }
 
 // place puts a group on the axis by its wall clocks, because no message ties it to those that are placed.
-func (g *group) place(placed map[*group]bool) {
+func (g *lifeGroup) place(placed map[*lifeGroup]bool) {
 	// Other lives of the same server say how wrong its wall clock is.
-	by, nearest := g.reference.lead(g.reference.first().at), never
-	g.siblings(placed, func(l, other *life) {
+	by, nearest := g.reference.wallClockLead(g.reference.first().at), never
+	g.siblings(placed, func(l, other *serverLife) {
 		for _, own := range []time.Duration{other.first().at, other.last().until} {
 			if distance := (other.wall(own) - l.first().wall).Abs(); distance < nearest {
-				by, nearest = l.lead(l.first().at)-other.lead(own), distance
+				by, nearest = l.wallClockLead(l.first().at)-other.wallClockLead(own), distance
 			}
 		}
 	})
 	g.shift(by)
 	// The wall clock may have stepped between two lives.
 	least, most := -never, never
-	g.siblings(placed, func(l, other *life) {
+	g.siblings(placed, func(l, other *serverLife) {
 		after, before := l.terms.canFollow(&other.terms), other.terms.canFollow(&l.terms)
 		if after && before || l.terms.isFresh() && before || other.terms.isFresh() && after {
 			after, before = after && l.begin() >= other.begin(), before && l.begin() < other.begin()
@@ -95,7 +95,7 @@ func (g *group) place(placed map[*group]bool) {
 }
 
 // siblings visits each life of g with each placed life of the same server.
-func (g *group) siblings(placed map[*group]bool, visit func(l, other *life)) {
+func (g *lifeGroup) siblings(placed map[*lifeGroup]bool, visit func(l, other *serverLife)) {
 	for _, l := range g.lives {
 		for _, other := range l.server.lives {
 			if placed[other.group] && !areApart(l, other) {
@@ -105,8 +105,10 @@ func (g *group) siblings(placed map[*group]bool, visit func(l, other *life)) {
 	}
 }
 
-// lead returns how far the server's wall clock is ahead of the axis at a time of the life.
-func (l *life) lead(own time.Duration) time.Duration { return l.wall(own) - l.clock.at(own) }
+// wallClockLead returns how far the server's wall clock is ahead of the axis at a time of the life.
+func (l *serverLife) wallClockLead(own time.Duration) time.Duration {
+	return l.wall(own) - l.clock.at(own)
+}
 
 // checkLives fails if a server has two lives at the same time.
 func (r *Run) checkLives() error {
@@ -138,7 +140,7 @@ func (r *Run) setOrigin() error {
 		}
 	}
 	if l := r.lives[0]; !r.pin.life.listed {
-		r.pin = pin{l, l.first().at, l.begin()}
+		r.pin = axisPin{l, l.first().at, l.begin()}
 	}
 	return nil
 }

@@ -9,16 +9,16 @@ import (
 // regroupEvery is the least time between two listings of the clusters, while a run looks for strangers.
 const regroupEvery = 250 * time.Millisecond
 
-// strangers are servers that talk to the followed cluster, although the run has no running life of them. It may have left them out as
+// unknownPeers are servers that talk to the followed cluster, although the run has no running life of them. It may have left them out as
 // another cluster: servers that each bootstrap themselves are apart until one adds the others.
-type strangers struct {
+type unknownPeers struct {
 	heard   time.Time // when a life last began to hear from one
 	checked time.Time // when the clusters were last listed
 }
 
 // checkStrangers fails with *Outdated if the followed cluster has merged with one that the run has left out.
 func (r *Run) checkStrangers(ctx context.Context) error {
-	s := &r.strangers
+	s := &r.unknownPeers
 	r.noteStrangers()
 
 	// The stranger's own file can show the same messages a few batches later.
@@ -30,7 +30,7 @@ func (r *Run) checkStrangers(ctx context.Context) error {
 	merged := r.mergedCluster(ctx)
 	s.checked = time.Now()
 	if merged != nil {
-		return &Outdated{Merged: merged}
+		return &OutdatedError{Merged: merged}
 	}
 	return ctx.Err()
 }
@@ -45,7 +45,7 @@ func (r *Run) noteStrangers() {
 			}
 			if from := spans[len(spans)-1].from; from != p.noted {
 				p.noted = from
-				r.strangers.heard = r.polled
+				r.unknownPeers.heard = r.polled
 			}
 		}
 	}
@@ -78,7 +78,7 @@ func (r *Run) mergedCluster(ctx context.Context) *Cluster {
 }
 
 // hasJustJoined reports whether a running life has talked to the others too briefly for messages to tie its clock.
-func (r *Run) hasJustJoined(l *life) bool {
+func (r *Run) hasJustJoined(l *serverLife) bool {
 	first := never
 	for s, p := range l.peers {
 		if spans := p.contacts.spans; len(spans) > 0 && len(s.lives) > 0 {

@@ -14,7 +14,7 @@ func (r *Run) describeClocks() {
 }
 
 // groupOf returns the group that says most about a server's clock, or nil if nothing ties it to another one.
-func (r *Run) groupOf(s *server) (best *group) {
+func (r *Run) groupOf(s *knownServer) (best *lifeGroup) {
 	for _, l := range s.lives {
 		if l.tied && (best == nil || l.group == r.pin.life.group) {
 			best = l.group
@@ -24,7 +24,7 @@ func (r *Run) groupOf(s *server) (best *group) {
 }
 
 // compareClocks compares a server with the reference of a group, in all their lives in that group.
-func compareClocks(s *server, g *group) Server {
+func compareClocks(s *knownServer, g *lifeGroup) Server {
 	c := Server{ClockOf: g.reference.server.Node}
 	if g.reference.clock.isExact {
 		return c
@@ -54,20 +54,20 @@ func compareClocks(s *server, g *group) Server {
 }
 
 // wallAt returns the server's wall clock at a time on the axis.
-func (l *life) wallAt(axis time.Duration) time.Duration {
-	own, _ := l.clock.own(axis)
+func (l *serverLife) wallAt(axis time.Duration) time.Duration {
+	own, _ := l.clock.lifeTime(axis)
 	return l.wall(own)
 }
 
 // ticks returns how far the clock would have advanced between two times on the axis, if it had never been paused.
-func (c *clock) ticks(from, to time.Duration) time.Duration {
-	a, pausedA := c.own(from)
-	b, pausedB := c.own(to)
+func (c *lifeClock) ticks(from, to time.Duration) time.Duration {
+	a, pausedA := c.lifeTime(from)
+	b, pausedB := c.lifeTime(to)
 	return b + pausedB - a - pausedA
 }
 
 // margin returns the largest margin of the life's steps between its first and last message, except around pauses.
-func (l *life) margin() (most time.Duration) {
+func (l *serverLife) margin() (most time.Duration) {
 	knots := l.clock.knots
 	for _, other := range l.group.lives {
 		p := l.peers[other.server]

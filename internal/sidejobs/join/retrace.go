@@ -34,7 +34,7 @@ const (
 // Retrace passes the events of a run to sink. Their kinds are catalog.JoinedSpecs. It fails with the error of the source or the sink,
 // or with frames.ErrTooLarge.
 func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
-	r := &run{source: source, nodes: map[string]*node{}}
+	r := &retracer{source: source, nodes: map[string]*retracedNode{}}
 	r.tracker = sm.NewTracker(sm.Options{Clock: &r.clock, Sink: sink})
 	r.addNames()
 	facts := newFacts(r.tracker.Buffer("", 0), source)
@@ -67,7 +67,7 @@ func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 				r.tracker.Flush() // as above
 				return err
 			}
-			waiting += 1 + effort/flushEffort + stores(step.Call)
+			waiting += 1 + effort/flushEffort + storedCount(step.Call)
 		}
 	}
 	r.failure.noteUpTo(sm.Time(never), &r.clock, facts.join)
@@ -76,22 +76,22 @@ func Retrace(ctx context.Context, source Source, sink sm.Sink) error {
 	return err
 }
 
-// run is the state of Retrace.
-type run struct {
+// retracer is the state of Retrace.
+type retracer struct {
 	source       Source
 	tracker      *sm.Tracker
 	clock        retraceClock
 	names        []string
-	nodes        map[string]*node
+	nodes        map[string]*retracedNode
 	failure      firstFailure
 	writes       int64 // so far, on all servers
 	effort       int64 // beyond what the steps so far allow
-	answers      recent[hashedEntry, firstAnswer]
+	answers      recentMap[hashedEntry, firstAnswer]
 	lastAnswered uint64 // the highest index among them
 }
 
 // addNames adds the names of the servers that are new.
-func (r *run) addNames() {
+func (r *retracer) addNames() {
 	for _, s := range r.source.Servers() {
 		if !slices.Contains(r.names, s.Node) {
 			r.names = append(r.names, s.Node)
@@ -99,18 +99,18 @@ func (r *run) addNames() {
 	}
 }
 
-// node is a server.
-type node struct {
+// retracedNode is a server.
+type retracedNode struct {
 	lives  uint32
 	life   *retracedLife // nil between two stretches
 	before *retracedLife // the last one that has ended; its requests can still arrive
 }
 
 // take repeats a step, and returns its effort. It fails like life.spend.
-func (r *run) take(step Step) (effort int, err error) {
+func (r *retracer) take(step Step) (effort int, err error) {
 	n := r.nodes[step.Stretch.Node]
 	if n == nil {
-		n = &node{}
+		n = &retracedNode{}
 		r.nodes[step.Stretch.Node] = n
 	}
 	switch {
@@ -132,7 +132,7 @@ func (r *run) take(step Step) (effort int, err error) {
 }
 
 // lifeOf returns the life of a stretch, or nil if that ended long ago.
-func (r *run) lifeOf(s *Stretch) *retracedLife {
+func (r *retracer) lifeOf(s *Stretch) *retracedLife {
 	if s == nil || r.nodes[s.Node] == nil {
 		return nil
 	}

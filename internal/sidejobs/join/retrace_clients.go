@@ -16,15 +16,15 @@ import (
 // A command that a leader stores is a client's write, and what raft does next decides its answer. So writes are found without the
 // application's help. If it reports its calls, they also have their time in raft's queue, and those that raft refused are known.
 
-// clients is the unanswered writes of a life.
-type clients struct {
+// pendingWrites is the unanswered writes of a life.
+type pendingWrites struct {
 	buffer   *sm.Buffer
 	proposed map[calls.Op]*clientWrite // reported, and without an entry so far
 	inFlight map[uint64]*clientWrite   // by the index of the entry
 }
 
-func newClients(b *sm.Buffer) clients {
-	return clients{b, map[calls.Op]*clientWrite{}, map[uint64]*clientWrite{}}
+func newPendingWrites(b *sm.Buffer) pendingWrites {
+	return pendingWrites{b, map[calls.Op]*clientWrite{}, map[uint64]*clientWrite{}}
 }
 
 // clientWrite is one call of Raft.Apply.
@@ -78,7 +78,7 @@ func (l *retracedLife) writeOf(e calls.Entry) *clientWrite {
 }
 
 // numberOf returns the number of the write that an entry comes from, or zero.
-func (r *run) numberOf(at calls.Position) int64 {
+func (r *retracer) numberOf(at calls.Position) int64 {
 	for _, name := range r.names {
 		if n := r.nodes[name]; n != nil && n.life != nil {
 			if term, number := n.life.probe.Logged(at.Index); term == at.Term && number > 0 {
@@ -126,11 +126,11 @@ func (l *retracedLife) answerWrite(w *clientWrite, err error) {
 	}
 	w.apply.Answered(err)
 	w.exec.After(w.apply.Machine())
-	tell(w.exec, err, w.apply.Stored(err), catalog.ExecDone, catalog.ExecFailed)
+	endClientCall(w.exec, err, w.apply.Stored(err), catalog.ExecDone, catalog.ExecFailed)
 }
 
-// tell ends the machine of a client's call with its answer.
-func tell(m *sm.Machine, err error, stored string, done, failed sm.State) {
+// endClientCall ends the machine of a client's call with its answer.
+func endClientCall(m *sm.Machine, err error, stored string, done, failed sm.State) {
 	told := catalog.ToldOK
 	if err != nil {
 		told = err.Error()

@@ -12,14 +12,14 @@ import (
 // retraceClock is the time of the current step. It is the tracker's clock, and the runtime of the probes.
 type retraceClock struct {
 	now     sm.Time
-	stretch *Stretch // of the last step
-	at      sm.Time  // of the last step, according to the source
-	timers  []timer  // the first one is due first
+	stretch *Stretch       // of the last step
+	at      sm.Time        // of the last step, according to the source
+	timers  []retraceTimer // the first one is due first
 
 	heartbeat calls.Op // that the current call is for, or zero; it stands for the goroutine
 }
 
-type timer struct {
+type retraceTimer struct {
 	due sm.Time
 	f   func()
 }
@@ -46,14 +46,14 @@ func (c *retraceClock) advance(step Step) bool {
 // Now implements sm.Clock.
 func (c *retraceClock) Now() (sm.Time, int64) { return c.now, int64(c.now) }
 
-// runtime implements probe.Runtime.
-type runtime struct{ *retraceClock }
+// probeRuntime implements probe.Runtime.
+type probeRuntime struct{ *retraceClock }
 
-func (r runtime) Now() time.Time   { return time.Unix(0, int64(r.now)) }
-func (r runtime) Goroutine() int64 { return int64(r.heartbeat) }
+func (r probeRuntime) Now() time.Time   { return time.Unix(0, int64(r.now)) }
+func (r probeRuntime) Goroutine() int64 { return int64(r.heartbeat) }
 
-func (r runtime) AfterFunc(d time.Duration, f func()) {
-	t := timer{r.now + sm.Time(d), f}
-	i, _ := slices.BinarySearchFunc(r.timers, t.due, func(t timer, due sm.Time) int { return cmp.Compare(t.due, due) })
+func (r probeRuntime) AfterFunc(d time.Duration, f func()) {
+	t := retraceTimer{r.now + sm.Time(d), f}
+	i, _ := slices.BinarySearchFunc(r.timers, t.due, func(t retraceTimer, due sm.Time) int { return cmp.Compare(t.due, due) })
 	r.timers = slices.Insert(r.timers, i, t)
 }

@@ -96,8 +96,8 @@ func (l *retracedLife) restore(c calls.Restore) {
 	l.awaitError(c.Op, l.probe.Restores(meta))
 }
 
-// backup is a call of Raft.Restore. It is inferred from the snapshot that raft writes for it (raft.go, restoreUserSnapshot).
-type backup struct {
+// userRestore is a call of Raft.Restore. It is inferred from the snapshot that raft writes for it (raft.go, restoreUserSnapshot).
+type userRestore struct {
 	machine *sm.Machine
 	call    *probe.UserRestore
 	index   uint64 // of the snapshot
@@ -108,7 +108,7 @@ func (l *retracedLife) beginBackup(index uint64) {
 	l.failInFlight(raft.ErrAbortedByRestore)
 	m := l.clients.buffer.Born(catalog.UserRestore, catalog.UserRestoreStart, probe.ClientLane(0), "", "restore a backup")
 	m.Attr(catalog.AttrInferred, 1)
-	l.backup = &backup{m, l.probe.UserRestore(m, 0), index}
+	l.backup = &userRestore{m, l.probe.UserRestore(m, 0), index}
 }
 
 // backupCommitted ends the call once the no-op after its snapshot is committed (api.go, Restore).
@@ -125,6 +125,6 @@ func (l *retracedLife) endBackup(err error) {
 		if err == nil {
 			stored = catalog.StoredYes
 		}
-		tell(b.machine, err, stored, catalog.UserRestoreDone, catalog.UserRestoreFailed)
+		endClientCall(b.machine, err, stored, catalog.UserRestoreDone, catalog.UserRestoreFailed)
 	}
 }

@@ -37,15 +37,15 @@ func (l *retracedLife) effort(call calls.Call) int {
 	return 0
 }
 
-// stores returns how many entries a call stores.
-func stores(call calls.Call) int {
+// storedCount returns how many entries a call stores.
+func storedCount(call calls.Call) int {
 	c, _ := call.(calls.Store)
 	return len(c.Entries)
 }
 
 // spend makes the call of a step, and returns its effort. It fails if the run needs more than raft can cause.
 func (l *retracedLife) spend(step Step) (effort int, err error) {
-	n, node := stores(step.Call), l.stretch.Node
+	n, node := storedCount(step.Call), l.stretch.Node
 	if n > calls.EntriesMax {
 		return 0, fmt.Errorf("%w: %s stores %d entries at once, expected at most %d", frames.ErrTooLarge, node, n, calls.EntriesMax)
 	}

@@ -13,8 +13,8 @@ import (
 // factsEvery is how often the counts of the servers are updated, in the time of the run.
 const factsEvery = sm.Time(5 * time.Second)
 
-// facts records what the join has found out, so that a merged recording keeps it. replay.JoinReader reads it.
-type facts struct {
+// joinFacts records what the join has found out, so that a merged recording keeps it. replay.JoinReader reads it.
+type joinFacts struct {
 	source  Source
 	buffer  *sm.Buffer
 	join    *sm.Machine
@@ -29,8 +29,8 @@ type serverFacts struct {
 }
 
 // newFacts records the first events of a run.
-func newFacts(buffer *sm.Buffer, source Source) *facts {
-	f := &facts{source: source, buffer: buffer, servers: map[string]*serverFacts{}, warned: map[string]bool{}}
+func newFacts(buffer *sm.Buffer, source Source) *joinFacts {
+	f := &joinFacts{source: source, buffer: buffer, servers: map[string]*serverFacts{}, warned: map[string]bool{}}
 	f.join = buffer.Born(catalog.Join, 0, 0, "", "")
 	f.join.AttrText(catalog.AttrStart, source.Start().UTC().Format(time.RFC3339Nano))
 	source.Unjoined().Note(f.join)
@@ -39,13 +39,13 @@ func newFacts(buffer *sm.Buffer, source Source) *facts {
 }
 
 // hasFiles reports whether the events so far name a file of a server.
-func (f *facts) hasFiles(node string) bool {
+func (f *joinFacts) hasFiles(node string) bool {
 	s := f.servers[node]
 	return s != nil && len(s.said.Files) > 0
 }
 
 // update records what has changed.
-func (f *facts) update(now sm.Time) {
+func (f *joinFacts) update(now sm.Time) {
 	f.at = now
 	for _, s := range f.source.Servers() {
 		if f.servers[s.Node] == nil {

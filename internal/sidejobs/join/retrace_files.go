@@ -22,7 +22,7 @@ const surveySpeed = 16
 // Read implements load.Source. It fails with the error of Open or Retrace.
 func (f Recordings) Read(ctx context.Context, to load.Sink) error {
 	var surveyed int64 // how many bytes Open has read
-	limited := &limited{Sink: to}
+	limited := &limitedSink{Sink: to}
 	opening := true
 	f.Options.Progress = func(read, total int64) {
 		limited.size = max(limited.size, total/3) // each byte is read three times
@@ -50,15 +50,15 @@ func (f Recordings) Read(ctx context.Context, to load.Sink) error {
 // file that a recorder writes has ten writes in each byte, which need 37 kB.
 const denser = 512
 
-// limited is a sink that takes only as many events as files of a size can have.
-type limited struct {
+// limitedSink is a sink that takes only as many events as files of a size can have.
+type limitedSink struct {
 	sm.Sink
 	size int64
-	room frames.Room
+	room frames.MemoryBudget
 }
 
 // Take implements sm.Sink.
-func (l *limited) Take(events []sm.Event) error {
+func (l *limitedSink) Take(events []sm.Event) error {
 	if len(events) > 0 {
 		if err := l.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, denser*l.size, 0); err != nil {
 			return err

@@ -11,16 +11,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// fsm is the state machine of a life. The zero value is idle.
-type fsm struct {
-	call     []applying // the entries of the call in progress
-	answered int        // how many of them can get no more answers
+// retracedFSM is the state machine of a life. The zero value is idle.
+type retracedFSM struct {
+	call     []pendingApply // the entries of the call in progress
+	answered int            // how many of them can get no more answers
 
-	stored recent[calls.Position, uint32] // the hashes of the entries in its log
+	stored recentMap[calls.Position, uint32] // the hashes of the entries in its log
 }
 
-// applying is an entry that a state machine has got.
-type applying struct {
+// pendingApply is an entry that a state machine has got.
+type pendingApply struct {
 	hashedEntry
 	machine *sm.Machine // may be nil
 	end     func()
@@ -39,14 +39,14 @@ type firstAnswer struct {
 }
 
 // expect notes the contents of an entry in the log.
-func (f *fsm) expect(e calls.Entry) {
+func (f *retracedFSM) expect(e calls.Entry) {
 	if e.Hash != 0 {
 		f.stored.put(e.Position, e.Hash)
 	}
 }
 
 // isChanged reports whether an entry had other contents when raft stored it.
-func (f *fsm) isChanged(e calls.Entry) bool {
+func (f *retracedFSM) isChanged(e calls.Entry) bool {
 	hash, known := f.stored.get(e.Position)
 	return known && e.Hash != 0 && e.Hash != hash
 }
@@ -55,7 +55,7 @@ func (l *retracedLife) apply(c calls.Apply) {
 	l.fsm.reset()
 	for _, e := range c.Entries[:min(len(c.Entries), calls.EntriesMax)] {
 		m, end := l.probe.AppliesLog(l.run.log(e), l.fsm.isChanged(e))
-		l.fsm.call = append(l.fsm.call, applying{hashedEntry{e.Position, e.Hash}, m, end})
+		l.fsm.call = append(l.fsm.call, pendingApply{hashedEntry{e.Position, e.Hash}, m, end})
 	}
 }
 
@@ -69,24 +69,24 @@ func (l *retracedLife) endApply() {
 	l.fsm.reset()
 }
 
-func (f *fsm) reset() {
+func (f *retracedFSM) reset() {
 	f.call = f.call[:0]
 	f.answered = 0
 }
 
 // next returns the entry that an answer is for. Answers come in the order of the entries, but only commands have one.
-func (f *fsm) next(index uint64) (_ applying, ok bool) {
+func (f *retracedFSM) next(index uint64) (_ pendingApply, ok bool) {
 	for _, a := range f.call[f.answered:] {
 		f.answered++
 		if a.Index == index {
 			return a, a.machine != nil
 		}
 	}
-	return applying{}, false
+	return pendingApply{}, false
 }
 
-// returns adds an answer to its apply, and on the leader to its write.
-func (l *retracedLife) returns(c calls.Return) {
+// addResult adds an answer to its apply, and on the leader to its write.
+func (l *retracedLife) addResult(c calls.Return) {
 	a, ok := l.fsm.next(c.Index)
 	if !ok || c.Hash == 0 {
 		return
@@ -127,10 +127,10 @@ func hashText(hash uint32) string {
 // recentMin is how many entries a node can be behind, and still be compared with the others.
 const recentMin = 100_000
 
-// recent is a map that keeps at least its newest recentMin keys, and at most twice as many. The zero value is empty.
-type recent[K comparable, V any] struct{ newer, older map[K]V }
+// recentMap is a map that keeps at least its newest recentMin keys, and at most twice as many. The zero value is empty.
+type recentMap[K comparable, V any] struct{ newer, older map[K]V }
 
-func (r *recent[K, V]) put(key K, value V) {
+func (r *recentMap[K, V]) put(key K, value V) {
 	if r.newer == nil || len(r.newer) >= recentMin {
 		r.older = r.newer
 		r.newer = map[K]V{}
@@ -138,7 +138,7 @@ func (r *recent[K, V]) put(key K, value V) {
 	r.newer[key] = value
 }
 
-func (r *recent[K, V]) get(key K) (V, bool) {
+func (r *recentMap[K, V]) get(key K) (V, bool) {
 	value, ok := r.newer[key]
 	if !ok {
 		value, ok = r.older[key]

@@ -157,7 +157,7 @@ func TestEachWrongApplyIsOneViolation(t *testing.T) {
 
 func TestReplayThatHangs(t *testing.T) {
 	v := spoiled(t, 2, 12, func(a *applied) { a.hangs = true }).View()
-	if m := facts.Applying(v, "b"); !m.Known() || m.Subject() != "2/12" || v.Node("b").Applied != 11 {
+	if m := facts.EntryInApply(v, "b"); !m.Known() || m.Subject() != "2/12" || v.Node("b").Applied != 11 {
 		t.Errorf("b has applied %d, and is applying %v", v.Node("b").Applied, m)
 	}
 	if got := outcomeOf(t, v).Headline(); !strings.HasPrefix(got, `On b, FSM.Apply had not finished write 3 "add secret" (entry 12)`) {
@@ -186,7 +186,7 @@ func TestFirstDifferentAnswer(t *testing.T) {
 	var text strings.Builder
 	v := run.View()
 	v.LogsText(&text, 1000)
-	inspect.Tree{View: v, Root: v.Exec(3).ID()}.Print(&text, grammar.PrintOptions{})
+	inspect.TreePrinter{View: v, Root: v.Exec(3).ID()}.Print(&text, grammar.PrintOptions{})
 	for _, want := range []string{`2/12 "add secret" 12 12, then "secret"`, `but "secret" on b`, `(returned 12)`, `(returned "secret")`} {
 		if !strings.Contains(strings.Join(strings.Fields(text.String()), " "), want) {
 			t.Errorf("%s is missing in\n%s", want, &text)

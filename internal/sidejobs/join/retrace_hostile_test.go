@@ -57,7 +57,7 @@ const neededMax = 200 << 20
 
 // meter is a load.Sink that measures the heap, and the memory that a timeline would need.
 type meter struct {
-	timeline frames.Room
+	timeline frames.MemoryBudget
 	heap     int64
 }
 

@@ -18,23 +18,23 @@ const openCallsMax = 1 << 16
 
 // retracedLife follows one stretch of a server's recording. Each stretch has a node machine of its own.
 type retracedLife struct {
-	run     *run
+	run     *retracer
 	stretch *Stretch
 	buffer  *sm.Buffer
 	probe   *probe.Recorded
 
 	open     map[calls.Op]func(calls.Done) // ends an operation
-	fsm      fsm
-	messages messages
-	clients  clients
-	backup   *backup // nil unless the application is restoring one
+	fsm      retracedFSM
+	messages pendingMessages
+	clients  pendingWrites
+	backup   *userRestore // nil unless the application is restoring one
 
 	hasPanicked bool
 }
 
-func (r *run) begin(s *Stretch, number uint32) *retracedLife {
+func (r *retracer) begin(s *Stretch, number uint32) *retracedLife {
 	l := &retracedLife{run: r, stretch: s, buffer: r.tracker.Buffer(s.Node, number), open: map[calls.Op]func(calls.Done){},
-		messages: newMessages(), clients: newClients(r.tracker.Buffer(s.Node, 0))}
+		messages: newPendingMessages(), clients: newPendingWrites(r.tracker.Buffer(s.Node, 0))}
 	server, state := &s.Head.Server, &s.Head.State
 	l.fsm.expect(state.Last)
 	past := probe.Past{
@@ -48,7 +48,7 @@ func (r *run) begin(s *Stretch, number uint32) *retracedLife {
 	if state.Before.Index == 0 && (past.Running || state.Configuration.Index <= state.Snapshot.Index) {
 		past.Committed = past.Config
 	}
-	l.probe = probe.NewRecorded(probe.Options{Buffer: l.buffer, Node: s.Node, Peers: r.names, Runtime: runtime{&r.clock},
+	l.probe = probe.NewRecorded(probe.Options{Buffer: l.buffer, Node: s.Node, Peers: r.names, Runtime: probeRuntime{&r.clock},
 		CommitTimeout: server.CommitTimeout, NoPreVote: server.NoPreVote}, past)
 	if server.InTest {
 		l.probe.Machine().Attr(catalog.AttrTest, 1)
@@ -61,13 +61,13 @@ func (l *retracedLife) end() {
 	if wasFatal := l.hasPanicked && slices.Contains([]Ending{Unknown, Died, Silent}, l.stretch.Ending); wasFatal {
 		l.probe.Stop(catalog.NodeCrashed, "it panicked")
 	} else {
-		l.probe.Stop(ending(l.stretch.Ending))
+		l.probe.Stop(endState(l.stretch.Ending))
 	}
 	l.clients.buffer.AbandonAll()
 	*l = retracedLife{stretch: l.stretch, messages: l.messages}
 }
 
-func ending(e Ending) (state sm.State, reason string) {
+func endState(e Ending) (state sm.State, reason string) {
 	switch e {
 	case ShutDown:
 		return catalog.NodeStopped, ""
@@ -103,7 +103,7 @@ func (l *retracedLife) take(step Step) {
 	case calls.Apply:
 		l.apply(c)
 	case calls.Return:
-		l.returns(c)
+		l.addResult(c)
 	case calls.Applied:
 		l.endApply()
 	case calls.Capture:
@@ -157,7 +157,7 @@ func (l *retracedLife) become(role raft.RaftState) {
 		l.endBackup(raft.ErrLeadershipLost)
 	}
 	if role == raft.Shutdown { // the stretch lasts as long as clients still get answers
-		l.probe.Stop(ending(ShutDown))
+		l.probe.Stop(endState(ShutDown))
 	}
 }
 

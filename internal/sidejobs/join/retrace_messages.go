@@ -10,11 +10,11 @@ import (
 	"raftscope/sm"
 )
 
-// messages is the unanswered requests from and to a life.
-type messages struct {
-	sent     map[calls.Op]*sent
+// pendingMessages is the unanswered requests from and to a life.
+type pendingMessages struct {
+	sent     map[calls.Op]*sentRequest
 	failed   []calls.Op // the newest of those in sent that have failed; they can still arrive
-	received map[calls.Op]*received
+	received map[calls.Op]*receivedRequest
 	carried  int // entries in all of them
 }
 
@@ -22,7 +22,7 @@ type messages struct {
 const carriedMax = 1 << 20
 
 // admit reports whether there is room for another message, and counts its entries if so.
-func (m *messages) admit(op calls.Op, r calls.Request) (entries int, ok bool) {
+func (m *pendingMessages) admit(op calls.Op, r calls.Request) (entries int, ok bool) {
 	entries = min(r.Entries, retracedEntriesMax)
 	if len(m.sent)+len(m.received) >= openCallsMax || m.carried+entries > carriedMax || m.sent[op] != nil || m.received[op] != nil {
 		return 0, false
@@ -31,19 +31,19 @@ func (m *messages) admit(op calls.Op, r calls.Request) (entries int, ok bool) {
 	return entries, true
 }
 
-func (m *messages) forgetSent(op calls.Op) {
+func (m *pendingMessages) forgetSent(op calls.Op) {
 	m.carried -= m.sent[op].entries
 	delete(m.sent, op)
 }
 
-func newMessages() messages {
-	return messages{sent: map[calls.Op]*sent{}, received: map[calls.Op]*received{}}
+func newPendingMessages() pendingMessages {
+	return pendingMessages{sent: map[calls.Op]*sentRequest{}, received: map[calls.Op]*receivedRequest{}}
 }
 
 // failedMax is how many failed requests can still be linked to their arrival.
 const failedMax = 256
 
-type sent struct {
+type sentRequest struct {
 	call    *probe.Call
 	rpc     calls.RPC
 	at      sm.Time
@@ -52,10 +52,10 @@ type sent struct {
 	arrived, answered, ended bool
 }
 
-type received struct {
+type receivedRequest struct {
 	request *probe.Request
 	rpc     calls.RPC
-	sender  *sent // nil if unknown
+	sender  *sentRequest // nil if unknown
 	entries int
 	taken   bool
 }
@@ -63,7 +63,7 @@ type received struct {
 func (l *retracedLife) send(c calls.Send) {
 	if entries, ok := l.messages.admit(c.Op, c.Request); ok {
 		call := l.probe.Send(l.run.name(c.To), l.request(c.Request), 0, c.Pipelined)
-		l.messages.sent[c.Op] = &sent{call: call, rpc: c.Request.RPC, at: l.run.clock.now, entries: entries}
+		l.messages.sent[c.Op] = &sentRequest{call: call, rpc: c.Request.RPC, at: l.run.clock.now, entries: entries}
 	}
 }
 
@@ -72,7 +72,7 @@ func (l *retracedLife) receive(c calls.Receive, from Sender) {
 	if !ok {
 		return
 	}
-	r := &received{rpc: c.Request.RPC, entries: entries}
+	r := &receivedRequest{rpc: c.Request.RPC, entries: entries}
 	var call *probe.Call
 	if peer := l.run.lifeOf(from.Stretch); peer != nil {
 		if s := peer.messages.sent[from.Op]; s != nil && !s.arrived {
@@ -90,7 +90,7 @@ func (l *retracedLife) receive(c calls.Receive, from Sender) {
 }
 
 // process records that raft has taken the request. r may be nil.
-func (r *received) process() {
+func (r *receivedRequest) process() {
 	if r != nil && !r.taken {
 		r.taken = true
 		r.request.Processing()
@@ -107,7 +107,7 @@ func (l *retracedLife) answer(c calls.Answer) {
 	}
 }
 
-func (r *received) answer(c calls.Answer) {
+func (r *receivedRequest) answer(c calls.Answer) {
 	if c.Err != "" {
 		r.request.Answered(nil, errorOf(c.Err))
 		return
@@ -121,7 +121,7 @@ func (r *received) answer(c calls.Answer) {
 }
 
 // endSent ends a request. Heartbeats and empty requests only get a machine if they fail or are slow.
-func (l *retracedLife) endSent(s *sent, c calls.Answer) {
+func (l *retracedLife) endSent(s *sentRequest, c calls.Answer) {
 	s.ended = true
 	err := errorOf(c.Err)
 	slow := time.Duration(l.run.clock.now-s.at) > l.stretch.Head.Server.HeartbeatTimeout/10 // the next heartbeat is due

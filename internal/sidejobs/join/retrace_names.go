@@ -14,14 +14,14 @@ import (
 // The probes never see an ID or an address, only the names in the run. So every sentence has the short name.
 
 // name returns the name of a server, or "" for none.
-func (r *run) name(id calls.ServerID) string {
+func (r *retracer) name(id calls.ServerID) string {
 	if id == "" {
 		return ""
 	}
 	return r.source.Node(id)
 }
 
-func (r *run) configuration(c calls.Configuration) probe.Configuration {
+func (r *retracer) configuration(c calls.Configuration) probe.Configuration {
 	out := probe.Configuration{Index: c.Index}
 	for _, m := range c.Members {
 		name := r.name(m.ID)
@@ -33,7 +33,7 @@ func (r *run) configuration(c calls.Configuration) probe.Configuration {
 	return out
 }
 
-func (r *run) log(e calls.Entry) probe.Log {
+func (r *retracer) log(e calls.Entry) probe.Log {
 	log := probe.Log{Position: catalog.Position(e.Position), Type: raft.LogType(e.Type), Bytes: e.Size, Hash: hashText(e.Hash)}
 	switch {
 	case len(e.Members) > 0:

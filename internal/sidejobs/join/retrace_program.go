@@ -10,7 +10,7 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// This file repeats the failures of a server's program. A probe knows nothing of them.
+// This file repeats the failures of a server's program and of its test. A probe knows nothing of them.
 
 func (l *retracedLife) panics(c calls.Panic) {
 	l.hasPanicked = true
@@ -26,7 +26,7 @@ func (l *retracedLife) reject(c calls.Reject) {
 }
 
 // refuse adds a write to a server that has shut down.
-func (r *run) refuse(c calls.Refuse) {
+func (r *retracer) refuse(c calls.Refuse) {
 	node := r.name(c.Server)
 	if r.nodes[node] == nil {
 		return
@@ -36,5 +36,5 @@ func (r *run) refuse(c calls.Refuse) {
 
 	r.writes++
 	exec := buffer.Born(catalog.Exec, catalog.ExecStart, probe.ClientLane(0), strconv.FormatInt(r.writes, 10), probe.SizeLabel(c.Size))
-	tell(exec, raft.ErrRaftShutdown, catalog.StoredNever, catalog.ExecDone, catalog.ExecFailed)
+	endClientCall(exec, raft.ErrRaftShutdown, catalog.StoredNever, catalog.ExecDone, catalog.ExecFailed)
 }

@@ -27,7 +27,7 @@ func TestRefusingServerIsOnlyDownIfItHasStopped(t *testing.T) {
 		s.call(a, calls.Answer{Op: 2, Err: "dial tcp 127.0.0.1:36545: connect: connection refused"})
 
 		run := s.run(t)
-		from, to := narrate.Bounds(run, run.Events()-1)
+		from, to := narrate.StepBounds(run, run.Events()-1)
 		if got := narrate.TellInstant(run, from, to); !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}

@@ -21,27 +21,27 @@ const (
 	aliasesMax = 16 * serversMax
 )
 
-// server is a server that the files mention.
-type server struct {
+// knownServer is a server that the files mention.
+type knownServer struct {
 	Server
-	lives        []*life // in order, once the clocks are set
-	hidden       bool    // only Run.Node has been asked for it
-	missesPauses bool    // some of its batches are from a recorder that does not notice them
-	begun        int     // how many of them Steps has begun to read; these keep their places
+	lives        []*serverLife // in order, once the clocks are set
+	hidden       bool          // only Run.Node has been asked for it
+	missesPauses bool          // some of its batches are from a recorder that does not notice them
+	begun        int           // how many of them Steps has begun to read; these keep their places
 }
 
-// roster knows the servers and their names. A name never changes.
-type roster struct {
+// serverRoster knows the servers and their names. A name never changes.
+type serverRoster struct {
 	mu      sync.Mutex // guards the roster, and the Server of each server
-	servers []*server
-	known   map[calls.ServerID]*server // by ID and by address
+	servers []*knownServer
+	known   map[calls.ServerID]*knownServer // by ID and by address
 	names   []string
 
 	unlimited bool // the servers need not fit into one timeline
 }
 
 // recorded returns the server that wrote a batch.
-func (r *roster) recorded(head calls.Server) (*server, error) {
+func (r *serverRoster) recorded(head calls.Server) (*knownServer, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.add(head.ID, head.Address, head.Name)
@@ -53,7 +53,7 @@ func (r *roster) recorded(head calls.Server) (*server, error) {
 	return s, nil
 }
 
-func (r *roster) addFile(s *server, name string) {
+func (r *serverRoster) addFile(s *knownServer, name string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if n := len(s.Files); n == 0 || s.Files[n-1] != name && !slices.Contains(s.Files, name) {
@@ -62,14 +62,14 @@ func (r *roster) addFile(s *server, name string) {
 }
 
 // member returns the server in a configuration, or nil if it is new and there are too many.
-func (r *roster) member(m calls.Member) *server {
+func (r *serverRoster) member(m calls.Member) *knownServer {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.add(m.ID, m.Address, "")
 }
 
 // find returns the server with an ID or an address, and adds it if it is new. It returns nil if there are too many.
-func (r *roster) find(id calls.ServerID, hidden bool) *server {
+func (r *serverRoster) find(id calls.ServerID, hidden bool) *knownServer {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if s := r.known[id]; s != nil {
@@ -84,14 +84,14 @@ func (r *roster) find(id calls.ServerID, hidden bool) *server {
 }
 
 // add returns the server with an ID, or nil if it is new and there are too many.
-func (r *roster) add(id calls.ServerID, address, name string) *server {
+func (r *serverRoster) add(id calls.ServerID, address, name string) *knownServer {
 	s := r.known[id]
 	if s == nil || s.ID != id {
 		if len(r.servers) == livesMax || len(r.servers) == serversMax && !r.unlimited {
 			return nil
 		}
 		name = nodename.Make(cmp.Or(name, nodename.ShortID(string(id)), address), append(r.names, overflow))
-		s = &server{Node: name, ID: id}
+		s = &knownServer{Node: name, ID: id}
 		r.known[id], r.servers, r.names = s, append(r.servers, s), append(r.names, name)
 	}
 	s.Address, s.hidden = cmp.Or(s.Address, address), false
@@ -102,26 +102,26 @@ func (r *roster) add(id calls.ServerID, address, name string) *server {
 }
 
 // update lets change write to the servers.
-func (r *roster) update(change func()) {
+func (r *serverRoster) update(change func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	change()
 }
 
 // all returns the servers, sorted by name.
-func (r *roster) all() []*server {
+func (r *serverRoster) all() []*knownServer {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return slices.SortedFunc(slices.Values(r.servers), func(a, b *server) int { return nodename.Compare(a.Node, b.Node) })
+	return slices.SortedFunc(slices.Values(r.servers), func(a, b *knownServer) int { return nodename.Compare(a.Node, b.Node) })
 }
 
-// peers finds servers without the roster's lock.
-type peers struct {
-	roster *roster
-	known  map[calls.ServerID]*server
+// peerCache finds servers without the roster's lock.
+type peerCache struct {
+	roster *serverRoster
+	known  map[calls.ServerID]*knownServer
 }
 
-func (p *peers) find(id calls.ServerID) *server {
+func (p *peerCache) find(id calls.ServerID) *knownServer {
 	s := p.known[id]
 	if s == nil {
 		if s = p.roster.find(id, false); s != nil {

@@ -34,7 +34,7 @@ func (r *Run) addFile(path string) error {
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(r.files, func(other *file) bool { return os.SameFile(f.info, other.info) }) {
+	if slices.ContainsFunc(r.files, func(other *recordingFile) bool { return os.SameFile(f.info, other.info) }) {
 		r.reader.release(f)
 		return nil
 	}
@@ -43,8 +43,8 @@ func (r *Run) addFile(path string) error {
 	return nil
 }
 
-func (r *Run) openFile(path string) (*file, error) {
-	f := &file{path: path, name: r.nameOf(path)}
+func (r *Run) openFile(path string) (*recordingFile, error) {
+	f := &recordingFile{path: path, name: r.nameOf(path)}
 	open, err := r.reader.use(f)
 	if err == nil {
 		err = checkMagic(open)
@@ -58,9 +58,9 @@ func (r *Run) openFile(path string) (*file, error) {
 
 // scan adds the batches in the first size bytes of f to their lives. It continues where the last scan of f ended. Bytes after the
 // last intact frame are not damage: the server was killed, or it still writes.
-func (r *Run) scan(ctx context.Context, f *file, size int64) error {
+func (r *Run) scan(ctx context.Context, f *recordingFile, size int64) error {
 	budget := int64(searchMax)
-	var last scanned
+	var last scannedBatch
 	for at := f.scanned; at < size && budget > 0; {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -86,15 +86,15 @@ func (r *Run) scan(ctx context.Context, f *file, size int64) error {
 	return nil
 }
 
-// scanned is the batch that a scan has found last.
-type scanned struct {
-	life *life
-	entry
+// scannedBatch is the batch that a scan has found last.
+type scannedBatch struct {
+	life *serverLife
+	batchInfo
 }
 
 // skim returns the header of the frame at an offset if it continues a batch, and another frame follows it. Then it is of the same
 // life and not torn, so the scan need not unpack it. Most batches of a long recording are never needed.
-func (r *Run) skim(f *file, at, size int64, last *scanned) (h wire.FrameHeader, ok bool) {
+func (r *Run) skim(f *recordingFile, at, size int64, last *scannedBatch) (h wire.FrameHeader, ok bool) {
 	h, err := r.reader.header(f, at)
 	continues := last.life != nil && h.Kind == wire.FrameCalls && h.First == last.number+1 && time.Duration(h.From) == last.until
 	next := at + wire.FrameHeaderLen + int64(h.Length)
@@ -106,13 +106,13 @@ func (r *Run) skim(f *file, at, size int64, last *scanned) (h wire.FrameHeader, 
 }
 
 // hasMagicAt reports whether a recording begins at an offset.
-func (r *Run) hasMagicAt(f *file, at int64) bool {
+func (r *Run) hasMagicAt(f *recordingFile, at int64) bool {
 	b, _ := r.reader.bytes(f, at, len(calls.Magic))
 	return string(b) == calls.Magic
 }
 
 // scanAt takes the frame or the magic at an offset, and returns its length.
-func (r *Run) scanAt(f *file, at, size int64, last *scanned) (h wire.FrameHeader, length int64, err error) {
+func (r *Run) scanAt(f *recordingFile, at, size int64, last *scannedBatch) (h wire.FrameHeader, length int64, err error) {
 	var payload []byte
 	h, skimmed := r.skim(f, at, size, last)
 	if !skimmed {
@@ -132,7 +132,7 @@ func (r *Run) scanAt(f *file, at, size int64, last *scanned) (h wire.FrameHeader
 	if h.Kind != wire.FrameCalls { // a later version may add other frames
 		return h, length, nil
 	}
-	e := entry{file: f, offset: at, length: uint32(length), sum: h.PayloadCRC, number: h.First, at: time.Duration(h.From), until: time.Duration(h.To), skimmed: true}
+	e := batchInfo{file: f, offset: at, length: uint32(length), sum: h.PayloadCRC, number: h.First, at: time.Duration(h.From), until: time.Duration(h.To), skimmed: true}
 	if !skimmed {
 		b, err := calls.DecodeHead(h, payload, human.Clean)
 		if err != nil {
@@ -143,12 +143,12 @@ func (r *Run) scanAt(f *file, at, size int64, last *scanned) (h wire.FrameHeader
 			return h, 0, err
 		}
 	}
-	last.entry = e
+	last.batchInfo = e
 	return h, length, r.addBatch(last.life, e)
 }
 
 // search returns the offset of the next magic of a frame, or size.
-func (r *Run) search(f *file, at, size int64, budget *int64) (int64, error) {
+func (r *Run) search(f *recordingFile, at, size int64, budget *int64) (int64, error) {
 	for at < size && *budget > 0 {
 		b, err := r.reader.bytes(f, at, searchStep)
 		if err != nil || len(b) < wire.FrameHeaderLen {

@@ -10,13 +10,13 @@ import (
 	"raftscope/replay/frames"
 )
 
-// survey is what the first pass over its records says about a life.
-type survey struct {
-	peers     map[*server]*peer
-	members   map[*server]bool // of all its configurations
-	requests  requests
-	terms     terms
-	evidence  evidence
+// lifeSurvey is what the first pass over its records says about a life.
+type lifeSurvey struct {
+	peers     map[*knownServer]*peerTraffic
+	members   map[*knownServer]bool // of all its configurations
+	requests  pendingRequests
+	terms     termHistory
+	evidence  clusterEvidence
 	stretches int
 	shutDown  bool
 	shared    calls.Clock   // zero unless it has named its clock
@@ -24,35 +24,35 @@ type survey struct {
 	active    time.Duration // of its last call that an idle server does not make
 }
 
-// peer is what a life has exchanged with another server.
-type peer struct {
-	sent, received flow
-	contacts       contacts
+// peerTraffic is what a life has exchanged with another server.
+type peerTraffic struct {
+	sent, received anchorFlow
+	contacts       contactHistory
 	noted          time.Duration // the start of the last contact that Run.noteStrangers has seen
 }
 
 // peerSize is about the memory of a new peer, in bytes.
 const peerSize = 2500
 
-// requests are the requests of a life that wait for their answers.
-type requests map[calls.Op]request
+// pendingRequests are the requests of a life that wait for their answers.
+type pendingRequests map[calls.Op]surveyedRequest
 
-// request is a Send or a Receive.
-type request struct {
+// surveyedRequest is a Send or a Receive.
+type surveyedRequest struct {
 	calls.Request
-	peer *server // nil if there are too many servers
+	peer *knownServer // nil if there are too many servers
 	sent bool
-	exchange
+	roundTrip
 }
 
 // note takes the next record of a life. If that is a Send, a Receive or their Answer, it returns the request.
-func (rs requests) note(record calls.Record, peers *peers) (req request, ok bool) {
+func (rs pendingRequests) note(record calls.Record, peers *peerCache) (req surveyedRequest, ok bool) {
 	var op calls.Op
 	switch c := record.Call.(type) {
 	case calls.Send:
-		op, req = c.Op, request{Request: c.Request, peer: peers.find(c.To), sent: true}
+		op, req = c.Op, surveyedRequest{Request: c.Request, peer: peers.find(c.To), sent: true}
 	case calls.Receive:
-		op, req = c.Op, request{Request: c.Request, peer: peers.find(c.From)}
+		op, req = c.Op, surveyedRequest{Request: c.Request, peer: peers.find(c.From)}
 	case calls.Answer:
 		req, ok = rs[c.Op]
 		delete(rs, c.Op)
@@ -68,7 +68,7 @@ func (rs requests) note(record calls.Record, peers *peers) (req request, ok bool
 }
 
 // isRoutine reports whether an idle server makes a call too. Ask before note has taken it.
-func (rs requests) isRoutine(call calls.Call) bool {
+func (rs pendingRequests) isRoutine(call calls.Call) bool {
 	switch c := call.(type) {
 	case calls.Send:
 		return isIdle(c.Request)
@@ -94,17 +94,17 @@ func (r *Run) surveyAll(ctx context.Context) error {
 			}
 		}
 	}
-	r.forget(func(l *life) bool { return len(l.batches) == 0 })
+	r.forget(func(l *serverLife) bool { return len(l.batches) == 0 })
 	return nil
 }
 
 // forget removes lives from the run.
-func (r *Run) forget(gone func(*life) bool) {
-	r.lives = slices.DeleteFunc(r.lives, func(l *life) bool {
+func (r *Run) forget(gone func(*serverLife) bool) {
+	r.lives = slices.DeleteFunc(r.lives, func(l *serverLife) bool {
 		if l.listed = !gone(l); l.listed {
 			return false
 		}
-		isThis := func(other *life) bool { return other == l }
+		isThis := func(other *serverLife) bool { return other == l }
 		if l.server.lives = slices.DeleteFunc(l.server.lives, isThis); l.group != nil {
 			l.group.lives = slices.DeleteFunc(l.group.lives, isThis)
 		}
@@ -112,7 +112,7 @@ func (r *Run) forget(gone func(*life) bool) {
 	})
 }
 
-func (r *Run) surveyBatch(l *life, e entry) error {
+func (r *Run) surveyBatch(l *serverLife, e batchInfo) error {
 	r.advance(int64(e.length))
 	if len(l.batches) > 0 && e.number <= l.last().number {
 		return nil
@@ -155,23 +155,23 @@ func (r *Run) surveyBatch(l *life, e entry) error {
 }
 
 // canHave reports whether a batch can be the next one of a life.
-func (l *life) canHave(r *Run, b *calls.Batch) bool {
+func (l *serverLife) canHave(r *Run, b *calls.Batch) bool {
 	return r.lifeOf[lifeKey{b.Server.ID, b.Life}] == l && (len(l.batches) == 0 || b.At >= l.last().at)
 }
 
 // storedIn counts the entries that a batch stores. Each can become a write, which needs 4 kB in a timeline.
 func storedIn(b *calls.Batch) (n int) {
 	for _, record := range b.Records {
-		n += stores(record.Call)
+		n += storedCount(record.Call)
 	}
 	return n
 }
 
 // interrupt notes that a stretch begins.
-func (s *survey) interrupt() {
+func (s *lifeSurvey) interrupt() {
 	s.stretches++
-	if s.requests = (requests{}); s.peers == nil {
-		s.peers, s.members = map[*server]*peer{}, map[*server]bool{}
+	if s.requests = (pendingRequests{}); s.peers == nil {
+		s.peers, s.members = map[*knownServer]*peerTraffic{}, map[*knownServer]bool{}
 	}
 	for _, p := range s.peers {
 		p.sent.interrupt()
@@ -180,7 +180,7 @@ func (s *survey) interrupt() {
 	}
 }
 
-func (r *Run) surveyMembers(l *life, members []calls.Member) {
+func (r *Run) surveyMembers(l *serverLife, members []calls.Member) {
 	for _, m := range members {
 		l.evidence.member(m)
 		if s := r.roster.member(m); s != nil {
@@ -189,7 +189,7 @@ func (r *Run) surveyMembers(l *life, members []calls.Member) {
 	}
 }
 
-func (r *Run) surveyRecord(l *life, record calls.Record) {
+func (r *Run) surveyRecord(l *serverLife, record calls.Record) {
 	if r.options.Follow && !l.requests.isRoutine(record.Call) {
 		l.active = record.At
 	}
@@ -232,20 +232,20 @@ func (r *Run) surveyRecord(l *life, record calls.Record) {
 	}
 }
 
-func (s *survey) peer(other *server) *peer {
+func (s *lifeSurvey) peer(other *knownServer) *peerTraffic {
 	if s.peers[other] == nil {
-		s.peers[other] = &peer{}
+		s.peers[other] = &peerTraffic{}
 	}
 	return s.peers[other]
 }
 
-func (p *peer) answer(req *request, failure string, limit int) {
+func (p *peerTraffic) answer(req *surveyedRequest, failure string, limit int) {
 	switch responded := failure == ""; {
 	case responded && req.sent:
-		p.sent.add(req.Request, req.exchange, limit)
+		p.sent.add(req.Request, req.roundTrip, limit)
 		p.contacts.hear(req.to)
 	case responded:
-		p.received.add(req.Request, req.exchange, limit)
+		p.received.add(req.Request, req.roundTrip, limit)
 	case req.sent:
 		p.contacts.fail(req.to, failure)
 	}

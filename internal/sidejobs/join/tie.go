@@ -7,31 +7,31 @@ import (
 	"time"
 )
 
-// pair is two lives of different servers. a has the lower number.
-type pair struct{ a, b *life }
+// lifePair is two lives of different servers. a has the lower number.
+type lifePair struct{ a, b *serverLife }
 
-// sample is what one request proves about the clocks of a pair: it was received after it was sent, and answered before its sender
+// offsetSample is what one request proves about the clocks of a pair: it was received after it was sent, and answered before its sender
 // had the answer.
-type sample struct {
+type offsetSample struct {
 	at     time.Duration // on a's clock
 	lo, hi time.Duration // the bounds of b's clock minus a's
 	sent   bool          // by a
 }
 
-func (s sample) width() time.Duration { return s.hi - s.lo }
+func (s offsetSample) width() time.Duration { return s.hi - s.lo }
 
-// point is a moment on both clocks of a pair.
-type point struct {
-	pair
+// syncPoint is a moment on both clocks of a pair.
+type syncPoint struct {
+	lifePair
 	own    [2]time.Duration // of a and b
 	margin time.Duration
 	sent   bool // a sent the request that it comes from
 }
 
 // points returns the moments that tie the clocks together.
-func (r *Run) points() (all []point, err error) {
+func (r *Run) points() (all []syncPoint, err error) {
 	samples := r.samples()
-	byNumber := func(x, y pair) int { return cmp.Or(x.a.number-y.a.number, x.b.number-y.b.number) }
+	byNumber := func(x, y lifePair) int { return cmp.Or(x.a.number-y.a.number, x.b.number-y.b.number) }
 	for _, p := range slices.SortedFunc(maps.Keys(samples), byNumber) {
 		points, longest := fit(p, samples[p])
 		if !r.confirmed[p] {
@@ -46,23 +46,23 @@ func (r *Run) points() (all []point, err error) {
 	return all, nil
 }
 
-// end is an anchor in one life.
-type end struct {
-	*anchor
-	life *life
+// anchorEnd is an anchor in one life.
+type anchorEnd struct {
+	*anchorRequest
+	life *serverLife
 }
 
 // samples returns a sample for each anchor that two lives share.
-func (r *Run) samples() map[pair][]sample {
-	type direction struct{ from, to *server }
-	sent, received := map[direction][]end{}, map[direction][]end{}
+func (r *Run) samples() map[lifePair][]offsetSample {
+	type direction struct{ from, to *knownServer }
+	sent, received := map[direction][]anchorEnd{}, map[direction][]anchorEnd{}
 	for _, l := range r.lives {
 		for other, p := range l.peers {
 			out, in := direction{l.server, other}, direction{other, l.server}
 			sent[out], received[in] = p.sent.appendEnds(sent[out], l), p.received.appendEnds(received[in], l)
 		}
 	}
-	samples := map[pair][]sample{}
+	samples := map[lifePair][]offsetSample{}
 	for d, sends := range sent {
 		if d.from != d.to {
 			addShared(samples, unique(sends), unique(received[d]))
@@ -71,10 +71,10 @@ func (r *Run) samples() map[pair][]sample {
 	return samples
 }
 
-func (f *flow) appendEnds(ends []end, l *life) []end {
-	for _, t := range []*track{&f.single, &f.series} {
+func (f *anchorFlow) appendEnds(ends []anchorEnd, l *serverLife) []anchorEnd {
+	for _, t := range []*anchorSampler{&f.single, &f.series} {
 		for i := range t.anchors {
-			ends = append(ends, end{&t.anchors[i], l})
+			ends = append(ends, anchorEnd{&t.anchors[i], l})
 		}
 	}
 	return ends
@@ -84,8 +84,8 @@ func (f *flow) appendEnds(ends []end, l *life) []end {
 const sharersMax = 4
 
 // unique sorts ends by key, and removes those that a life has more than once.
-func unique(ends []end) (kept []end) {
-	compare := func(x, y end) int {
+func unique(ends []anchorEnd) (kept []anchorEnd) {
+	compare := func(x, y anchorEnd) int {
 		if x.key != y.key {
 			return cmp.Compare(x.key, y.key)
 		}
@@ -101,7 +101,7 @@ func unique(ends []end) (kept []end) {
 	return kept
 }
 
-func addShared(samples map[pair][]sample, sends, receives []end) {
+func addShared(samples map[lifePair][]offsetSample, sends, receives []anchorEnd) {
 	for _, s := range sends {
 		for len(receives) > 0 && receives[0].key < s.key {
 			receives = receives[1:]
@@ -110,7 +110,7 @@ func addShared(samples map[pair][]sample, sends, receives []end) {
 			if r.key != s.key {
 				break
 			}
-			if !s.resembles(r.anchor) || areApart(s.life, r.life) {
+			if !s.resembles(r.anchorRequest) || areApart(s.life, r.life) {
 				continue
 			}
 			addSample(samples, s.life, r.life, s.last, r.last)
@@ -121,15 +121,15 @@ func addShared(samples map[pair][]sample, sends, receives []end) {
 	}
 }
 
-func addSample(samples map[pair][]sample, sender, receiver *life, s, r exchange) {
+func addSample(samples map[lifePair][]offsetSample, sender, receiver *serverLife, s, r roundTrip) {
 	// The bounds are for the moment of the request. The clocks may have drifted until the answer.
 	lo, hi := r.to-s.to-scale(s.to-s.from, rateMax), r.from-s.from
 	if lo > hi { // the sender was paused, or these are two requests
 		return
 	}
-	p, x := pair{sender, receiver}, sample{s.from, lo, hi, true}
+	p, x := lifePair{sender, receiver}, offsetSample{s.from, lo, hi, true}
 	if sender.number > receiver.number {
-		p, x = pair{receiver, sender}, sample{r.from, -hi, -lo, false}
+		p, x = lifePair{receiver, sender}, offsetSample{r.from, -hi, -lo, false}
 	}
 	samples[p] = append(samples[p], x)
 }

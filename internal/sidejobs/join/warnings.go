@@ -62,7 +62,7 @@ func damageFirst(warnings []string) []string {
 	return append(damage, others...)
 }
 
-func (f *file) warnings(grows bool) []string {
+func (f *recordingFile) warnings(grows bool) []string {
 	switch path := f.name; {
 	case f.damaged > 0:
 		return []string{fmt.Sprintf("%s is damaged in %s, first at byte %d.", path, human.Plural(f.damaged, "place"), f.first)}
@@ -75,7 +75,7 @@ func (f *file) warnings(grows bool) []string {
 	return nil
 }
 
-func (s *server) warnings() (all []string) {
+func (s *knownServer) warnings() (all []string) {
 	var paused, step time.Duration
 	var tied, untied int
 	for i, l := range s.lives {
@@ -93,7 +93,7 @@ func (s *server) warnings() (all []string) {
 			step = larger(step, b.wall-a.wall-(b.at-a.at))
 		}
 	}
-	if slices.ContainsFunc(s.lives, func(l *life) bool { return l.ending == Closed }) {
+	if slices.ContainsFunc(s.lives, func(l *serverLife) bool { return l.ending == Closed }) {
 		all = append(all, fmt.Sprintf("The recorder of %s was closed while raft was running, so the rest is missing. Call Close after Shutdown.", s.Node))
 	}
 	if paused >= jumpMin {

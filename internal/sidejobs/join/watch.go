@@ -24,13 +24,13 @@ func (r *Run) addNewFiles(ctx context.Context) error {
 }
 
 // openWatched adds the new files in Options.Watch to the run, and returns them.
-func (r *Run) openWatched() []*file {
+func (r *Run) openWatched() []*recordingFile {
 	before := len(r.files)
 	for _, root := range r.options.Watch {
 		for _, path := range recordingsIn(root) {
 			_, kind := spool.Stem(path)
 			isPast := kind != spool.Current && len(r.lives) > 0 // pollRotation finds those that matter
-			isFollowed := slices.ContainsFunc(r.followed, func(f *file) bool { return filepath.Clean(f.path) == path })
+			isFollowed := slices.ContainsFunc(r.followed, func(f *recordingFile) bool { return filepath.Clean(f.path) == path })
 			if !isPast && !isFollowed {
 				_ = r.addFile(path) // it may not have its magic yet, so the next search tries again
 			}

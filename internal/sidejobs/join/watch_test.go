@@ -60,7 +60,7 @@ func (d *watched) add(name string, frame []byte) {
 }
 
 // steps follows the directory up to a time of the world, or until the run is outdated.
-func (d *watched) steps(until time.Duration, after *Outdated) (all []Step, outdated *Outdated) {
+func (d *watched) steps(until time.Duration, after *OutdatedError) (all []Step, outdated *OutdatedError) {
 	ctx, cancel := context.WithDeadline(d.t.Context(), d.began.Add(until))
 	defer cancel()
 	reach := func(p Present) { d.present = p }

@@ -89,5 +89,5 @@ func (c *Copies) Decompress(ctx context.Context, path string) error {
 	if err == nil {
 		err = c.Spool(ctx, path, in)
 	}
-	return plainly(err)
+	return explainEOF(err)
 }

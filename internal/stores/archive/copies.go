@@ -35,14 +35,14 @@ type Copies struct {
 	BeforeFirst func() // if it is set, it is called before there is anything to remove
 
 	dir     string
-	places  []place
-	tried   []attempt
+	places  []copyLocation
+	tried   []unpackResult
 	bytes   int64 // written so far, even if they were removed again
 	members int
 }
 
-// place is the copy of one archive or pipe.
-type place struct{ shown, real string }
+// copyLocation is the copy of one archive or pipe.
+type copyLocation struct{ shown, real string }
 
 // Close removes all copies.
 func (c *Copies) Close() error { return datadir.Remove(c.dir) }
@@ -134,13 +134,13 @@ func (c *Copies) Add(path string, create func(real string) error) error {
 		os.RemoveAll(home)
 		return err
 	}
-	c.places = append(c.places, place{path, real})
+	c.places = append(c.places, copyLocation{path, real})
 	return nil
 }
 
 // fill writes a file, and closes it.
 func (c *Copies) fill(ctx context.Context, to *os.File, from io.Reader) error {
-	_, err := io.Copy(meter{ctx, c, to}, from)
+	_, err := io.Copy(limitWriter{ctx, c, to}, from)
 	if failed := to.Close(); err == nil && failed != nil {
 		return c.writeError(failed)
 	}
@@ -151,14 +151,14 @@ func (c *Copies) writeError(err error) error {
 	return fmt.Errorf("copy it to %s: %w. Set %s to use another directory", filepath.Dir(c.dir), fsutil.Reason(err), datadir.Env)
 }
 
-// meter stops a copy at bytesMax, or when its context ends.
-type meter struct {
+// limitWriter stops a copy at bytesMax, or when its context ends.
+type limitWriter struct {
 	ctx    context.Context
 	copies *Copies
 	to     io.Writer
 }
 
-func (m meter) Write(p []byte) (int, error) {
+func (m limitWriter) Write(p []byte) (int, error) {
 	if err := m.ctx.Err(); err != nil {
 		return 0, err
 	}

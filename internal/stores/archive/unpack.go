@@ -34,8 +34,8 @@ type Skipped struct {
 // CutOff describes a file whose beginning can be used. A tar file that ends between two members only lacks its two empty blocks.
 const CutOff = "cut off: it lacks its end, so something may be missing"
 
-// attempt is the result of Unpack.
-type attempt struct {
+// unpackResult is the result of Unpack.
+type unpackResult struct {
 	archive string
 	skipped []Skipped
 	err     error
@@ -70,17 +70,17 @@ func (c *Copies) Depth(path string) (n int) {
 // It creates only folders and regular files, replaces none, and cannot leave its own folder, whatever the members are called.
 // If it fails, it keeps nothing: half of a data folder would look like a server that has lost data. Errors do not name the archive.
 func (c *Copies) Unpack(ctx context.Context, archive string) error {
-	if i := slices.IndexFunc(c.tried, func(a attempt) bool { return a.archive == archive }); i >= 0 {
+	if i := slices.IndexFunc(c.tried, func(a unpackResult) bool { return a.archive == archive }); i >= 0 {
 		return c.tried[i].err
 	}
 	u := &unpacker{Copies: c, ctx: ctx, archive: archive}
-	err := plainly(u.unpack())
-	c.tried = append(c.tried, attempt{archive, u.skipped, err})
+	err := explainEOF(u.unpack())
+	c.tried = append(c.tried, unpackResult{archive, u.skipped, err})
 	return err
 }
 
-// plainly words the errors that all formats give for a file that ends too early.
-func plainly(err error) error {
+// explainEOF words the errors that all formats give for a file that ends too early.
+func explainEOF(err error) error {
 	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, zip.ErrFormat) {
 		return errors.New("it is cut off or damaged")
 	}
@@ -96,8 +96,8 @@ type unpacker struct {
 	skipped []Skipped
 }
 
-// member is a file in an archive.
-type member struct {
+// archiveMember is a file in an archive.
+type archiveMember struct {
 	name   string
 	mode   fs.FileMode
 	sameAs string // of a hard link: the earlier member with its contents
@@ -163,7 +163,7 @@ func (u *unpacker) readTar(in *endWatcher) error {
 		case !u.fits(uint64(h.Size)):
 			return errTooLarge
 		}
-		m := member{name: h.Name, mode: h.FileInfo().Mode(), data: r}
+		m := archiveMember{name: h.Name, mode: h.FileInfo().Mode(), data: r}
 		switch h.Typeflag {
 		case tar.TypeLink:
 			m.sameAs = h.Linkname
@@ -175,7 +175,7 @@ func (u *unpacker) readTar(in *endWatcher) error {
 		if err := u.take(m); err != nil {
 			return err
 		}
-		if _, err := io.Copy(meter{u.ctx, u.Copies, io.Discard}, r); err != nil { // skipping takes time too
+		if _, err := io.Copy(limitWriter{u.ctx, u.Copies, io.Discard}, r); err != nil { // skipping takes time too
 			return err
 		}
 	}
@@ -216,7 +216,7 @@ func (u *unpacker) readZip(file io.ReaderAt, size int64) error {
 		if err != nil {
 			return err
 		}
-		err = u.take(member{name: f.Name, mode: f.Mode(), data: data})
+		err = u.take(archiveMember{name: f.Name, mode: f.Mode(), data: data})
 		if data.Close(); err != nil {
 			return err
 		}
@@ -230,7 +230,7 @@ var litter = regexp.MustCompile(`(?i)^(\._.*|\.DS_Store|Thumbs\.db|desktop\.ini|
 // levelsMax limits the folders that one member can create.
 const levelsMax = 32
 
-func (u *unpacker) take(m member) error {
+func (u *unpacker) take(m archiveMember) error {
 	if u.members++; u.members > membersMax {
 		return errTooMany
 	}

@@ -24,13 +24,13 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 		return 0, err
 	}
 	holes := false
-	root := tree{walk: w, item: func(b item) error {
+	root := bucketWalk{stateWalk: w, item: func(b bucketItem) error {
 		if !b.bucket {
 			return damaged("page %d has keys in place of buckets", b.page)
 		}
 		name := string(b.key)
-		t := tree{walk: w}
-		t.item = func(it item) error {
+		t := bucketWalk{stateWalk: w}
+		t.item = func(it bucketItem) error {
 			if !it.bucket {
 				return v.Item(name, it.key, it.value)
 			}
@@ -39,14 +39,14 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 			}
 			return w.nested(it)
 		}
-		t.hole = func(keys span, err error) bool {
+		t.hole = func(keys keyRange, err error) bool {
 			skip := v.Hole != nil && v.Hole(name, keys.first, keys.limit, err)
 			holes = holes || skip
 			return skip
 		}
 		return t.bucket(b)
 	}}
-	if err := root.visit(s.root, span{}, 0); err != nil {
+	if err := root.visit(s.root, keyRange{}, 0); err != nil {
 		return 0, err
 	}
 	listed := uint64(0)
@@ -67,17 +67,17 @@ func (s *State) Check(ctx context.Context, v Visitor) (free int64, err error) {
 }
 
 // nested verifies an item if it is a bucket inside another one.
-func (w *walk) nested(b item) error {
+func (w *stateWalk) nested(b bucketItem) error {
 	if !b.bucket {
 		return nil
 	}
-	t := tree{walk: w, item: w.nested}
+	t := bucketWalk{stateWalk: w, item: w.nested}
 	return t.bucket(b)
 }
 
 // markFree adds the pages on the free list to the used ones, and returns their number. The list is
 // sorted. If it has 65,535 pages or more, it begins with their count (bbolt's internal/freelist).
-func (w *walk) markFree() (marked uint64, err error) {
+func (w *stateWalk) markFree() (marked uint64, err error) {
 	p, err := w.load(w.freeList, &w.buffers[0].page)
 	if err != nil {
 		return 0, err

@@ -190,7 +190,7 @@ func (s sample) child(i int) []byte { return s.branch[pageHeader+i*elementSize+8
 
 // keyEnd returns the last byte of a key in a leaf.
 func (s sample) keyEnd(leaf, i int) *byte {
-	p := page{flags: flagLeaf, head: s.leaves[leaf]}
+	p := treePage{flags: flagLeaf, head: s.leaves[leaf]}
 	return &p.head[p.element(i).value-1]
 }
 

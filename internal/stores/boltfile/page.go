@@ -32,8 +32,8 @@ const (
 	bufferMax    = 2 << 20   // bytes of a page that are read at once. All its elements fit.
 )
 
-// page is a page with its overflow pages, or the page inside a small bucket.
-type page struct {
+// treePage is a page with its overflow pages, or the page inside a small bucket.
+type treePage struct {
 	id     uint64 // of a small bucket: that of the page that contains it
 	inline bool
 	flags  uint16
@@ -42,54 +42,54 @@ type page struct {
 	head   []byte // its beginning, usually all of it
 }
 
-// element is where a key and its value are in their page.
-type element struct {
+// pageElement is where a key and its value are in their page.
+type pageElement struct {
 	key, value, end int64
 	child           uint64 // in a branch
 	bucket          bool   // in a leaf
 }
 
-func (p *page) element(i int) element {
+func (p *treePage) element(i int) pageElement {
 	at := pageHeader + i*elementSize
 	b := p.head[at : at+elementSize]
 	if p.flags == flagBranch {
 		key := int64(at) + int64(le.Uint32(b))
 		end := key + int64(le.Uint32(b[4:]))
-		return element{key: key, value: end, end: end, child: le.Uint64(b[8:])}
+		return pageElement{key: key, value: end, end: end, child: le.Uint64(b[8:])}
 	}
 	key := int64(at) + int64(le.Uint32(b[4:]))
 	value := key + int64(le.Uint32(b[8:]))
-	return element{key: key, value: value, end: value + int64(le.Uint32(b[12:])), bucket: le.Uint32(b)&leafBucket != 0}
+	return pageElement{key: key, value: value, end: value + int64(le.Uint32(b[12:])), bucket: le.Uint32(b)&leafBucket != 0}
 }
 
 // load reads a page into a buffer, which it may replace, and marks it as used.
 //
 // It refuses to read a page twice, since each page has one parent. So the file's size limits the time
 // of a walk, whatever the file contains.
-func (w *walk) load(id uint64, buffer *[]byte) (page, error) {
+func (w *stateWalk) load(id uint64, buffer *[]byte) (treePage, error) {
 	if id < 2 || id >= w.pages {
-		return page{}, damaged("page %d is not one of its %d pages", id, w.pages)
+		return treePage{}, damaged("page %d is not one of its %d pages", id, w.pages)
 	}
 	if id >= w.present {
-		return page{}, damaged("it is cut off before page %d", id)
+		return treePage{}, damaged("it is cut off before page %d", id)
 	}
 	b := slices.Grow((*buffer)[:0], int(w.pageSize))[:w.pageSize]
 	if err := w.read(b, id, 0); err != nil {
-		return page{}, err
+		return treePage{}, err
 	}
 	if own := le.Uint64(b); own != id {
-		return page{}, damaged("page %d has been overwritten", id)
+		return treePage{}, damaged("page %d has been overwritten", id)
 	}
 	count := uint64(le.Uint32(b[12:])) + 1
 	if id+count > w.present {
-		return page{}, damaged("page %d extends past the end of the file", id)
+		return treePage{}, damaged("page %d extends past the end of the file", id)
 	}
 	for i := id; i < id+count; i++ {
 		if !w.used.add(i) {
-			return page{}, damaged("page %d is used twice", i)
+			return treePage{}, damaged("page %d is used twice", i)
 		}
 	}
-	p := page{id: id, flags: le.Uint16(b[8:]), count: int(le.Uint16(b[10:])), length: int64(count) * w.pageSize}
+	p := treePage{id: id, flags: le.Uint16(b[8:]), count: int(le.Uint16(b[10:])), length: int64(count) * w.pageSize}
 	rest := int(min(p.length, bufferMax) - w.pageSize)
 	p.head = slices.Grow(b, rest)[:len(b)+rest]
 	*buffer = p.head
@@ -97,7 +97,7 @@ func (w *walk) load(id uint64, buffer *[]byte) (page, error) {
 }
 
 // read fills b from an offset in a page.
-func (w *walk) read(b []byte, id uint64, offset int64) error {
+func (w *stateWalk) read(b []byte, id uint64, offset int64) error {
 	if len(b) == 0 {
 		return nil
 	}
@@ -108,7 +108,7 @@ func (w *walk) read(b []byte, id uint64, offset int64) error {
 }
 
 // part returns bytes of a page. It only uses the buffer for those that load has not read.
-func (w *walk) part(p *page, from, to int64, buffer *[]byte) ([]byte, error) {
+func (w *stateWalk) part(p *treePage, from, to int64, buffer *[]byte) ([]byte, error) {
 	if to <= int64(len(p.head)) {
 		return p.head[from:to:to], nil
 	}
@@ -119,14 +119,14 @@ func (w *walk) part(p *page, from, to int64, buffer *[]byte) ([]byte, error) {
 	return *buffer, w.read(*buffer, p.id, from)
 }
 
-// span is what a parent says about the keys of a page. A root has neither key.
-type span struct {
+// keyRange is what a parent says about the keys of a page. A root has neither key.
+type keyRange struct {
 	first []byte // its first key
 	limit []byte // all its keys are smaller; nil for the last page of a level
 }
 
 // verify checks the layout and the keys of a branch or a leaf.
-func (w *walk) verify(p *page, keys span) error {
+func (w *stateWalk) verify(p *treePage, keys keyRange) error {
 	if p.flags != flagLeaf && (p.flags != flagBranch || p.inline) {
 		return damaged("page %d is neither a branch nor a leaf", p.id)
 	}

@@ -11,14 +11,14 @@ const (
 	pinnedBuckets = 8
 )
 
-// pinned keeps the first bytes that are read from a file, while its budget lasts.
-type pinned struct {
+// pinnedReader keeps the first bytes that are read from a file, while its budget lasts.
+type pinnedReader struct {
 	r      io.ReaderAt
 	parts  map[int64][]byte // by offset
 	budget int              // bytes
 }
 
-func (p *pinned) ReadAt(b []byte, at int64) (int, error) {
+func (p *pinnedReader) ReadAt(b []byte, at int64) (int, error) {
 	if part := p.parts[at]; len(part) == len(b) {
 		return copy(b, part), nil
 	}
@@ -35,7 +35,7 @@ func (p *pinned) ReadAt(b []byte, at int64) (int, error) {
 //
 // It ignores errors, since the walk that follows meets them again.
 func (s *State) pin(ctx context.Context) *State {
-	cache, copied := &pinned{r: s.r, parts: map[int64][]byte{}, budget: pinnedMax}, *s
+	cache, copied := &pinnedReader{r: s.r, parts: map[int64][]byte{}, budget: pinnedMax}, *s
 	copied.r = cache
 	defer func() { cache.budget = 0 }()
 	w, err := copied.newWalk(ctx)
@@ -43,15 +43,15 @@ func (s *State) pin(ctx context.Context) *State {
 		return s
 	}
 	last, buckets := bytes.Repeat([]byte{0xff}, 8), 0
-	root := tree{walk: w, item: func(b item) error {
+	root := bucketWalk{stateWalk: w, item: func(b bucketItem) error {
 		if buckets++; buckets > pinnedBuckets {
 			return errStop
 		}
-		end := tree{walk: w, from: last, item: func(item) error { return errStop }}
+		end := bucketWalk{stateWalk: w, from: last, item: func(bucketItem) error { return errStop }}
 		end.bucket(b)
 		return nil
 	}}
-	root.visit(s.root, span{}, 0)
+	root.visit(s.root, keyRange{}, 0)
 	w.load(s.freeList, new([]byte))
 	return &copied
 }

@@ -8,8 +8,8 @@ import (
 	"fmt"
 )
 
-// walk is one pass over the trees of a state.
-type walk struct {
+// stateWalk is one pass over the trees of a state.
+type stateWalk struct {
 	*State
 	ctx     context.Context
 	present uint64 // the number of the first page that the state or the file does not have
@@ -17,25 +17,25 @@ type walk struct {
 	buffers [depthMax]struct{ page, value []byte } // one for each level
 }
 
-func (s *State) newWalk(ctx context.Context) (*walk, error) {
+func (s *State) newWalk(ctx context.Context) (*stateWalk, error) {
 	present := min(s.pages, uint64(s.size/s.pageSize))
 	if present > pageCountMax {
 		return nil, fmt.Errorf("%w: it has more than %d pages", errTooLarge, pageCountMax)
 	}
-	return &walk{State: s, ctx: ctx, present: present, used: make(pageSet, present/64+1)}, nil
+	return &stateWalk{State: s, ctx: ctx, present: present, used: make(pageSet, present/64+1)}, nil
 }
 
-// tree is the pass over one bucket.
-type tree struct {
-	*walk
-	from      []byte                          // smaller keys are left out
-	item      func(item) error                // required
-	hole      func(keys span, err error) bool // reports whether to skip a damaged page; nil: never
-	leafDepth int                             // 0: no leaf has been seen below a branch
+// bucketWalk is the pass over one bucket.
+type bucketWalk struct {
+	*stateWalk
+	from      []byte                              // smaller keys are left out
+	item      func(bucketItem) error              // required
+	hole      func(keys keyRange, err error) bool // reports whether to skip a damaged page; nil: never
+	leafDepth int                                 // 0: no leaf has been seen below a branch
 }
 
-// item is a key with its value. The slices are valid until the next item.
-type item struct {
+// bucketItem is a key with its value. The slices are valid until the next item.
+type bucketItem struct {
 	key, value []byte
 	bucket     bool
 	page       uint64
@@ -46,23 +46,23 @@ type item struct {
 var errStop = errors.New("stop")
 
 // bucket visits the items of the bucket that an item describes.
-func (t *tree) bucket(b item) error {
+func (t *bucketWalk) bucket(b bucketItem) error {
 	if len(b.value) >= bucketHeader && le.Uint64(b.value) != 0 {
-		return t.visit(le.Uint64(b.value), span{}, b.depth+1)
+		return t.visit(le.Uint64(b.value), keyRange{}, b.depth+1)
 	}
 	if len(b.value) < bucketHeader+pageHeader || b.depth+1 >= depthMax {
 		return damaged("a bucket in page %d is malformed", b.page)
 	}
 	head := b.value[bucketHeader:]
-	p := page{id: b.page, inline: true, flags: le.Uint16(head[8:]), count: int(le.Uint16(head[10:])), length: int64(len(head)), head: head}
-	if err := t.verify(&p, span{}); err != nil {
+	p := treePage{id: b.page, inline: true, flags: le.Uint16(head[8:]), count: int(le.Uint16(head[10:])), length: int64(len(head)), head: head}
+	if err := t.verify(&p, keyRange{}); err != nil {
 		return err
 	}
 	return t.leaf(&p, b.depth+1)
 }
 
 // visit visits the items in and below a page, in the order of their keys.
-func (t *tree) visit(id uint64, keys span, depth int) error {
+func (t *bucketWalk) visit(id uint64, keys keyRange, depth int) error {
 	if err := t.ctx.Err(); err != nil {
 		return err
 	}
@@ -77,7 +77,7 @@ func (t *tree) visit(id uint64, keys span, depth int) error {
 	}
 	for i := range p.count {
 		e := p.element(i)
-		child := span{limit: keys.limit}
+		child := keyRange{limit: keys.limit}
 		if child.first, err = t.part(&p, e.key, e.value, new([]byte)); err != nil {
 			return err
 		}
@@ -98,27 +98,27 @@ func (t *tree) visit(id uint64, keys span, depth int) error {
 }
 
 // open loads a page, and checks that it fits into its place in the tree.
-func (t *tree) open(id uint64, keys span, depth int) (page, error) {
+func (t *bucketWalk) open(id uint64, keys keyRange, depth int) (treePage, error) {
 	if depth >= depthMax {
-		return page{}, damaged("its tree is deeper than %d pages", depthMax)
+		return treePage{}, damaged("its tree is deeper than %d pages", depthMax)
 	}
 	p, err := t.load(id, &t.buffers[depth].page)
 	if err == nil {
 		err = t.verify(&p, keys)
 	}
 	if err != nil {
-		return page{}, err
+		return treePage{}, err
 	}
 	if p.flags == flagLeaf && t.leafDepth == 0 {
 		t.leafDepth = depth
 	}
 	if t.leafDepth != 0 && (p.flags == flagLeaf) != (depth == t.leafDepth) {
-		return page{}, damaged("page %d is on the wrong level of its tree", id)
+		return treePage{}, damaged("page %d is on the wrong level of its tree", id)
 	}
 	return p, nil
 }
 
-func (t *tree) leaf(p *page, depth int) error {
+func (t *bucketWalk) leaf(p *treePage, depth int) error {
 	for i := range p.count {
 		e := p.element(i)
 		both, err := t.part(p, e.key, e.end, &t.buffers[depth].value)
@@ -129,7 +129,7 @@ func (t *tree) leaf(p *page, depth int) error {
 		if bytes.Compare(both[:n], t.from) < 0 {
 			continue
 		}
-		if err := t.item(item{key: both[:n:n], value: both[n:], bucket: e.bucket, page: p.id, depth: depth}); err != nil {
+		if err := t.item(bucketItem{key: both[:n:n], value: both[n:], bucket: e.bucket, page: p.id, depth: depth}); err != nil {
 			return err
 		}
 	}
@@ -146,7 +146,7 @@ func (s *State) Range(ctx context.Context, bucket string, from []byte, each func
 	if err != nil {
 		return err
 	}
-	inner := tree{walk: w, from: from, item: func(it item) error {
+	inner := bucketWalk{stateWalk: w, from: from, item: func(it bucketItem) error {
 		if it.bucket {
 			it.value = nil
 		}
@@ -155,13 +155,13 @@ func (s *State) Range(ctx context.Context, bucket string, from []byte, each func
 		}
 		return nil
 	}}
-	root := tree{walk: w, from: []byte(bucket), item: func(it item) error {
+	root := bucketWalk{stateWalk: w, from: []byte(bucket), item: func(it bucketItem) error {
 		if !it.bucket || string(it.key) != bucket {
 			return ErrNoBucket
 		}
 		return cmp.Or(inner.bucket(it), errStop)
 	}}
-	switch err := root.visit(s.root, span{}, 0); err {
+	switch err := root.visit(s.root, keyRange{}, 0); err {
 	case errStop:
 		return nil
 	case nil:

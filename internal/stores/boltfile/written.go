@@ -1,25 +1,25 @@
 package boltfile
 
-// Written is a page as bbolt in this process passes it to write, with its overflow pages. Unlike a page of a file, it is trusted:
+// WrittenPage is a page as bbolt in this process passes it to write, with its overflow pages. Unlike a page of a file, it is trusted:
 // the methods check nothing.
-type Written struct{ page page }
+type WrittenPage struct{ page treePage }
 
 // ParseWritten returns the page in a buffer, which it keeps.
-func ParseWritten(b []byte) Written {
-	return Written{page{id: le.Uint64(b), flags: le.Uint16(b[8:]), count: int(le.Uint16(b[10:])), head: b}}
+func ParseWritten(b []byte) WrittenPage {
+	return WrittenPage{treePage{id: le.Uint64(b), flags: le.Uint16(b[8:]), count: int(le.Uint16(b[10:])), head: b}}
 }
 
 // IsBranch reports whether the page points to other pages.
-func (w Written) IsBranch() bool { return w.page.flags == flagBranch }
+func (w WrittenPage) IsBranch() bool { return w.page.flags == flagBranch }
 
 // IsLeaf reports whether the page has keys with their values, or buckets.
-func (w Written) IsLeaf() bool { return w.page.flags == flagLeaf }
+func (w WrittenPage) IsLeaf() bool { return w.page.flags == flagLeaf }
 
 // IsFreeList reports whether the page lists the free pages.
-func (w Written) IsFreeList() bool { return w.page.flags == flagFreeList }
+func (w WrittenPage) IsFreeList() bool { return w.page.flags == flagFreeList }
 
 // Count returns the number of keys, or of free pages.
-func (w Written) Count() int {
+func (w WrittenPage) Count() int {
 	const longList = 0xFFFF // the header has no room for the length, so that comes first in the list
 	if w.IsFreeList() && w.page.count == longList {
 		return int(le.Uint64(w.page.head[pageHeader:]))
@@ -28,16 +28,18 @@ func (w Written) Count() int {
 }
 
 // Key returns a key of a branch or a leaf.
-func (w Written) Key(i int) []byte {
+func (w WrittenPage) Key(i int) []byte {
 	e := w.page.element(i)
 	return w.page.head[e.key:e.value]
 }
 
 // HasBuckets reports whether the page is a leaf whose values are buckets.
-func (w Written) HasBuckets() bool { return w.IsLeaf() && w.Count() > 0 && w.page.element(0).bucket }
+func (w WrittenPage) HasBuckets() bool {
+	return w.IsLeaf() && w.Count() > 0 && w.page.element(0).bucket
+}
 
 // Inline returns the leaf of a bucket that is so small that it lives inside this page.
-func (w Written) Inline(bucket string) (leaf Written, ok bool) {
+func (w WrittenPage) Inline(bucket string) (leaf WrittenPage, ok bool) {
 	for i := range w.Count() {
 		e := w.page.element(i)
 		value := w.page.head[e.value:e.end]
@@ -45,8 +47,8 @@ func (w Written) Inline(bucket string) (leaf Written, ok bool) {
 			return ParseWritten(value[bucketHeader:]), true
 		}
 	}
-	return Written{}, false
+	return WrittenPage{}, false
 }
 
 // TxID returns the transaction of a meta page.
-func (w Written) TxID() uint64 { return le.Uint64(w.page.head[pageHeader+48:]) }
+func (w WrittenPage) TxID() uint64 { return le.Uint64(w.page.head[pageHeader+48:]) }

@@ -7,24 +7,24 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// Choice is a set of servers to keep.
-type Choice struct {
-	Keep Group
+// RecoveryChoice is a set of servers to keep.
+type RecoveryChoice struct {
+	Keep ServerGroup
 	Why  string // a sentence
 }
 
-// unit is what the losses of a cluster's recoveries are counted in, both to compare them and in sentences.
-type unit string
+// lossUnit is what the losses of a cluster's recoveries are counted in, both to compare them and in sentences.
+type lossUnit string
 
 const (
-	inCommands unit = "command"
-	inEntries  unit = "entry"
+	inCommands lossUnit = "command"
+	inEntries  lossUnit = "entry"
 )
 
 // unitFor returns commands, unless a loss has none or is partly in a snapshot, where they cannot be counted.
-func unitFor(all []Outcome) unit {
+func unitFor(all []RecoveryOutcome) lossUnit {
 	for _, o := range all {
-		partial := slices.ContainsFunc(o.Lost, func(s Stretch) bool { return s.Partial })
+		partial := slices.ContainsFunc(o.Lost, func(s EntryRun) bool { return s.Partial })
 		if partial || len(o.Lost) > 0 && o.lost(inCommands) == 0 {
 			return inEntries
 		}
@@ -33,7 +33,7 @@ func unitFor(all []Outcome) unit {
 }
 
 // lost counts what is gone although clients may have been told ok.
-func (o Outcome) lost(in unit) (n uint64) {
+func (o RecoveryOutcome) lost(in lossUnit) (n uint64) {
 	for _, s := range o.Lost {
 		if in == inCommands {
 			n += uint64(s.Commands)
@@ -44,19 +44,19 @@ func (o Outcome) lost(in unit) (n uint64) {
 	return n
 }
 
-func (r *Recovery) lost(o Outcome) uint64 { return o.lost(r.unit) }
+func (r *Recovery) lost(o RecoveryOutcome) uint64 { return o.lost(r.unit) }
 
-func (r *Recovery) lostText(o Outcome) string { return human.Plural(r.lost(o), string(r.unit)) }
+func (r *Recovery) lostText(o RecoveryOutcome) string { return human.Plural(r.lost(o), string(r.unit)) }
 
 // worst returns the outcome that loses most.
-func (r *Recovery) worst() Outcome {
-	return slices.MaxFunc(r.Outcomes, func(a, b Outcome) int { return cmp.Compare(r.lost(a), r.lost(b)) })
+func (r *Recovery) worst() RecoveryOutcome {
+	return slices.MaxFunc(r.Outcomes, func(a, b RecoveryOutcome) int { return cmp.Compare(r.lost(a), r.lost(b)) })
 }
 
 // alternatives returns the outcome for each set of fit servers with the same log. No election decides their result.
 // Unverified servers have sets of their own.
-func (c *Cluster) alternatives() []Outcome {
-	var verified, unverified []Outcome
+func (c *Cluster) alternatives() []RecoveryOutcome {
+	var verified, unverified []RecoveryOutcome
 	for _, s := range c.worthKeeping().fit() {
 		if s.isUnverified() {
 			unverified = c.addOutcome(unverified, s)
@@ -68,7 +68,7 @@ func (c *Cluster) alternatives() []Outcome {
 }
 
 // verifiedFirst orders alternatives.
-func verifiedFirst(a, b Outcome) int {
+func verifiedFirst(a, b RecoveryOutcome) int {
 	switch {
 	case a.isVerified() == b.isVerified():
 		return 0
@@ -86,8 +86,8 @@ const choicesMax = 2
 //
 // Counts do not say whose writes matter more. So a mix of histories gets the best choice of each, and
 // servers of one history get no choice of another.
-func (r *Recovery) better(alternatives []Outcome) (all []Choice) {
-	slices.SortStableFunc(alternatives, func(a, b Outcome) int {
+func (r *Recovery) better(alternatives []RecoveryOutcome) (all []RecoveryChoice) {
+	slices.SortStableFunc(alternatives, func(a, b RecoveryOutcome) int {
 		return cmp.Or(cmp.Compare(r.lost(a), r.lost(b)), verifiedFirst(a, b), b.Survives.Compare(a.Survives))
 	})
 	if r.Keep.spansHistories() {
@@ -106,17 +106,17 @@ func (r *Recovery) better(alternatives []Outcome) (all []Choice) {
 }
 
 // avoidsUnverified reports whether an alternative is verified, unlike the kept servers, and loses at most limit.
-func (r *Recovery) avoidsUnverified(o Outcome, limit uint64) bool {
+func (r *Recovery) avoidsUnverified(o RecoveryOutcome, limit uint64) bool {
 	return slices.ContainsFunc(r.Keep, (*Server).isUnverified) && o.isVerified() && r.lost(o) <= limit
 }
 
 // bestOfEachHistory returns a choice for each history, that with the newest entry first.
-func (r *Recovery) bestOfEachHistory(alternatives []Outcome) (all []Choice) {
+func (r *Recovery) bestOfEachHistory(alternatives []RecoveryOutcome) (all []RecoveryChoice) {
 	histories := slices.Clone(r.cluster.histories)
-	slices.SortStableFunc(histories, func(a, b Side) int { return b.LastAppended.Compare(a.LastAppended) })
+	slices.SortStableFunc(histories, func(a, b HistorySide) int { return b.LastAppended.Compare(a.LastAppended) })
 
 	for _, h := range histories {
-		if i := slices.IndexFunc(alternatives, func(o Outcome) bool { return h.Servers.has(o.Leaders[0]) }); i >= 0 {
+		if i := slices.IndexFunc(alternatives, func(o RecoveryOutcome) bool { return h.Servers.has(o.Leaders[0]) }); i >= 0 {
 			all = append(all, r.choice(alternatives[i], r.sideAdvantage(alternatives[i])))
 		}
 	}
@@ -124,15 +124,15 @@ func (r *Recovery) bestOfEachHistory(alternatives []Outcome) (all []Choice) {
 }
 
 // choice returns the servers of an outcome. What their advantage depends on comes before it.
-func (r *Recovery) choice(o Outcome, advantage string) Choice {
+func (r *Recovery) choice(o RecoveryOutcome, advantage string) RecoveryChoice {
 	if skipping := r.cluster.skippingRestore(o.Leaders); len(skipping) > 0 {
 		advantage = "Before a recovery, " + deleteCleanSnapshot(skipping) + ". " + advantage
 	}
-	return Choice{o.Leaders, advantage + unverifiedText(o.Leaders)}
+	return RecoveryChoice{o.Leaders, advantage + unverifiedText(o.Leaders)}
 }
 
 // advantage says why an outcome is better than one that loses up to limit.
-func (r *Recovery) advantage(o Outcome, limit uint64) string {
+func (r *Recovery) advantage(o RecoveryOutcome, limit uint64) string {
 	text := "Then raft's log loses no committed entry."
 	avoidsUnfit := len(r.Keep.unfit()) > 0
 	switch lost := r.lost(o); {
@@ -155,7 +155,7 @@ func (r *Recovery) advantage(o Outcome, limit uint64) string {
 }
 
 // sideAdvantage says what speaks for and against the outcome of one history.
-func (r *Recovery) sideAdvantage(o Outcome) string {
+func (r *Recovery) sideAdvantage(o RecoveryOutcome) string {
 	text := "Then raft's log loses no committed entry that raftscope could compare."
 	if len(o.Lost) > 0 {
 		text = "Then you lose " + r.lostText(o) + " of the other servers."
@@ -173,7 +173,7 @@ const against = "Do not use this peers.json. "
 func (r *Recovery) risk() string {
 	const diverge = "silently keep other data than the leader, under the same indexes"
 
-	var longer Group // those that can lose the election to a log that is not newer
+	var longer ServerGroup // those that can lose the election to a log that is not newer
 	for _, o := range r.Outcomes[:len(r.Outcomes)-1] {
 		longer = append(longer, o.Leaders...)
 	}
@@ -182,7 +182,7 @@ func (r *Recovery) risk() string {
 	case len(failing) > 0:
 		return against + list(failing) + " can exit during the recovery or after it, and leave the cluster without a quorum."
 	case len(unfit) > 0:
-		return against + "Raft does not notice if the entries of " + either(unfit) + " are damaged, and the recovery applies them."
+		return against + "Raft does not notice if the entries of " + listWithOr(unfit) + " are damaged, and the recovery applies them."
 	case r.Keep.spansHistories():
 		return against + "It mixes servers with different histories, and raft does not merge them. " +
 			"A server that loses the election loses its own writes. It can also get stuck, return to its old data, panic, or " + diverge + "."
@@ -194,6 +194,6 @@ func (r *Recovery) risk() string {
 	}
 
 	// Raft restores the snapshot with the highest term and index, and keeps only the first two (file_snapshot.go).
-	return against + "If " + either(longer) + " loses the election after the recovery, it can " + diverge +
+	return against + "If " + listWithOr(longer) + " loses the election after the recovery, it can " + diverge +
 		". It can also get stuck, return to its old data, or panic."
 }

@@ -35,7 +35,7 @@ func TestStepsMoveACloneAway(t *testing.T) {
 		}
 
 		steps := recovery(t, evidence.New(f)).Steps
-		moves := slices.ContainsFunc(steps, func(s evidence.Step) bool { return s.Action == evidence.MoveData })
+		moves := slices.ContainsFunc(steps, func(s evidence.RecoveryStep) bool { return s.Action == evidence.MoveData })
 		if moves != hasClone {
 			t.Errorf("with a clone: %t, but the steps are %v", hasClone, steps)
 		}

@@ -17,18 +17,18 @@ type Files struct {
 	Names  map[string]string // by Store.Path: a name, an ID or an address that the user gave
 	Known  []Identity        // servers that are known from elsewhere, like their logs
 	Peers  []Peers
-	Unused []Unused
+	Unused []UnusedFile
 
-	Unreadable []Unused // stores and the like, with the error
-	BadPeers   []Unused // files that are meant as a peers.json, likewise
-	FlawedLogs []Unused // server logs with lines that could not be read
+	Unreadable []UnusedFile // stores and the like, with the error
+	BadPeers   []UnusedFile // files that are meant as a peers.json, likewise
+	FlawedLogs []UnusedFile // server logs with lines that could not be read
 
 	CleanSnapshots map[string]bool // by Store.Path: the file CleanSnapshot is next to it
 }
 
 // LeaveOut adds a file to Unused.
 func (f *Files) LeaveOut(path, what string) {
-	f.Unused = append(f.Unused, Unused{Path: path, What: what})
+	f.Unused = append(f.Unused, UnusedFile{Path: path, What: what})
 }
 
 // Identity is what is known about a server from its log, or from the logs of others. All but Name may be empty.
@@ -39,11 +39,11 @@ type Identity struct {
 	LastLine   time.Time // when its log ends
 	LostData   time.Time // when it came back empty
 	Death      *Death    // nil unless it has died of its files
-	Reached    Reached
+	Reached    LoggedProgress
 }
 
-// Unused is a file or a folder that plays no part.
-type Unused struct {
+// UnusedFile is a file or a folder that plays no part.
+type UnusedFile struct {
 	Path string `json:"path"`
 	What string `json:"what"` // like "a gzip file"
 
@@ -52,40 +52,40 @@ type Unused struct {
 	Partly  bool `json:"-"` // its beginning does play a part
 }
 
-func (u Unused) sentence() string { return show(u.Path) + " is " + cleanSentences(u.What) }
+func (u UnusedFile) sentence() string { return cleanText(u.Path) + " is " + cleanSentences(u.What) }
 
 // Cluster is the servers of one cluster, compared. Its names and sentences are safe to print.
 // It does not change, so several goroutines may use it.
 type Cluster struct {
-	Servers Group // those with files, sorted by name
-	Absent  Group // members whose files are not here
+	Servers ServerGroup // those with files, sorted by name
+	Absent  ServerGroup // members whose files are not here
 
 	// Configuration is the latest one of the most up-to-date server. It has no members if the files have none.
 	// In a split, it is that of the side with the most voters.
 	Configuration Configuration
 
 	// Each of these is also a finding.
-	Sides []Side // of a split, the one with the newest entry first; nil unless several can elect a leader
-	Moved []Move
+	Sides []HistorySide // of a split, the one with the newest entry first; nil unless several can elect a leader
+	Moved []AddressChange
 	Wiped []Wipe
 
 	Ranges   []Range   // the logs from index 1 to the highest one
 	Findings []Finding // the most important one first; never empty
 	Peers    []Peers
-	Unused   []Unused
-	Unread   []Unused // the files that could not be read in full
+	Unused   []UnusedFile
+	Unread   []UnusedFile // the files that could not be read in full
 
 	cleanSnapshots map[string]bool // see Files
 
 	hasSetAside bool // the files of a server are in Unused
 
-	unreadable []Unused
-	badPeers   []Unused
-	flawedLogs []Unused
-	histories  []Side // at least one, unless there are no servers
-	retired    Group  // servers that only older configurations have
-	uneven     bool   // the files may be of different moments, so a server may have more than its files
-	incomplete bool   // Ranges ends early, because there are too many
+	unreadable []UnusedFile
+	badPeers   []UnusedFile
+	flawedLogs []UnusedFile
+	histories  []HistorySide // at least one, unless there are no servers
+	retired    ServerGroup   // servers that only older configurations have
+	uneven     bool          // the files may be of different moments, so a server may have more than its files
+	incomplete bool          // Ranges ends early, because there are too many
 }
 
 // Server is one server of the cluster.
@@ -170,10 +170,10 @@ func (c *Cluster) NameOf(idOrAddress string) string {
 		s = c.first(func(s *Server) bool { return s.Address == idOrAddress })
 	}
 	if s == nil || idOrAddress == "" {
-		return show(idOrAddress)
+		return cleanText(idOrAddress)
 	}
 	if s.Assumed { // the name of its files may be that of another member
-		return show(nodename.ShortID(idOrAddress))
+		return cleanText(nodename.ShortID(idOrAddress))
 	}
 	return s.Name
 }
@@ -183,7 +183,7 @@ func (c *Cluster) byID(id string) *Server {
 }
 
 func (c *Cluster) first(is func(*Server) bool) *Server {
-	for _, all := range []Group{c.Servers, c.Absent, c.retired} {
+	for _, all := range []ServerGroup{c.Servers, c.Absent, c.retired} {
 		if i := slices.IndexFunc(all, is); i >= 0 {
 			return all[i]
 		}
@@ -191,10 +191,10 @@ func (c *Cluster) first(is func(*Server) bool) *Server {
 	return nil
 }
 
-// Group is some servers.
-type Group []*Server
+// ServerGroup is some servers.
+type ServerGroup []*Server
 
-func (g Group) where(test func(*Server) bool) (some Group) {
+func (g ServerGroup) where(test func(*Server) bool) (some ServerGroup) {
 	for _, s := range g {
 		if test(s) {
 			some = append(some, s)
@@ -203,14 +203,14 @@ func (g Group) where(test func(*Server) bool) (some Group) {
 	return some
 }
 
-func (g Group) without(some ...*Server) Group {
+func (g ServerGroup) without(some ...*Server) ServerGroup {
 	return g.where(func(s *Server) bool { return !slices.Contains(some, s) })
 }
 
-func (g Group) has(s *Server) bool { return slices.Contains(g, s) }
+func (g ServerGroup) has(s *Server) bool { return slices.Contains(g, s) }
 
-// best returns the server with the most up-to-date log.
-func best(servers Group) *Server {
+// mostUpToDate returns the server with the most up-to-date log.
+func mostUpToDate(servers ServerGroup) *Server {
 	return slices.MinFunc(servers, newestFirst)
 }
 

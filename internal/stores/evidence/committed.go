@@ -2,14 +2,14 @@ package evidence
 
 import "slices"
 
-// Standing says what the files prove about entries. It assumes that no server has run since the
+// CommitStatus says what the files prove about entries. It assumes that no server has run since the
 // first file was copied, and that no disk has lost what it had stored.
-type Standing uint8
+type CommitStatus uint8
 
 // The standings.
 const (
 	// Undecided entries may have been committed, so clients may have been told ok.
-	Undecided Standing = iota
+	Undecided CommitStatus = iota
 	// Committed entries are in a snapshot, or on so many servers that every future leader has them.
 	Committed
 	// Uncommitted entries have never been committed, so no client was told ok.
@@ -17,12 +17,12 @@ const (
 )
 
 // String returns the standing in words.
-func (s Standing) String() string {
+func (s CommitStatus) String() string {
 	return [...]string{"may be committed", "committed", "not committed"}[s]
 }
 
 // MarshalText implements encoding.TextMarshaler.
-func (s Standing) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
+func (s CommitStatus) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
 // proveCommitted sets Server.Committed. If an entry is committed, so are the entries of its term
 // before it, and everything before these in any log (Log Matching, section 5.3 of the Raft paper).
@@ -82,7 +82,7 @@ func (c *Cluster) missingTerm(s *Server) (term uint64, ok bool) {
 // isSafe reports whether a majority has the entries of one server in a piece, in a way that no
 // election can undo. A majority alone is not enough: a server that lacks them can still win with
 // an entry of a later term (figure 8 of the Raft paper).
-func (c *Cluster) isSafe(p piece, server int) bool {
+func (c *Cluster) isSafe(p uniformRange, server int) bool {
 	term := p.cells[server].term
 	has := func(i int) bool { return p.cells[i].in == InLog && p.cells[i].like == server }
 	laterLog, rival := false, false
@@ -90,7 +90,7 @@ func (c *Cluster) isSafe(p piece, server int) bool {
 		laterLog = laterLog || s.Last.Term > term
 		rival = rival || s.Last.Term > term && !has(i)
 	}
-	configs := c.Servers[server].deciding(p.First)
+	configs := c.Servers[server].decidingConfigurations(p.First)
 	for _, config := range configs {
 		absent := c.unknownVoters(config)
 		// One absent server can only be a rival if a later leader has spread these entries, and that would be in a log here.
@@ -110,7 +110,7 @@ func (c *Cluster) isSafe(p piece, server int) bool {
 
 // neverOnMajority reports whether the files prove that the entries of one server in a piece were
 // never committed. A server never removes a committed entry, so a majority would still have them.
-func (c *Cluster) neverOnMajority(p piece, server int) bool {
+func (c *Cluster) neverOnMajority(p uniformRange, server int) bool {
 	term := p.cells[server].term
 	lacks := func(i int) bool {
 		s, cell := c.Servers[i], p.cells[i]
@@ -122,10 +122,10 @@ func (c *Cluster) neverOnMajority(p piece, server int) bool {
 			without = max(without, s.Last.Term)
 		}
 	}
-	configs := c.Servers[server].deciding(p.First)
+	configs := c.Servers[server].decidingConfigurations(p.First)
 	// A leader counts its own copy of a configuration before it uses it (raft.go, appendConfigurationEntry).
 	// So the only voter commits the next configuration alone.
-	if before := c.Servers[server].deciding(p.First - 1); len(before) == 2 && before[1].Index == p.First && before[0].Voters() == 1 {
+	if before := c.Servers[server].decidingConfigurations(p.First - 1); len(before) == 2 && before[1].Index == p.First && before[0].Voters() == 1 {
 		return false
 	}
 	for _, config := range configs {
@@ -159,6 +159,6 @@ func (c *Cluster) absentVoters(config Configuration) int {
 }
 
 // voters returns the voters of a configuration whose files are here.
-func (c *Cluster) voters(config Configuration) Group {
+func (c *Cluster) voters(config Configuration) ServerGroup {
 	return c.Servers.where(func(s *Server) bool { return config.isVoter(s.ID) })
 }

@@ -97,7 +97,7 @@ func TestSides(t *testing.T) {
 			}
 			for _, side := range sides {
 				r := recovery(t, cluster, side...)
-				ofOtherSide := func(c evidence.Choice) bool { return !slices.Contains(side, c.Keep[0].Name) }
+				ofOtherSide := func(c evidence.RecoveryChoice) bool { return !slices.Contains(side, c.Keep[0].Name) }
 				if r.Needless || slices.ContainsFunc(r.Better, ofOtherSide) {
 					t.Errorf("got this advice for one side:\n%s", r.Report(100))
 				}

@@ -65,16 +65,16 @@ func Printable(data []byte, n int) string {
 // MatchesMax is the largest number of matches that Search returns.
 const MatchesMax = 10_000
 
-// Match is an entry that has the text of a search.
-type Match struct {
+// SearchMatch is an entry that has the text of a search.
+type SearchMatch struct {
 	Index  uint64
 	Server *Server // the first one that has this entry
 }
 
 // Search returns the entries that contain a text, by index. It ignores the case of ASCII letters.
 // It reads all logs, and returns at most the first MatchesMax matches.
-func (c *Cluster) Search(ctx context.Context, text string) ([]Match, error) {
-	var all []Match
+func (c *Cluster) Search(ctx context.Context, text string) ([]SearchMatch, error) {
+	var all []SearchMatch
 	var lower []byte
 	wanted := toLower(nil, []byte(text))
 	for i, s := range c.Servers {
@@ -89,7 +89,7 @@ func (c *Cluster) Search(ctx context.Context, text string) ([]Match, error) {
 			})
 			if !seen {
 				if lower = toLower(lower[:0], e.Data); bytes.Contains(lower, wanted) {
-					all, found = append(all, Match{e.Index, s}), found+1
+					all, found = append(all, SearchMatch{e.Index, s}), found+1
 				}
 			}
 			return found < MatchesMax
@@ -98,7 +98,7 @@ func (c *Cluster) Search(ctx context.Context, text string) ([]Match, error) {
 			return nil, err
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Match) int { return cmp.Compare(a.Index, b.Index) })
+	slices.SortStableFunc(all, func(a, b SearchMatch) int { return cmp.Compare(a.Index, b.Index) })
 	return all[:min(len(all), MatchesMax)], nil
 }
 
@@ -121,8 +121,8 @@ func toLower(dst, data []byte) []byte {
 	return dst
 }
 
-// Share is the entries of one kind in a log.
-type Share struct {
+// LogShare is the entries of one kind in a log.
+type LogShare struct {
 	Kind    string `json:"kind"` // like "no-op", or "command 0x02" for the commands that begin with this byte
 	Entries int    `json:"entries"`
 	Bytes   int64  `json:"bytes"`
@@ -130,12 +130,12 @@ type Share struct {
 }
 
 // Shares says what fills the server's log, the most bytes first. It reads all its entries in memory.
-func (s *Server) Shares() []Share {
+func (s *Server) Shares() []LogShare {
 	type kind struct {
 		Type
 		lead byte
 	}
-	var all []Share
+	var all []LogShare
 	var largest []uint32
 	places, leads := map[kind]int{}, map[byte]bool{}
 	for _, e := range s.Store.Entries {
@@ -153,7 +153,7 @@ func (s *Server) Shares() []Share {
 		i, ok := places[k]
 		if !ok {
 			i, places[k] = len(all), len(all)
-			all, largest = append(all, Share{Kind: e.Type.String(), Largest: e.Index}), append(largest, e.Size)
+			all, largest = append(all, LogShare{Kind: e.Type.String(), Largest: e.Index}), append(largest, e.Size)
 			if e.Type == Command && typed {
 				all[i].Kind += fmt.Sprintf(" 0x%02x", e.Lead)
 			}
@@ -164,6 +164,6 @@ func (s *Server) Shares() []Share {
 			all[i].Largest, largest[i] = e.Index, e.Size
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Share) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	slices.SortStableFunc(all, func(a, b LogShare) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	return all
 }

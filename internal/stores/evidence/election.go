@@ -10,24 +10,24 @@ import (
 
 // Election says how a server would do in the next election, if all servers started as they are.
 type Election struct {
-	Chance Chance
-	Voters Group     // the other servers with files here that would vote for it
-	Text   string    // a short answer to "can it win?", like "yes, with n2"
-	Lost   []Stretch // what other servers remove if it wins
+	Chance WinChance
+	Voters ServerGroup // the other servers with files here that would vote for it
+	Text   string      // a short answer to "can it win?", like "yes, with n2"
+	Lost   []EntryRun  // what other servers remove if it wins
 }
 
-// Chance says whether a server can win.
-type Chance uint8
+// WinChance says whether a server can win.
+type WinChance uint8
 
 // The chances.
 const (
-	CannotWin Chance = iota
-	MayWin           // it needs votes of servers whose files are not here, or that have moved
+	CannotWin WinChance = iota
+	MayWin              // it needs votes of servers whose files are not here, or that have moved
 	CanWin
 )
 
 // MarshalText implements encoding.TextMarshaler.
-func (c Chance) MarshalText() ([]byte, error) {
+func (c WinChance) MarshalText() ([]byte, error) {
 	return []byte([...]string{"no", "maybe", "yes"}[c]), nil
 }
 
@@ -54,7 +54,7 @@ func (c *Cluster) candidate(s *Server) election.Candidate {
 
 func canStart(s *Server) bool { return s.Broken == "" }
 
-func (g Group) hasID(id string) bool {
+func (g ServerGroup) hasID(id string) bool {
 	return slices.ContainsFunc(g, func(s *Server) bool { return s.ID == id })
 }
 
@@ -91,7 +91,7 @@ func (c *Cluster) election(s *Server) Election {
 	case candidate.CanWinAmong(mayComeBack):
 		e.Chance, e.Text = MayWin, "only if others come back"
 	case candidate.CanWinAmong(mayBeFound):
-		e.Chance, e.Text = MayWin, "only if it can reach "+either(moved)
+		e.Chance, e.Text = MayWin, "only if it can reach "+listWithOr(moved)
 	case c.isRemoved(s):
 		e.Text = "no, it was removed"
 	case len(candidate.Newer) > 0:
@@ -103,7 +103,7 @@ func (c *Cluster) election(s *Server) Election {
 }
 
 // withWhom says which of its other voters a winner needs.
-func withWhom(others Group, config election.Config) string {
+func withWhom(others ServerGroup, config election.Config) string {
 	switch votes := len(others) + 1; {
 	case config.Needs() == 1:
 		return "alone"
@@ -137,11 +137,11 @@ func (c *Cluster) electionAmongAll(s *Server) Election {
 
 // stuckUnder returns the candidates whose entries a server can reject forever. Raft only looks for the entry
 // before a conflict in the log (raft.go, appendEntries), so it does not find one that ends the snapshot.
-func (c *Cluster) stuckUnder(s *Server) Group {
+func (c *Cluster) stuckUnder(s *Server) ServerGroup {
 	if len(s.log) == 0 || s.Snapshot().Index == 0 || s.log[0].Index != s.snapshot.Index+1 {
 		return nil
 	}
-	return c.rivals(Group{s}, c.Candidates()).where(func(leader *Server) bool {
+	return c.rivals(ServerGroup{s}, c.Candidates()).where(func(leader *Server) bool {
 		e, ok := leader.Entry(s.log[0].Index)
 		putsNoopThere := leader.Last.Index == s.snapshot.Index
 		return ok && e.Term != s.log[0].Term || putsNoopThere
@@ -151,7 +151,7 @@ func (c *Cluster) stuckUnder(s *Server) Group {
 func canWin(s *Server) bool { return s.Election.Chance == CanWin }
 
 // Candidates returns the servers that can or may win the next election.
-func (c *Cluster) Candidates() Group {
+func (c *Cluster) Candidates() ServerGroup {
 	return c.Servers.where(func(s *Server) bool { return s.Election.Chance != CannotWin })
 }
 
@@ -160,7 +160,7 @@ func (c *Cluster) Fate(r Range) string {
 	if len(r.Versions) == 0 {
 		return "No server has " + pick(r.Range, "this entry", "these entries") + "."
 	}
-	if i := slices.IndexFunc(r.Versions, func(v Version) bool { return v.backing == confirmed }); i >= 0 {
+	if i := slices.IndexFunc(r.Versions, func(v RangeVersion) bool { return v.support == confirmed }); i >= 0 {
 		return "Same term, different contents. " + list(c.inLog(r, r.Versions[i])) + " are the majority."
 	}
 	if r.Twins {
@@ -179,13 +179,13 @@ func (c *Cluster) Fate(r Range) string {
 }
 
 // rivals returns the servers that lack a version, and share a history with one that has it. A leader of another history removes nothing.
-func (c *Cluster) rivals(holders, among Group) Group {
+func (c *Cluster) rivals(holders, among ServerGroup) ServerGroup {
 	return among.without(holders...).where(func(s *Server) bool {
 		return slices.ContainsFunc(holders, func(holder *Server) bool { return holder.history == s.history })
 	})
 }
 
-func (c *Cluster) fateOf(r Range, v Version) string {
+func (c *Cluster) fateOf(r Range, v RangeVersion) string {
 	holders := c.sorted(v.Servers)
 	keep, remove := c.Candidates().where(v.Has), c.rivals(holders, c.Candidates())
 	removes := list(holders) + verb(holders, " removes ", " remove ") + them(r.Range)
@@ -205,13 +205,13 @@ func (c *Cluster) fateOf(r Range, v Version) string {
 	case len(remove) == 0 && len(keep) == 0:
 		return human.Capital(v.Standing.String()) + "."
 	case len(remove) == 0 && (c.absentVoters(c.Configuration) > 0 || len(c.Configuration.Members) == 0):
-		return human.Capital(v.Standing.String()) + ". If " + either(keep) + " wins, it commits " + them(r.Range) + "."
+		return human.Capital(v.Standing.String()) + ". If " + listWithOr(keep) + " wins, it commits " + them(r.Range) + "."
 	case len(remove) == 0:
 		return "The next leader commits " + them(r.Range) + "."
 	case len(keep) == 0:
 		return removes + " after any election."
 	case v.Standing == Committed:
-		return "Committed. But if " + either(remove) + " wins, " + removes + "."
+		return "Committed. But if " + listWithOr(remove) + " wins, " + removes + "."
 	}
-	return "If " + either(remove) + " wins, " + removes + "."
+	return "If " + listWithOr(remove) + " wins, " + removes + "."
 }

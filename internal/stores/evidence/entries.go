@@ -22,7 +22,7 @@ import (
 func (c *Cluster) WriteEntries(ctx context.Context, to io.Writer, wanted catalog.Range) error {
 	w := bufio.NewWriter(to)
 	none := true
-	write := func(s *Server, e Contents, standing Standing, holders Group) error {
+	write := func(s *Server, e Contents, standing CommitStatus, holders ServerGroup) error {
 		none = false
 		_, err := fmt.Fprintf(w, "%d\tterm %d\t%s\t%s\t%s\t%s\t%s\n", e.Index, e.Term, standing,
 			strings.Join(names(holders), ","), e.timeText(), human.Bytes(int64(e.Size)), c.wholeText(s, e))

@@ -99,7 +99,7 @@ func (c *Cluster) findDamage() {
 			c.addAbout(s, Damaged, 0, "The raft log of "+s.Name+" is missing.", "It may have had more entries than you see, and may not vote as predicted.")
 		}
 		if leaders := c.stuckUnder(s); len(leaders) > 0 {
-			c.addAbout(s, Damaged, s.log[0].Index, s.Name+" may never catch up if "+either(leaders)+" leads.",
+			c.addAbout(s, Damaged, s.log[0].Index, s.Name+" may never catch up if "+listWithOr(leaders)+" leads.",
 				"Their entries conflict right after its snapshot, and raft cannot repair that. Let it join again empty.")
 		}
 		for _, problem := range s.Store.Problems {
@@ -142,7 +142,7 @@ func (c *Cluster) findSplit() {
 
 // sides names one server for each version of a range. It prefers those that have it in their logs.
 func (c *Cluster) sides(r Range) string {
-	var sides Group
+	var sides ServerGroup
 	for _, v := range r.Versions {
 		sides = append(sides, slices.Concat(c.inLog(r, v), c.sorted(v.Servers))[0])
 	}
@@ -153,7 +153,7 @@ func (c *Cluster) findQuorum() {
 	config := c.Configuration
 	switch absent := c.absentVoters(config); {
 	case c.onlySnapshots():
-		c.add(Quorum, fmt.Sprintf("There is no raft log, only a snapshot up to entry %d.", best(c.Servers).Last.Index),
+		c.add(Quorum, fmt.Sprintf("There is no raft log, only a snapshot up to entry %d.", mostUpToDate(c.Servers).Last.Index),
 			"Its members are "+c.Members(config)+". To see more, open the whole data directory.")
 	case len(config.Members) == 0 && slices.ContainsFunc(c.Servers, func(s *Server) bool { return s.SnapshotMissing }):
 		c.add(Membership, "The members are unknown, so the files prove little about what is committed.",
@@ -177,7 +177,7 @@ func (c *Cluster) onlySnapshots() bool {
 	return !slices.ContainsFunc(c.Servers, func(s *Server) bool { return !s.lacksLog() || s.snapshot.Index == 0 })
 }
 
-func (c *Cluster) assumed() Group {
+func (c *Cluster) assumed() ServerGroup {
 	return c.Servers.where(func(s *Server) bool { return s.Assumed })
 }
 
@@ -202,22 +202,22 @@ func (c *Cluster) findDivergence() {
 		return
 	}
 	r, more := c.Ranges[i], "It is still open which entries survive."
-	for _, s := range c.stretches(func(other Range, v Version) bool { return other.First >= r.First && c.isDoomed(v) }) {
+	for _, s := range c.stretches(func(other Range, v RangeVersion) bool { return other.First >= r.First && c.isDoomed(v) }) {
 		if s.First == r.First {
-			more = fmt.Sprintf("%s will remove %s%s. %s", list(s.Servers), s.Entries(), s.count(), s.told())
+			more = fmt.Sprintf("%s will remove %s%s. %s", list(s.Servers), s.Entries(), s.count(), s.clientKnowledge())
 		}
 	}
 	c.addAt(Diverged, r.First, fmt.Sprintf("%s disagree from entry %d on.", c.sides(r), r.First), more)
 }
 
 // isDoomed reports whether a leader can be elected, and none has a version.
-func (c *Cluster) isDoomed(v Version) bool {
+func (c *Cluster) isDoomed(v RangeVersion) bool {
 	candidates := c.Candidates()
 	return len(candidates) > 0 && v.Standing != Committed && !v.Unmatched && !slices.ContainsFunc(candidates, v.Has)
 }
 
-// told says what clients may know about a stretch.
-func (s Stretch) told() string {
+// clientKnowledge says what clients may know about a stretch.
+func (s EntryRun) clientKnowledge() string {
 	if s.Standing == Uncommitted {
 		return "No client was told ok for " + them(s.Range) + s.unless()
 	}
@@ -228,7 +228,7 @@ func (s Stretch) told() string {
 }
 
 // unless ends a sentence that says that the stretch was never committed.
-func (s Stretch) unless() string {
+func (s EntryRun) unless() string {
 	if s.Counted {
 		return ", unless you copied running servers."
 	}
@@ -237,14 +237,14 @@ func (s Stretch) unless() string {
 
 // findTails finds the entries that some winners keep and others remove.
 func (c *Cluster) findTails() {
-	var tails []Stretch
-	var removers []Group // for each tail
+	var tails []EntryRun
+	var removers []ServerGroup // for each tail
 	for _, winner := range c.Candidates() {
 		for _, lost := range winner.Election.Lost {
 			if lost.Standing == Committed && winner.Election.Chance != CanWin { // the absent servers have them, and will not vote for it
 				continue
 			}
-			i := slices.IndexFunc(tails, func(s Stretch) bool { return s.Range == lost.Range && slices.Equal(s.Servers, lost.Servers) })
+			i := slices.IndexFunc(tails, func(s EntryRun) bool { return s.Range == lost.Range && slices.Equal(s.Servers, lost.Servers) })
 			if i < 0 && len(tails) == rowsMax {
 				continue
 			} else if i < 0 {
@@ -263,18 +263,18 @@ func (c *Cluster) findTails() {
 		}) {
 			continue // that finding has said it
 		}
-		more := s.told()
+		more := s.clientKnowledge()
 		if keepers := c.Candidates().where(s.Servers.has); len(keepers) > 0 && topic == Tail {
-			more += " If " + either(keepers) + " wins, it commits " + them(s.Range) + "."
+			more += " If " + listWithOr(keepers) + " wins, it commits " + them(s.Range) + "."
 		}
-		c.addAt(topic, s.First, fmt.Sprintf("If %s wins the next election, %s %s lost.", either(removers[i]), s.Text(), pick(s.Range, "is", "are")), more)
+		c.addAt(topic, s.First, fmt.Sprintf("If %s wins the next election, %s %s lost.", listWithOr(removers[i]), s.Text(), pick(s.Range, "is", "are")), more)
 		c.Findings[len(c.Findings)-1].inFlight = topic == Tail && c.isInFlight(s)
 	}
 }
 
 // isInFlight reports whether a tail is what any busy cluster has when it stops: the writes of the last moment, in a term that all
 // servers are in. Without times, only a single entry counts as that.
-func (c *Cluster) isInFlight(tail Stretch) bool {
+func (c *Cluster) isInFlight(tail EntryRun) bool {
 	if !tail.Counted || tail.Partial || len(tail.Servers) == 0 {
 		return false
 	}
@@ -296,7 +296,7 @@ func (c *Cluster) findMembership() {
 		switch own := s.Latest(); {
 		case s.hasNoData() || len(own.Members) == 0 || len(c.Configuration.Members) == 0:
 		case c.isRemoved(s):
-			c.addAbout(s, Membership, 0, s.Name+" is not a member of the cluster.", "It was removed, or it has a new ID: the latest configuration lacks "+show(s.ID)+".")
+			c.addAbout(s, Membership, 0, s.Name+" is not a member of the cluster.", "It was removed, or it has a new ID: the latest configuration lacks "+cleanText(s.ID)+".")
 		case !sameMembers(own.Members, c.configurationOf(s).Members):
 			c.addAbout(s, Membership, own.Index, s.Name+" has another configuration than "+c.newestFor(s).Name+".", "It has "+c.Members(own)+".")
 		}
@@ -309,7 +309,7 @@ func (c *Cluster) Members(config Configuration) string {
 	for _, m := range config.Members[:min(len(config.Members), ServersMax)] {
 		name := c.NameOf(m.ID)
 		if s := c.byID(m.ID); s != nil && s.Address != m.Address {
-			name += " at " + show(m.Address)
+			name += " at " + cleanText(m.Address)
 		}
 		if m.Nonvoter {
 			name += " (non-voter)"
@@ -338,7 +338,7 @@ func (c *Cluster) findBehind() {
 	if c.forked() || slices.ContainsFunc(c.Ranges, Range.Conflict) {
 		return
 	}
-	newest := best(c.Servers)
+	newest := mostUpToDate(c.Servers)
 	switch end := newest.Last.Index; {
 	case end == 0:
 		c.add(Agreed, "There are no entries.", "")
@@ -352,7 +352,7 @@ func (c *Cluster) findBehind() {
 }
 
 // newestFor returns the most up-to-date server that shares a history with s.
-func (c *Cluster) newestFor(s *Server) *Server { return best(c.histories[s.history].Servers) }
+func (c *Cluster) newestFor(s *Server) *Server { return mostUpToDate(c.histories[s.history].Servers) }
 
 // isRemoved reports whether a server is known to be no member.
 func (c *Cluster) isRemoved(s *Server) bool {
@@ -362,7 +362,7 @@ func (c *Cluster) isRemoved(s *Server) bool {
 // diverges reports whether a server has entries that conflict with another's.
 func (c *Cluster) diverges(s *Server) bool {
 	return slices.ContainsFunc(c.Ranges, func(r Range) bool {
-		return r.Conflict() && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Has(s) })
+		return r.Conflict() && slices.ContainsFunc(r.Versions, func(v RangeVersion) bool { return v.Has(s) })
 	})
 }
 

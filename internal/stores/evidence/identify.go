@@ -24,7 +24,7 @@ func (c *Cluster) keepOneCluster() {
 		c.setAside(c.Servers[ServersMax], fmt.Sprintf("one server too many: at most %d are compared", ServersMax))
 		c.Unused[len(c.Unused)-1].Skipped = true // the others get a finding of their own
 	}
-	var largest Group
+	var largest ServerGroup
 	for _, s := range c.Servers {
 		if related := c.groupOf(s); len(related) > len(largest) && len(s.configs) > 0 {
 			largest = related
@@ -33,15 +33,15 @@ func (c *Cluster) keepOneCluster() {
 	for _, s := range c.Servers {
 		if len(s.configs) > 0 && !largest.has(s) {
 			c.setAside(s, "a server of another cluster")
-			c.add(Mixed, show(s.Store.Path)+" belongs to another cluster, so it is left out.",
-				"It has no member in common with "+show(largest[0].Store.Path)+". Either the directories are mixed up, or it has bootstrapped or recovered a cluster of its own.")
+			c.add(Mixed, cleanText(s.Store.Path)+" belongs to another cluster, so it is left out.",
+				"It has no member in common with "+cleanText(largest[0].Store.Path)+". Either the directories are mixed up, or it has bootstrapped or recovered a cluster of its own.")
 		}
 	}
 }
 
 // groupOf returns the servers that share members with s, directly or through others.
-func (c *Cluster) groupOf(s *Server) Group {
-	related, ids := Group{s}, map[string]bool{}
+func (c *Cluster) groupOf(s *Server) ServerGroup {
+	related, ids := ServerGroup{s}, map[string]bool{}
 	for i := 0; i < len(related); i++ {
 		for _, m := range related[i].everMembers() {
 			ids[m.ID] = true
@@ -85,7 +85,7 @@ func addMembers(to, members []Member) []Member {
 func (c *Cluster) setAside(s *Server, what string) {
 	c.Servers = c.Servers.without(s)
 	c.hasSetAside = true
-	c.Unused = append(c.Unused, Unused{Path: s.Store.Path, What: what})
+	c.Unused = append(c.Unused, UnusedFile{Path: s.Store.Path, What: what})
 }
 
 // identify finds out whose files the stores are, and gives each server one name. A raft.db does
@@ -181,7 +181,7 @@ func hostOf(address string) string {
 func isIP(host string) bool { return net.ParseIP(host) != nil }
 
 // labelsOf returns for each server the part of its path that tells it from the others.
-func labelsOf(servers Group) map[*Server]string {
+func labelsOf(servers ServerGroup) map[*Server]string {
 	parts, uses := map[*Server][]string{}, map[string]int{}
 	for _, s := range servers {
 		parts[s] = partsOf(s.Store.Path)
@@ -237,8 +237,8 @@ func (c *Cluster) matchSnapshots() {
 }
 
 // original returns the newest of the stores with one ID. Of equal ones, it prefers that whose server log has the configured address.
-func original(same Group, logs map[*Server]Identity) *Server {
-	newest := best(same)
+func original(same ServerGroup, logs map[*Server]Identity) *Server {
+	newest := mostUpToDate(same)
 	for _, s := range same {
 		m, isMember := s.Latest().member(s.ID)
 		if isMember && s.Last == newest.Last && logs[s].Address == m.Address {
@@ -260,10 +260,10 @@ func (c *Cluster) dropCopies(logs map[*Server]Identity) {
 			continue
 		}
 
-		kept := show(other.Store.Path)
+		kept := cleanText(other.Store.Path)
 		if index := firstTwin(s, other); index > 0 {
 			c.setAside(s, "a server of another cluster")
-			c.add(Mixed, show(s.Store.Path)+" has the same ID as "+kept+", but another history, so it is left out.",
+			c.add(Mixed, cleanText(s.Store.Path)+" has the same ID as "+kept+", but another history, so it is left out.",
 				fmt.Sprintf("Their entry %d differs, with the same term. One of them may be damaged. If they are of two clusters, open one at a time.", index))
 			continue
 		}
@@ -277,8 +277,8 @@ func (c *Cluster) dropCopies(logs map[*Server]Identity) {
 		}
 
 		c.setAside(s, "the same server as "+kept)
-		c.add(Mixed, show(s.Store.Path)+" is the same server as "+kept+", so it is left out.",
-			"Both have the ID "+show(s.ID)+", and its raft log is not newer. It is a copy, or a server was cloned with its ID.")
+		c.add(Mixed, cleanText(s.Store.Path)+" is the same server as "+kept+", so it is left out.",
+			"Both have the ID "+cleanText(s.ID)+", and its raft log is not newer. It is a copy, or a server was cloned with its ID.")
 	}
 }
 
@@ -307,7 +307,7 @@ func (c *Cluster) assume() {
 	for i, s := range unknown[:min(len(unknown), len(free))] {
 		s.ID, s.Assumed = free[i].ID, len(unknown) > 1 || len(free) > 1
 		if !s.Assumed && len(c.Servers) > 1 {
-			c.add(Remark, show(s.Store.Path)+" is taken to be of "+show(s.ID)+", the only member that is left.", "If it is a copy of another server, the majorities here are wrong. Then add --as ID=PATH.")
+			c.add(Remark, cleanText(s.Store.Path)+" is taken to be of "+cleanText(s.ID)+", the only member that is left.", "If it is a copy of another server, the majorities here are wrong. Then add --as ID=PATH.")
 		}
 	}
 	if len(unknown) > len(free) {

@@ -31,9 +31,9 @@ type serverJSON struct {
 	Snapshots []snapshotJSON `json:"snapshots,omitempty"`
 	Members   []Member       `json:"members,omitempty"`
 	Broken    string         `json:"cannot_start,omitempty"`
-	CanWin    Chance         `json:"can_win"`
-	Lost      []Stretch      `json:"lost_if_it_wins,omitempty"`
-	Shares    []Share        `json:"shares,omitempty"`
+	CanWin    WinChance      `json:"can_win"`
+	Lost      []EntryRun     `json:"lost_if_it_wins,omitempty"`
+	Shares    []LogShare     `json:"shares,omitempty"`
 }
 
 type spanJSON struct {
@@ -52,11 +52,11 @@ type snapshotJSON struct {
 }
 
 type versionJSON struct {
-	First    uint64   `json:"first"`
-	Last     uint64   `json:"last"`
-	Servers  []string `json:"servers"`
-	LastTerm uint64   `json:"last_term,omitempty"`
-	Standing Standing `json:"standing"`
+	First    uint64       `json:"first"`
+	Last     uint64       `json:"last"`
+	Servers  []string     `json:"servers"`
+	LastTerm uint64       `json:"last_term,omitempty"`
+	Standing CommitStatus `json:"standing"`
 }
 
 // MarshalJSON implements json.Marshaler.
@@ -114,7 +114,7 @@ func (c *Cluster) serverJSON(s *Server) serverJSON {
 }
 
 // MarshalJSON implements json.Marshaler.
-func (s Stretch) MarshalJSON() ([]byte, error) {
+func (s EntryRun) MarshalJSON() ([]byte, error) {
 	return json.Marshal(struct {
 		versionJSON
 		Commands int `json:"commands"`
@@ -124,13 +124,13 @@ func (s Stretch) MarshalJSON() ([]byte, error) {
 // MarshalJSON implements json.Marshaler.
 func (r *Recovery) MarshalJSON() ([]byte, error) {
 	type outcome struct {
-		Leaders    []string  `json:"leaders"`
-		LastIndex  uint64    `json:"last_index"`
-		LastTerm   uint64    `json:"last_term"`
-		Lost       []Stretch `json:"lost,omitempty"`
-		Dropped    []Stretch `json:"dropped,omitempty"`
-		Promoted   []Stretch `json:"newly_committed,omitempty"`
-		Uncompared []Stretch `json:"not_compared,omitempty"`
+		Leaders    []string   `json:"leaders"`
+		LastIndex  uint64     `json:"last_index"`
+		LastTerm   uint64     `json:"last_term"`
+		Lost       []EntryRun `json:"lost,omitempty"`
+		Dropped    []EntryRun `json:"dropped,omitempty"`
+		Promoted   []EntryRun `json:"newly_committed,omitempty"`
+		Uncompared []EntryRun `json:"not_compared,omitempty"`
 	}
 	type server struct {
 		Name     string    `json:"name"`
@@ -142,23 +142,23 @@ func (r *Recovery) MarshalJSON() ([]byte, error) {
 		File   string `json:"file"`
 	}
 	out := struct {
-		Headline string     `json:"headline"`
-		Doubts   []string   `json:"doubts,omitempty"`
-		Unread   []Unused   `json:"unread,omitempty"`
-		Keep     []string   `json:"keep"`
-		Outcomes []outcome  `json:"outcomes"`
-		Better   [][]string `json:"better,omitempty"`
-		Risk     string     `json:"risk,omitempty"`
-		Withheld string     `json:"withheld,omitempty"`
-		Start    []string   `json:"start,omitempty"`
-		Needless bool       `json:"needless"`
-		Absent   []string   `json:"absent,omitempty"`
-		Unseen   bool       `json:"absent_majority"`
-		Delete   []file     `json:"delete_first,omitempty"`
-		Peers    []Member   `json:"peers"`
-		Warnings []string   `json:"warnings,omitempty"`
-		Servers  []server   `json:"servers"`
-		Steps    []Step     `json:"steps"`
+		Headline string         `json:"headline"`
+		Doubts   []string       `json:"doubts,omitempty"`
+		Unread   []UnusedFile   `json:"unread,omitempty"`
+		Keep     []string       `json:"keep"`
+		Outcomes []outcome      `json:"outcomes"`
+		Better   [][]string     `json:"better,omitempty"`
+		Risk     string         `json:"risk,omitempty"`
+		Withheld string         `json:"withheld,omitempty"`
+		Start    []string       `json:"start,omitempty"`
+		Needless bool           `json:"needless"`
+		Absent   []string       `json:"absent,omitempty"`
+		Unseen   bool           `json:"absent_majority"`
+		Delete   []file         `json:"delete_first,omitempty"`
+		Peers    []Member       `json:"peers"`
+		Warnings []string       `json:"warnings,omitempty"`
+		Servers  []server       `json:"servers"`
+		Steps    []RecoveryStep `json:"steps"`
 	}{Headline: r.wholeHeadline(), Doubts: r.Doubts, Unread: r.Unread, Keep: names(r.Keep), Needless: r.Needless, Unseen: r.Unseen, Peers: r.Peers,
 		Risk: r.Risk, Withheld: r.Withheld(), Start: names(r.Start), Warnings: r.Notices(), Steps: r.Steps, Absent: r.cluster.absentNames()}
 	for _, s := range r.cluster.Servers {

@@ -56,7 +56,7 @@ func hasSame(log []Entry, e Entry) bool {
 }
 
 // leftoverHolders returns the servers that have an entry as a leftover. It returns nil if a log still uses the entry.
-func (c *Cluster) leftoverHolders(e Entry) Group {
+func (c *Cluster) leftoverHolders(e Entry) ServerGroup {
 	if slices.ContainsFunc(c.Servers, func(s *Server) bool { return hasSame(s.log, e) }) {
 		return nil
 	}

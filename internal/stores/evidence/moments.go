@@ -25,7 +25,7 @@ func (c *Cluster) checkMoments() {
 // committedByFew describes a committed entry that a majority has not reached, or returns "".
 func (c *Cluster) committedByFew() string {
 	for _, s := range c.Servers {
-		configs := s.deciding(s.Committed)
+		configs := s.decidingConfigurations(s.Committed)
 		reached := func(config Configuration) bool {
 			behind := c.voters(config).where(func(other *Server) bool { return other.Last.Index < s.Committed && !other.wiped })
 			return config.Voters()-len(behind) >= config.Quorum()
@@ -52,7 +52,7 @@ func (c *Cluster) leaderBehind() string {
 		if leader.Assumed || leader.wiped || leader.Store.Term != term || votes < leader.Latest().Quorum() || len(leader.configs) == 0 {
 			continue
 		}
-		if ahead := best(c.Servers); leader.Latest().isVoter(ahead.ID) && ahead.Last.Term == term && ahead.Last.Index > leader.Last.Index {
+		if ahead := mostUpToDate(c.Servers); leader.Latest().isVoter(ahead.ID) && ahead.Last.Term == term && ahead.Last.Index > leader.Last.Index {
 			return fmt.Sprintf("%s has entry %d, but its leader %s does not.", ahead.Name, ahead.Last.Index, leader.Name)
 		}
 	}

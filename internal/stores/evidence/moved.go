@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Move is a member whose own log has another address than the configuration. Its addresses are safe to print.
-type Move struct {
+// AddressChange is a member whose own log has another address than the configuration. Its addresses are safe to print.
+type AddressChange struct {
 	Server     *Server
 	Configured string // where the others look for it
 	Own        string // what it called itself at its last start
@@ -56,7 +56,7 @@ func (c *Cluster) locate(known []Identity) {
 		}
 
 		if s.hasMoved() {
-			c.Moved = append(c.Moved, Move{s, show(s.Address), show(s.ownAddress)})
+			c.Moved = append(c.Moved, AddressChange{s, cleanText(s.Address), cleanText(s.ownAddress)})
 		}
 	}
 }
@@ -150,6 +150,6 @@ func (c *Cluster) findMoves() {
 }
 
 func (s *Server) formerAddressText() string {
-	return s.Name + " called itself " + show(s.formerAddress) + " in its server log, " +
-		"but the configuration's " + show(s.Address) + " seems to be newer."
+	return s.Name + " called itself " + cleanText(s.formerAddress) + " in its server log, " +
+		"but the configuration's " + cleanText(s.Address) + " seems to be newer."
 }

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Reached is how far a server got, according to its own log. Raft stores both values before it logs them.
-type Reached struct {
+// LoggedProgress is how far a server got, according to its own log. Raft stores both values before it logs them.
+type LoggedProgress struct {
 	Term     uint64    // of the last election that it won
 	Snapshot uint64    // the last entry in the last snapshot that it took
 	At       time.Time // of the later of these lines; zero if it cannot be compared with the times of entries

@@ -10,7 +10,7 @@ func (c *Cluster) Outlook(s *Server) string {
 		return text
 	}
 	var lost []string
-	all := Stretch{Range: e.Lost[0].Range, Standing: Uncommitted}
+	all := EntryRun{Range: e.Lost[0].Range, Standing: Uncommitted}
 	for _, part := range e.Lost {
 		lost = append(lost, part.Entries()+" of "+list(part.Servers))
 		all.First, all.Last = min(all.First, part.First), max(all.Last, part.Last)
@@ -21,5 +21,5 @@ func (c *Cluster) Outlook(s *Server) string {
 	if len(lost) > choicesMax {
 		lost = append(lost[:choicesMax], "more")
 	}
-	return text + " Then " + human.JoinAnd(lost) + pick(all.Range, " is", " are") + " lost. " + all.told()
+	return text + " Then " + human.JoinAnd(lost) + pick(all.Range, " is", " are") + " lost. " + all.clientKnowledge()
 }

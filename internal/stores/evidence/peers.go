@@ -95,22 +95,22 @@ func aboutRune(r rune) string {
 // peersProblem is something that is wrong with a peers.json.
 type peersProblem struct {
 	text     string // sentences
-	severity severity
+	severity problemSeverity
 }
 
-type severity uint8
+type problemSeverity uint8
 
 const (
-	unusual  severity = iota // the recovery can be what the operator wants
-	doubtful                 // the recovery may not be the one that is predicted
-	fatal                    // it is not
+	unusual  problemSeverity = iota // the recovery can be what the operator wants
+	doubtful                        // the recovery may not be the one that is predicted
+	fatal                           // it is not
 )
 
 // peersProblems returns what is wrong with the files that could be parsed.
 func (c *Cluster) peersProblems() (all []peersProblem) {
 	for _, p := range c.Peers {
 		for _, problem := range c.checkPeers(p) {
-			all = append(all, peersProblem{"In " + show(p.Path) + ", " + problem.text, problem.severity})
+			all = append(all, peersProblem{"In " + cleanText(p.Path) + ", " + problem.text, problem.severity})
 		}
 	}
 	return all
@@ -119,7 +119,7 @@ func (c *Cluster) peersProblems() (all []peersProblem) {
 // checkPeers returns what is wrong with a peers.json, as ends of sentences. Raft itself accepts
 // any ID and any address (configuration.go, checkConfiguration).
 func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
-	add := func(s severity, format string, args ...any) {
+	add := func(s problemSeverity, format string, args ...any) {
 		problems = append(problems, peersProblem{fmt.Sprintf(format, args...), s})
 	}
 	if p.HasBOM {
@@ -144,20 +144,20 @@ func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
 		case m.ID == "" || m.Address == "":
 			add(fatal, "server number %d lacks its id or its address. Raft refuses that.", i+1)
 		case hasID(p.Members[:i], m.ID):
-			add(fatal, "the ID %s occurs twice. Raft refuses that.", show(m.ID))
+			add(fatal, "the ID %s occurs twice. Raft refuses that.", cleanText(m.ID))
 		case strings.ContainsRune(m.ID+m.Address, utf8.RuneError):
 			add(fatal, "server number %d has bytes that are not UTF-8, and raft replaces them. Save the file as UTF-8.", i+1)
 		case s == nil && c.byID(strings.TrimSpace(plaintext.TidyString(m.ID))) != nil:
-			add(fatal, "the ID %s has a space, an invisible character or a separate accent. Raft takes it for another server.", show(strconv.QuoteToASCII(m.ID)))
+			add(fatal, "the ID %s has a space, an invisible character or a separate accent. Raft takes it for another server.", cleanText(strconv.QuoteToASCII(m.ID)))
 		case s == nil:
-			add(fatal, "the ID %s is not that of any server in these files. Raft accepts it, and counts a member that may not exist.", show(m.ID))
+			add(fatal, "the ID %s is not that of any server in these files. Raft accepts it, and counts a member that may not exist.", cleanText(m.ID))
 		case s.Address != m.Address && strings.ContainsFunc(m.Address, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }):
-			add(fatal, "the address of %s is %s, with a space or an invisible character.", c.NameOf(m.ID), show(strconv.Quote(m.Address)))
+			add(fatal, "the address of %s is %s, with a space or an invisible character.", c.NameOf(m.ID), cleanText(strconv.Quote(m.Address)))
 		case !s.isAt(m.Address):
 			add(doubtful, "%s is at %s, but it calls itself %s. The others cannot reach it, unless you move it back.",
-				s.Name, show(m.Address), show(s.ownAddress))
+				s.Name, cleanText(m.Address), cleanText(s.ownAddress))
 		case s.Address != "" && s.Address != m.Address && s.ownAddress == "":
-			add(unusual, "%s is at %s, but it was at %s. Check that it has moved.", c.NameOf(m.ID), show(m.Address), show(s.Address))
+			add(unusual, "%s is at %s, but it was at %s. Check that it has moved.", c.NameOf(m.ID), cleanText(m.Address), cleanText(s.Address))
 		}
 	}
 	return append(problems, c.addressProblems(p.Members)...)
@@ -167,7 +167,7 @@ func (c *Cluster) checkPeers(p Peers) (problems []peersProblem) {
 func (c *Cluster) differentPeers() (all []string) {
 	for _, p := range c.Peers {
 		if first := c.Peers[0]; !sameMembers(first.Members, p.Members) {
-			all = append(all, show(p.Path)+" differs from "+show(first.Path)+".")
+			all = append(all, cleanText(p.Path)+" differs from "+cleanText(first.Path)+".")
 		}
 	}
 	return all
@@ -176,8 +176,8 @@ func (c *Cluster) differentPeers() (all []string) {
 const sameList = "All servers need the same list. Otherwise they can form separate clusters."
 
 // listed returns the voters of the peers.json. It fails unless a recovery with that file can be predicted.
-func (c *Cluster) listed() (kept Group, err error) {
-	refuse := func(why string) (Group, error) {
+func (c *Cluster) listed() (kept ServerGroup, err error) {
+	refuse := func(why string) (ServerGroup, error) {
 		return nil, errors.New(why + " Fix the file, or choose the servers to keep")
 	}
 	if len(c.badPeers) > 0 {
@@ -193,7 +193,7 @@ func (c *Cluster) listed() (kept Group, err error) {
 	}
 	p := c.Peers[0]
 	for _, m := range p.Members {
-		switch s, lists := c.byID(m.ID), show(p.Path)+" lists "+c.NameOf(m.ID); {
+		switch s, lists := c.byID(m.ID), cleanText(p.Path)+" lists "+c.NameOf(m.ID); {
 		case m.Nonvoter:
 		case s.Store == nil:
 			return refuse(lists + ", whose files are not here.")
@@ -209,7 +209,7 @@ func (c *Cluster) listed() (kept Group, err error) {
 }
 
 // otherPeers says how the peers.json differs from the servers that are kept, or returns "".
-func (c *Cluster) otherPeers(kept Group) string {
+func (c *Cluster) otherPeers(kept ServerGroup) string {
 	if len(c.Peers) == 0 || len(c.Peers[0].Members) == 0 {
 		return ""
 	}
@@ -218,7 +218,7 @@ func (c *Cluster) otherPeers(kept Group) string {
 	if len(p.Members) == len(kept) && !slices.ContainsFunc(kept, func(s *Server) bool { return !listed.isVoter(s.ID) }) {
 		return ""
 	}
-	return show(p.Path) + " lists " + c.Members(listed) + ", but this prediction is for " + list(kept) + "."
+	return cleanText(p.Path) + " lists " + c.Members(listed) + ", but this prediction is for " + list(kept) + "."
 }
 
 // addressProblems returns why members cannot reach each other, as ends of sentences.
@@ -226,7 +226,7 @@ func (c *Cluster) addressProblems(members []Member) (problems []peersProblem) {
 	members = members[:min(len(members), membersMax)]
 	oneMachine := !slices.ContainsFunc(members, func(m Member) bool { return !isLocal(m.Address) })
 	for i, m := range members {
-		at := c.NameOf(m.ID) + " is at " + show(m.Address)
+		at := c.NameOf(m.ID) + " is at " + cleanText(m.Address)
 		if j := slices.IndexFunc(members[:i], func(other Member) bool { return other.Address == m.Address }); j >= 0 && m.Address != "" {
 			problems = append(problems, peersProblem{at + ", and so is " + c.NameOf(members[j].ID) + ". Raft refuses that.", fatal})
 		} else if isLocal(m.Address) && !oneMachine {

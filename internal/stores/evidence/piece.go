@@ -7,25 +7,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// piece is a range of indexes in which nothing changes: neither the terms, nor who has the same
+// uniformRange is a range of indexes in which nothing changes: neither the terms, nor who has the same
 // entries, nor the configurations.
-type piece struct {
+type uniformRange struct {
 	catalog.Range
-	cells []cell // one for each server
+	cells []pieceCell // one for each server
 }
 
-// cell is what one server has in a piece.
-type cell struct {
-	in   Place
+// pieceCell is what one server has in a piece.
+type pieceCell struct {
+	in   EntryLocation
 	term uint64 // of the entries; in a snapshot, that of its last entry
 	like int    // in a log: the first server that has the same entries
 }
 
 // pieces cuts the logs into pieces, from index 1 to the highest. It takes no time for indexes
 // that no log has. The cells are only valid until the next piece.
-func (c *Cluster) pieces(yield func(piece) bool) {
+func (c *Cluster) pieces(yield func(uniformRange) bool) {
 	next := make([]int, len(c.Servers)) // in each log
-	p, now := piece{cells: make([]cell, len(next))}, make([]cell, len(next))
+	p, now := uniformRange{cells: make([]pieceCell, len(next))}, make([]pieceCell, len(next))
 	for _, cut := range c.cuts() {
 		for p.First = p.Last + 1; p.Last < cut; {
 			last := min(c.cellsAt(p.Last+1, next, now), cut)
@@ -60,12 +60,12 @@ func (c *Cluster) cuts() []uint64 {
 
 // cellsAt sets the cells for an index, and advances in the logs. It returns the last index up to
 // which the cells surely stay the same, apart from cuts.
-func (c *Cluster) cellsAt(index uint64, next []int, cells []cell) (last uint64) {
+func (c *Cluster) cellsAt(index uint64, next []int, cells []pieceCell) (last uint64) {
 	last = math.MaxUint64
 	for i, s := range c.Servers {
-		cells[i] = cell{}
+		cells[i] = pieceCell{}
 		if index <= s.snapshot.Index {
-			cells[i] = cell{in: InSnapshot, term: s.snapshot.Term}
+			cells[i] = pieceCell{in: InSnapshot, term: s.snapshot.Term}
 		}
 		if next[i] == len(s.log) {
 			continue
@@ -77,7 +77,7 @@ func (c *Cluster) cellsAt(index uint64, next []int, cells []cell) (last uint64) 
 		}
 		last = index
 		next[i]++
-		cells[i] = cell{in: InLog, term: e.Term, like: i}
+		cells[i] = pieceCell{in: InLog, term: e.Term, like: i}
 		for j, other := range c.Servers[:i] {
 			if cells[j].in == InLog && cells[j].term == e.Term && (other.log[next[j]-1].Hash == e.Hash || index == 1 && sameBootstrap(s, other)) {
 				cells[i].like = cells[j].like

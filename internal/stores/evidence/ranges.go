@@ -13,18 +13,18 @@ const rangesMax = 1000
 // Range is a range of indexes in which the same servers have the same entries.
 type Range struct {
 	catalog.Range
-	Versions []Version // the different contents that servers have here; none if nobody has these entries
-	Cells    []Cell    // one for each of Cluster.Servers
+	Versions []RangeVersion // the different contents that servers have here; none if nobody has these entries
+	Cells    []Cell         // one for each of Cluster.Servers
 
 	// Twins is set if versions have the same terms. Raft only compares indexes and terms, so it never notices.
 	Twins bool
 }
 
-// Version is the entries that one or more servers have in a range.
-type Version struct {
-	Servers             Group
+// RangeVersion is the entries that one or more servers have in a range.
+type RangeVersion struct {
+	Servers             ServerGroup
 	FirstTerm, LastTerm uint64 // 0: only a snapshot has that entry
-	Standing            Standing
+	Standing            CommitStatus
 
 	// Counted is set if the entries are Uncommitted only because too few servers have them. That
 	// proves nothing if the files were copied from running servers.
@@ -33,28 +33,28 @@ type Version struct {
 	// Unmatched is set if others only have a snapshot here, and nothing says if it has these entries.
 	Unmatched bool
 
-	backing  backing
+	support  versionSupport
 	isRepeat bool // another version stands for the same writes, so a loss counts there
 }
 
 // Cell is what one server has in a range.
 type Cell struct {
-	In      Place
+	In      EntryLocation
 	Version int // in Range.Versions, unless In is Nowhere
 }
 
-// Place says where a server keeps entries. Both bits are set if a range begins in its snapshot and ends in its log.
-type Place uint8
+// EntryLocation says where a server keeps entries. Both bits are set if a range begins in its snapshot and ends in its log.
+type EntryLocation uint8
 
 // The places.
 const (
-	Nowhere    Place = 0
-	InSnapshot Place = 1
-	InLog      Place = 2
+	Nowhere    EntryLocation = 0
+	InSnapshot EntryLocation = 1
+	InLog      EntryLocation = 2
 )
 
 // Has reports whether a server has the version.
-func (v Version) Has(s *Server) bool { return slices.Contains(v.Servers, s) }
+func (v RangeVersion) Has(s *Server) bool { return slices.Contains(v.Servers, s) }
 
 // Conflict reports whether servers have different entries in the range.
 func (r Range) Conflict() bool {
@@ -67,8 +67,8 @@ func (r Range) Conflict() bool {
 	return known > 1
 }
 
-func (r Range) committed() []Version {
-	return slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return v.Standing != Committed || v.Unmatched })
+func (r Range) committed() []RangeVersion {
+	return slices.DeleteFunc(slices.Clone(r.Versions), func(v RangeVersion) bool { return v.Standing != Committed || v.Unmatched })
 }
 
 // Alike reports whether all servers have the same entries in the range.
@@ -80,7 +80,7 @@ func (r Range) Alike() bool {
 func (c *Cluster) compare() {
 	c.proveCommitted()
 	c.checkMoments()
-	doomed := make([]doom, len(c.Servers))
+	doomed := make([]uncommittedProof, len(c.Servers))
 	for p := range c.pieces {
 		r := c.rangeOf(p, doomed)
 		if n := len(c.Ranges); n > 0 && c.Ranges[n-1].extend(r) {
@@ -93,17 +93,17 @@ func (c *Cluster) compare() {
 	}
 }
 
-// doom says why an entry of a server, and so all its later ones, were never committed.
-type doom uint8
+// uncommittedProof says why an entry of a server, and so all its later ones, were never committed.
+type uncommittedProof uint8
 
 const (
-	notDoomed doom = iota
-	tooFew         // too few servers have it
-	replaced       // another entry is committed there
+	notDoomed uncommittedProof = iota
+	tooFew                     // too few servers have it
+	replaced                   // another entry is committed there
 )
 
 // rangeOf groups the servers in a piece by what they have.
-func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
+func (c *Cluster) rangeOf(p uniformRange, doomed []uncommittedProof) Range {
 	r := Range{Range: p.Range, Cells: make([]Cell, len(p.cells))}
 	for i, cell := range p.cells {
 		s := c.Servers[i]
@@ -112,8 +112,8 @@ func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 		case cell.like != i:
 			r.put(i, s, InLog, r.Cells[cell.like].Version)
 		default:
-			r.Twins = r.Twins || slices.ContainsFunc(r.Versions, func(v Version) bool { return v.LastTerm == cell.term })
-			r.Versions = append(r.Versions, Version{FirstTerm: cell.term, LastTerm: cell.term})
+			r.Twins = r.Twins || slices.ContainsFunc(r.Versions, func(v RangeVersion) bool { return v.LastTerm == cell.term })
+			r.Versions = append(r.Versions, RangeVersion{FirstTerm: cell.term, LastTerm: cell.term})
 			r.put(i, s, InLog, len(r.Versions)-1)
 		}
 		if cell.in == InLog && p.Last <= s.Committed {
@@ -157,7 +157,7 @@ func (c *Cluster) rangeOf(p piece, doomed []doom) Range {
 	return r
 }
 
-func (r *Range) put(i int, s *Server, in Place, version int) {
+func (r *Range) put(i int, s *Server, in EntryLocation, version int) {
 	r.Cells[i] = Cell{in, version}
 	v := &r.Versions[version]
 	v.Servers = append(v.Servers, s)
@@ -166,13 +166,13 @@ func (r *Range) put(i int, s *Server, in Place, version int) {
 // putSnapshot puts a server that only has a snapshot here with the committed version. After a
 // recovery, there can be two of these.
 func (r *Range) putSnapshot(i int, s *Server) {
-	version := slices.IndexFunc(r.Versions, func(v Version) bool {
+	version := slices.IndexFunc(r.Versions, func(v RangeVersion) bool {
 		shared := slices.ContainsFunc(v.Servers, func(other *Server) bool { return r.Last <= sharedUpTo(s, other) })
-		return v.Standing == Committed && shared && !v.backing.isSuspect() && (v.LastTerm == 0 || s.snapshot.canHave(r.Last, v.LastTerm))
+		return v.Standing == Committed && shared && !v.support.isSuspect() && (v.LastTerm == 0 || s.snapshot.canHave(r.Last, v.LastTerm))
 	})
 	if version < 0 {
 		hidesTwin := r.isDisputed()
-		version, r.Versions = len(r.Versions), append(r.Versions, Version{Standing: Committed, Unmatched: hidesTwin, isRepeat: hidesTwin})
+		version, r.Versions = len(r.Versions), append(r.Versions, RangeVersion{Standing: Committed, Unmatched: hidesTwin, isRepeat: hidesTwin})
 	}
 	if v := &r.Versions[version]; r.Last == s.snapshot.Index && !s.SnapshotMissing {
 		v.FirstTerm, v.LastTerm = s.snapshot.Term, s.snapshot.Term
@@ -232,7 +232,7 @@ func (s Snapshot) canHave(index, term uint64) bool {
 
 // fitsSnapshots reports whether all snapshots of a history that cover a piece can have entries of a term there,
 // and whether there are any.
-func (c *Cluster) fitsSnapshots(p piece, term uint64, history int) (fits, covered bool) {
+func (c *Cluster) fitsSnapshots(p uniformRange, term uint64, history int) (fits, covered bool) {
 	for i, cell := range p.cells {
 		if cell.in == InSnapshot && c.Servers[i].history == history {
 			if !c.Servers[i].snapshot.canHave(p.Last, term) {
@@ -262,7 +262,7 @@ func (r *Range) extend(next Range) bool {
 		if v.Standing != w.Standing || v.Counted != w.Counted || v.Unmatched != w.Unmatched || len(v.Servers) != len(w.Servers) || !w.Has(v.Servers[0]) {
 			return false
 		}
-		if v.backing != w.backing || v.isRepeat != w.isRepeat {
+		if v.support != w.support || v.isRepeat != w.isRepeat {
 			return false
 		}
 		same[cell.Version] = other.Version

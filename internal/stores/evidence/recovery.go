@@ -17,20 +17,20 @@ import (
 // Each of them runs raft.RecoverCluster (api.go). That applies its whole log, committed or not,
 // and replaces the log with a snapshot. Then they elect a leader, whose snapshot replaces the others'.
 type Recovery struct {
-	Doubts []string // sentences about what can make the prediction wrong; show them first
-	Unread []Unused // the files among them
+	Doubts []string     // sentences about what can make the prediction wrong; show them first
+	Unread []UnusedFile // the files among them
 
-	Keep     Group
-	Outcomes []Outcome // one for each log that can win the election, the most up-to-date one first
-	Better   []Choice  // sets of servers that lose less or avoid the risk, the best one first
-	Risk     string    // why Peers should not be used, and what can happen; or empty
+	Keep     ServerGroup
+	Outcomes []RecoveryOutcome // one for each log that can win the election, the most up-to-date one first
+	Better   []RecoveryChoice  // sets of servers that lose less or avoid the risk, the best one first
+	Risk     string            // why Peers should not be used, and what can happen; or empty
 
-	Start    Group    // the kept or outranked servers that can elect a leader as they are; nil if they cannot, or should not
-	Needless bool     // Start is enough: the cluster has not split
-	Unseen   bool     // servers whose logs are not here may be a majority, and so may have committed entries that are in no file here
-	Peers    []Member // the peers.json. The ID and the address of an unknown server are placeholders.
-	Warnings []string // sentences
-	Steps    []Step   // from a copy to a comparison of the data
+	Start    ServerGroup    // the kept or outranked servers that can elect a leader as they are; nil if they cannot, or should not
+	Needless bool           // Start is enough: the cluster has not split
+	Unseen   bool           // servers whose logs are not here may be a majority, and so may have committed entries that are in no file here
+	Peers    []Member       // the peers.json. The ID and the address of an unknown server are placeholders.
+	Warnings []string       // sentences
+	Steps    []RecoveryStep // from a copy to a comparison of the data
 
 	Incomplete string // why Peers has placeholders; or empty
 
@@ -38,22 +38,22 @@ type Recovery struct {
 	Command func(keep []string) string
 
 	cluster     *Cluster
-	unit        unit
-	isDefault   bool  // the user has named no servers, not even in a peers.json
-	outranked   Group // fit servers that the default choice leaves out
-	skipRestore Group // see skippingRestore
+	unit        lossUnit
+	isDefault   bool        // the user has named no servers, not even in a peers.json
+	outranked   ServerGroup // fit servers that the default choice leaves out
+	skipRestore ServerGroup // see skippingRestore
 }
 
-// Outcome is the result of a recovery if one of some servers leads.
-type Outcome struct {
-	Leaders  Group            // they have the same log
+// RecoveryOutcome is the result of a recovery if one of some servers leads.
+type RecoveryOutcome struct {
+	Leaders  ServerGroup      // they have the same log
 	Survives catalog.Position // the end of that log; all of it becomes committed
 
-	Lost     []Stretch // gone, although clients may have been told ok
-	Dropped  []Stretch // gone, and never committed
-	Promoted []Stretch // survive, although they are Uncommitted or Undecided
+	Lost     []EntryRun // gone, although clients may have been told ok
+	Dropped  []EntryRun // gone, and never committed
+	Promoted []EntryRun // survive, although they are Uncommitted or Undecided
 
-	Uncompared []Stretch // a snapshot hides if the leader has them
+	Uncompared []EntryRun // a snapshot hides if the leader has them
 }
 
 // Recover predicts a recovery. Servers are named by their name, ID or address. Without any, it keeps
@@ -94,7 +94,7 @@ func (c *Cluster) Recover(keep []string) (*Recovery, error) {
 }
 
 // startable returns the kept servers that form one sound cluster if they start as they are, or nil.
-func (c *Cluster) startable(kept Group) Group {
+func (c *Cluster) startable(kept ServerGroup) ServerGroup {
 	ready := kept.where(func(s *Server) bool {
 		return s.Member && !s.isUnfit() && !s.hasMoved() && !s.hasNoData() && len(c.stuckUnder(s)) == 0 && c.histories[s.history].elects
 	})
@@ -105,15 +105,15 @@ func (c *Cluster) startable(kept Group) Group {
 }
 
 // haveDiverged reports whether some servers have entries that raft takes for the same, or have committed different ones.
-func (c *Cluster) haveDiverged(servers Group) bool {
+func (c *Cluster) haveDiverged(servers ServerGroup) bool {
 	return slices.ContainsFunc(c.Ranges, func(r Range) bool {
-		theirs := slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool { return !slices.ContainsFunc(servers, v.Has) })
+		theirs := slices.DeleteFunc(slices.Clone(r.Versions), func(v RangeVersion) bool { return !slices.ContainsFunc(servers, v.Has) })
 		return r.Twins && len(theirs) > 1 || len(Range{Versions: theirs}.committed()) > 1
 	})
 }
 
 // canElect reports whether some servers can elect a leader as they are, without any other.
-func canElect(servers Group) bool {
+func canElect(servers ServerGroup) bool {
 	return slices.ContainsFunc(servers, func(s *Server) bool {
 		voters := s.Election.Voters.where(servers.has)
 		return canWin(s) && len(voters)+1 >= s.Latest().Quorum()
@@ -126,7 +126,7 @@ func (r *Recovery) Names() []string { return names(r.Keep) }
 func (c *Cluster) hasPeersFile() bool { return len(c.Peers)+len(c.badPeers) > 0 }
 
 // chosen returns the servers that the user has named, or else the best that are left.
-func (c *Cluster) chosen(keep []string) (kept Group, err error) {
+func (c *Cluster) chosen(keep []string) (kept ServerGroup, err error) {
 	if len(keep) == 0 && c.hasPeersFile() {
 		return c.listed()
 	}
@@ -146,7 +146,7 @@ func (c *Cluster) chosen(keep []string) (kept Group, err error) {
 		case s == nil:
 			return nil, human.Unknown("server", word, names(c.Servers))
 		case s.Store == nil:
-			return nil, fmt.Errorf("the files of %s are not here, expected %s", s.Name, either(c.Servers))
+			return nil, fmt.Errorf("the files of %s are not here, expected %s", s.Name, listWithOr(c.Servers))
 		case s.refusal() != "":
 			return nil, errors.New(s.refusal())
 		}
@@ -156,7 +156,7 @@ func (c *Cluster) chosen(keep []string) (kept Group, err error) {
 }
 
 // worthKeeping returns the servers that are not refused, fit or not. Those without data only count if there is no other.
-func (c *Cluster) worthKeeping() Group {
+func (c *Cluster) worthKeeping() ServerGroup {
 	recoverable := c.Servers.where(func(s *Server) bool { return s.refusal() == "" })
 	if withData := recoverable.where(func(s *Server) bool { return !s.hasNoData() }); len(withData) > 0 {
 		return withData
@@ -188,7 +188,7 @@ func (s *Server) recovered() catalog.Position {
 }
 
 // outcomes returns what happens for each log that a majority of the kept servers would vote for.
-func (c *Cluster) outcomes(kept Group) (all []Outcome) {
+func (c *Cluster) outcomes(kept ServerGroup) (all []RecoveryOutcome) {
 	newestFirst := slices.SortedStableFunc(slices.Values(kept), func(a, b *Server) int { return b.recovered().Compare(a.recovered()) })
 	oldestWinner := newestFirst[len(kept)-election.Majority(len(kept))].recovered()
 	for _, s := range newestFirst {
@@ -201,8 +201,8 @@ func (c *Cluster) outcomes(kept Group) (all []Outcome) {
 }
 
 // addOutcome adds a server to the leaders of the outcome with the same log, or adds its own outcome.
-func (c *Cluster) addOutcome(all []Outcome, s *Server) []Outcome {
-	i := slices.IndexFunc(all, func(o Outcome) bool { return c.sameLog(o.Leaders[0], s) })
+func (c *Cluster) addOutcome(all []RecoveryOutcome, s *Server) []RecoveryOutcome {
+	i := slices.IndexFunc(all, func(o RecoveryOutcome) bool { return c.sameLog(o.Leaders[0], s) })
 	if i < 0 {
 		return append(all, c.outcome(s))
 	}
@@ -213,12 +213,12 @@ func (c *Cluster) addOutcome(all []Outcome, s *Server) []Outcome {
 // sameLog reports whether two servers end at the same entry, and nothing shows a difference.
 func (c *Cluster) sameLog(a, b *Server) bool {
 	return a.history == b.history && a.recovered() == b.recovered() && !slices.ContainsFunc(c.Ranges, func(r Range) bool {
-		return r.Twins && slices.ContainsFunc(r.Versions, func(v Version) bool { return v.Has(a) != v.Has(b) })
+		return r.Twins && slices.ContainsFunc(r.Versions, func(v RangeVersion) bool { return v.Has(a) != v.Has(b) })
 	})
 }
 
-func (c *Cluster) outcome(leader *Server) Outcome {
-	o := Outcome{Leaders: Group{leader}, Survives: leader.recovered(), Uncompared: c.uncomparedWith(leader)}
+func (c *Cluster) outcome(leader *Server) RecoveryOutcome {
+	o := RecoveryOutcome{Leaders: ServerGroup{leader}, Survives: leader.recovered(), Uncompared: c.uncomparedWith(leader)}
 	for _, s := range c.lackedBy(leader) {
 		if s.Standing == Uncommitted {
 			o.Dropped = append(o.Dropped, s)
@@ -226,7 +226,7 @@ func (c *Cluster) outcome(leader *Server) Outcome {
 			o.Lost = append(o.Lost, s)
 		}
 	}
-	o.Promoted = c.stretches(func(_ Range, v Version) bool { return v.Has(leader) && v.Standing != Committed })
+	o.Promoted = c.stretches(func(_ Range, v RangeVersion) bool { return v.Has(leader) && v.Standing != Committed })
 	return o
 }
 
@@ -276,7 +276,7 @@ const noAddress = "ADDRESS OF "
 
 // writePeers sets Peers, and warns of what the operator has to check in it.
 func (r *Recovery) writePeers() {
-	var unknown Group
+	var unknown ServerGroup
 	for _, s := range r.Keep {
 		m := Member{ID: s.ID, Address: cmp.Or(s.ownAddress, s.Address)}
 		for _, p := range r.cluster.Peers { // the operator knows if a server has moved
@@ -293,7 +293,7 @@ func (r *Recovery) writePeers() {
 		r.Peers = append(r.Peers, m)
 
 		if s.hasMoved() && m.Address == s.ownAddress {
-			r.warnf("This peers.json has %s at %s, as in its server log. Check that it is still there.", s.Name, show(m.Address))
+			r.warnf("This peers.json has %s at %s, as in its server log. Check that it is still there.", s.Name, cleanText(m.Address))
 		} else if s.formerAddress != "" && m.Address == s.Address {
 			r.warnf("%s Check which one is right.", s.formerAddressText())
 		}
@@ -310,10 +310,10 @@ func (r *Recovery) writePeers() {
 		r.warnf("In this peers.json, %s", problem.text)
 	}
 	if len(r.Peers) == 1 && isLocal(r.Peers[0].Address) && len(r.cluster.addressProblems(r.cluster.Configuration.Members)) > 0 {
-		r.warnf("Servers on other computers cannot reach %s at %s. Write its real address.", r.Keep[0].Name, show(r.Peers[0].Address))
+		r.warnf("Servers on other computers cannot reach %s at %s. Write its real address.", r.Keep[0].Name, cleanText(r.Peers[0].Address))
 	}
 	if !slices.ContainsFunc(r.Peers, func(m Member) bool { return m.ID != m.Address || !strings.Contains(m.Address, ":") }) {
-		r.warnf(`The IDs are addresses, as before raft protocol 3. Today's Consul, Nomad, Vault and rqlite need the form above. Only with protocol 2, write a list of addresses: ["%s"]`, show(r.Peers[0].Address))
+		r.warnf(`The IDs are addresses, as before raft protocol 3. Today's Consul, Nomad, Vault and rqlite need the form above. Only with protocol 2, write a list of addresses: ["%s"]`, cleanText(r.Peers[0].Address))
 	}
 }
 

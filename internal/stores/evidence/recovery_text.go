@@ -9,12 +9,12 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// Line is a sentence about a recovery, with a label for the margin.
-type Line struct {
+// RecoveryLine is a sentence about a recovery, with a label for the margin.
+type RecoveryLine struct {
 	Label string
 	Text  string
-	Alarm bool    // clients will notice
-	About Stretch // its entries; zero if it names none
+	Alarm bool     // clients will notice
+	About EntryRun // its entries; zero if it names none
 }
 
 // Headline returns the result of the recovery in one sentence, and further sentences that may be empty.
@@ -34,11 +34,11 @@ func (r *Recovery) Headline() (text, more string) {
 		text += "and first " + step + ", "
 	}
 	loses := "you lose "
-	if slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return r.lost(o) < r.lost(most) }) {
+	if slices.ContainsFunc(r.Outcomes, func(o RecoveryOutcome) bool { return r.lost(o) < r.lost(most) }) {
 		loses = "you can lose "
 	}
 	switch {
-	case slices.ContainsFunc(most.Lost, func(s Stretch) bool { return s.Standing == Committed }):
+	case slices.ContainsFunc(most.Lost, func(s EntryRun) bool { return s.Standing == Committed }):
 		text += loses + r.lostText(most) + " for which clients may have been told ok."
 	case !losesNothing:
 		text += loses + r.lostText(most) + " that may or may not be committed."
@@ -212,16 +212,16 @@ func (r *Recovery) enough() string {
 }
 
 // Title says when the outcome happens: "n1 leads" or "If n1 or n2 leads".
-func (r *Recovery) Title(o Outcome) string {
+func (r *Recovery) Title(o RecoveryOutcome) string {
 	if len(r.Outcomes) == 1 {
-		return either(o.Leaders) + " leads"
+		return listWithOr(o.Leaders) + " leads"
 	}
-	return "If " + either(o.Leaders) + " leads"
+	return "If " + listWithOr(o.Leaders) + " leads"
 }
 
 // Lines says what survives an outcome and what is lost.
-func (r *Recovery) Lines(o Outcome) []Line {
-	all := []Line{{Label: "survives", Text: fmt.Sprintf("Its whole raft log, up to entry %d of term %d.", o.Survives.Index, o.Survives.Term)}}
+func (r *Recovery) Lines(o RecoveryOutcome) []RecoveryLine {
+	all := []RecoveryLine{{Label: "survives", Text: fmt.Sprintf("Its whole raft log, up to entry %d of term %d.", o.Survives.Index, o.Survives.Term)}}
 	if o.Survives.Index == 0 {
 		all[0].Text = "Nothing: it has no entries."
 	} else if len(r.Keep.failing()) > 0 {
@@ -232,26 +232,26 @@ func (r *Recovery) Lines(o Outcome) []Line {
 		if s.Standing == Undecided {
 			was = pick(s.Range, "It", "They") + " may be committed, so clients may have been told ok."
 		}
-		all = append(all, Line{"lost", human.Capital(s.Text()) + ". " + was, true, s})
+		all = append(all, RecoveryLine{"lost", human.Capital(s.Text()) + ". " + was, true, s})
 	}
 	for _, s := range o.Uncompared {
 		text := human.Capital(s.Entries()) + " of " + list(s.Servers) +
 			". A snapshot hides whether the leader has them. Any that it lacks are lost."
-		all = append(all, Line{Label: "not compared", Text: text, About: s})
+		all = append(all, RecoveryLine{Label: "not compared", Text: text, About: s})
 	}
 	if r.Unseen {
-		all = append(all, Line{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true, Stretch{}})
+		all = append(all, RecoveryLine{"may be lost", "Entries that are in none of these files. The other servers can have committed them on their own.", true, EntryRun{}})
 	}
 	for _, s := range o.Promoted {
 		text := human.Capital(s.Entries()) + " of " + list(o.Leaders) + s.count() + ". "
 		if s.Standing == Uncommitted {
-			all = append(all, Line{"takes effect", text + "Clients got an error or no answer for " + them(s.Range) + s.unless() + " The recovery commits " + them(s.Range) + ".", s.Commands > 0, s})
+			all = append(all, RecoveryLine{"takes effect", text + "Clients got an error or no answer for " + them(s.Range) + s.unless() + " The recovery commits " + them(s.Range) + ".", s.Commands > 0, s})
 		} else {
-			all = append(all, Line{Label: "takes effect", About: s, Text: text + pick(s.Range, "It", "They") + " may be committed already. If not, the recovery commits " + them(s.Range) + "."})
+			all = append(all, RecoveryLine{Label: "takes effect", About: s, Text: text + pick(s.Range, "It", "They") + " may be committed already. If not, the recovery commits " + them(s.Range) + "."})
 		}
 	}
 	for _, s := range o.Dropped {
-		all = append(all, Line{Label: "dropped", About: s, Text: human.Capital(s.Text()) + ". " + s.told()})
+		all = append(all, RecoveryLine{Label: "dropped", About: s, Text: human.Capital(s.Text()) + ". " + s.clientKnowledge()})
 	}
 	return all
 }

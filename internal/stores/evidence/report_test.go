@@ -90,7 +90,7 @@ func TestReports(t *testing.T) {
 		}, []string{"", "a c", "c"}},
 		{"hostile", evidence.Files{
 			Stores: []*evidence.Store{store("\x1b]0;x\a", hostile, "1 2x3", id(hostile[1].ID), contents(3, "\x1b[31mred\xff\x00 text"), vote(2, "\x1b[H"))},
-			Unused: []evidence.Unused{{Path: "\x1b[A", What: "empty"}},
+			Unused: []evidence.UnusedFile{{Path: "\x1b[A", What: "empty"}},
 		}, []string{""}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

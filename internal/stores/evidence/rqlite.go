@@ -8,11 +8,11 @@ const CleanSnapshot = "clean_snapshot"
 func (c *Cluster) hasCleanSnapshot(s *Server) bool { return c.cleanSnapshots[s.Store.Path] }
 
 // skippingRestore returns the servers whose databases lose entries if they are recovered with their CleanSnapshot.
-func (c *Cluster) skippingRestore(servers Group) Group {
+func (c *Cluster) skippingRestore(servers ServerGroup) ServerGroup {
 	return servers.where(func(s *Server) bool { return c.hasCleanSnapshot(s) && s.Last.Index > s.snapshot.Index })
 }
 
-func deleteCleanSnapshot(servers Group) string {
+func deleteCleanSnapshot(servers ServerGroup) string {
 	return "delete the file " + CleanSnapshot + " on " + list(servers)
 }
 

@@ -74,7 +74,7 @@ func (c *Cluster) lendConfigurations() {
 		}
 		var lent Configuration
 		for _, other := range c.Servers {
-			if d := other.deciding(s.snapshot.Index); len(d) > 0 && d[0].Index <= s.snapshot.Index && d[0].Index >= lent.Index && other.Last.Index >= s.snapshot.Index {
+			if d := other.decidingConfigurations(s.snapshot.Index); len(d) > 0 && d[0].Index <= s.snapshot.Index && d[0].Index >= lent.Index && other.Last.Index >= s.snapshot.Index {
 				lent = d[0]
 			}
 		}
@@ -181,9 +181,9 @@ func (s *Server) Latest() Configuration {
 	return s.configs[len(s.configs)-1]
 }
 
-// deciding returns the configurations under which an entry may have been committed: the one
+// decidingConfigurations returns the configurations under which an entry may have been committed: the one
 // before it, and the next one. There is no third, because committing the next one commits the entry.
-func (s *Server) deciding(index uint64) []Configuration {
+func (s *Server) decidingConfigurations(index uint64) []Configuration {
 	next, _ := configurationAt(s.configs, index+1)
 	return s.configs[max(next-1, 0):min(next+1, len(s.configs))]
 }

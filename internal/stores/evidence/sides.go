@@ -8,9 +8,9 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// Side is the servers that share one history. A recovery of only some servers starts a second history.
-type Side struct {
-	Servers       Group
+// HistorySide is the servers that share one history. A recovery of only some servers starts a second history.
+type HistorySide struct {
+	Servers       ServerGroup
 	Configuration Configuration // the latest one of its most up-to-date server
 	LastAppended  time.Time     // of its newest entry, by its leader's clock; zero if unknown
 
@@ -18,19 +18,19 @@ type Side struct {
 }
 
 // Names returns the names of the side's servers.
-func (s Side) Names() []string { return names(s.Servers) }
+func (s HistorySide) Names() []string { return names(s.Servers) }
 
 // separate sorts the servers into histories. There is more than one only if the files prove it.
 func (c *Cluster) separate() {
-	var camps []Group // of servers whose latest configurations have the same IDs
+	var camps []ServerGroup // of servers whose latest configurations have the same IDs
 	for _, s := range slices.SortedStableFunc(slices.Values(c.Servers), newestFirst) {
 		if len(s.configs) == 0 {
 			continue
 		}
-		if i := slices.IndexFunc(camps, func(camp Group) bool { return sameIDs(camp[0].Latest(), s.Latest()) }); i >= 0 {
+		if i := slices.IndexFunc(camps, func(camp ServerGroup) bool { return sameIDs(camp[0].Latest(), s.Latest()) }); i >= 0 {
 			camps[i] = append(camps[i], s)
 		} else {
-			camps = append(camps, Group{s})
+			camps = append(camps, ServerGroup{s})
 		}
 	}
 
@@ -38,7 +38,7 @@ func (c *Cluster) separate() {
 		c.join(camp)
 	}
 	for _, s := range c.Servers.where(func(s *Server) bool { return len(s.configs) == 0 }) {
-		c.join(Group{s})
+		c.join(ServerGroup{s})
 	}
 	for i, h := range c.histories {
 		c.histories[i].Configuration = h.Servers.confirmedLatest(h.Servers[0])
@@ -46,19 +46,19 @@ func (c *Cluster) separate() {
 }
 
 // join adds servers to a history that can be theirs, or starts one. It prefers one that has them as members.
-func (c *Cluster) join(camp Group) {
-	fits := func(h Side) bool {
+func (c *Cluster) join(camp ServerGroup) {
+	fits := func(h HistorySide) bool {
 		return !slices.ContainsFunc(h.Servers, func(a *Server) bool {
 			return slices.ContainsFunc(camp, func(b *Server) bool { return c.apart(a, b) })
 		})
 	}
-	i := slices.IndexFunc(c.histories, func(h Side) bool { return hasID(h.Configuration.Members, camp[0].ID) && fits(h) })
+	i := slices.IndexFunc(c.histories, func(h HistorySide) bool { return hasID(h.Configuration.Members, camp[0].ID) && fits(h) })
 	if i < 0 {
 		i = slices.IndexFunc(c.histories, fits)
 	}
 	if i < 0 {
 		i = len(c.histories)
-		c.histories = append(c.histories, Side{Configuration: camp[0].Latest()})
+		c.histories = append(c.histories, HistorySide{Configuration: camp[0].Latest()})
 	}
 
 	h := &c.histories[i]
@@ -132,13 +132,13 @@ func (c *Cluster) chooseConfiguration() {
 	if len(choices) == 0 {
 		choices = c.histories
 	}
-	c.Configuration = slices.MaxFunc(choices, func(a, b Side) int {
+	c.Configuration = slices.MaxFunc(choices, func(a, b HistorySide) int {
 		return cmp.Compare(a.Configuration.Voters(), b.Configuration.Voters())
 	}).Configuration
 }
 
-func (c *Cluster) electing() []Side {
-	return slices.DeleteFunc(slices.Clone(c.histories), func(h Side) bool { return !h.elects })
+func (c *Cluster) electing() []HistorySide {
+	return slices.DeleteFunc(slices.Clone(c.histories), func(h HistorySide) bool { return !h.elects })
 }
 
 // configurationOf returns the configuration that decides if a server is a member. In a split, each side has its own.
@@ -150,7 +150,7 @@ func (c *Cluster) configurationOf(s *Server) Configuration {
 }
 
 // spansHistories reports whether some of the servers have another history than others.
-func (g Group) spansHistories() bool {
+func (g ServerGroup) spansHistories() bool {
 	return slices.ContainsFunc(g, func(s *Server) bool { return s.history != g[0].history })
 }
 
@@ -170,7 +170,7 @@ func (c *Cluster) findSides() {
 	}
 
 	c.Sides = electing
-	slices.SortStableFunc(c.Sides, func(a, b Side) int { return b.LastAppended.Compare(a.LastAppended) })
+	slices.SortStableFunc(c.Sides, func(a, b HistorySide) int { return b.LastAppended.Compare(a.LastAppended) })
 	more := "Each side can elect its own leader, and raft never merges their data. A recovery of only some servers does that."
 	if newest := c.newestSide(); newest != nil {
 		more += " The newest entry is on " + list(newest) + ", from " + c.Sides[0].LastAppended.Format(time.DateTime) + " UTC."
@@ -179,7 +179,7 @@ func (c *Cluster) findSides() {
 }
 
 // findLeftBehind reports histories of which at most one can elect a leader.
-func (c *Cluster) findLeftBehind(electing []Side) {
+func (c *Cluster) findLeftBehind(electing []HistorySide) {
 	more := "Only some of them were recovered, or they were bootstrapped separately."
 	if len(electing) == 1 {
 		more += " Only the side of " + list(electing[0].Servers) + " can elect a leader."
@@ -188,7 +188,7 @@ func (c *Cluster) findLeftBehind(electing []Side) {
 }
 
 // newestSide returns the servers of the side with the newest entry, or nil if the entries do not tell.
-func (c *Cluster) newestSide() Group {
+func (c *Cluster) newestSide() ServerGroup {
 	if len(c.Sides) == 0 || !c.Sides[0].LastAppended.After(c.Sides[1].LastAppended) {
 		return nil
 	}
@@ -196,7 +196,7 @@ func (c *Cluster) newestSide() Group {
 }
 
 // sidesText returns "n2 and n3 on one side, n1 on another".
-func sidesText(sides []Side) string {
+func sidesText(sides []HistorySide) string {
 	text := list(sides[0].Servers) + " on one side"
 	for _, side := range sides[1:] {
 		text += ", " + list(side.Servers) + " on another"

@@ -5,34 +5,34 @@ import (
 	"slices"
 )
 
-// Step is something that the operator does in a recovery.
-type Step struct {
-	Action  Action   `json:"action"`
-	Servers []string `json:"servers,omitempty"` // as far as the files name them
-	File    string   `json:"file,omitempty"`
-	Text    string   `json:"text"` // sentences
+// RecoveryStep is something that the operator does in a recovery.
+type RecoveryStep struct {
+	Action  StepAction `json:"action"`
+	Servers []string   `json:"servers,omitempty"` // as far as the files name them
+	File    string     `json:"file,omitempty"`
+	Text    string     `json:"text"` // sentences
 }
 
-// Action is the kind of a step.
-type Action string
+// StepAction is the kind of a step.
+type StepAction string
 
 // The actions, in their order.
 const (
-	CopyData    Action = "copy" // after stopping the servers
-	DeleteFile  Action = "delete"
-	MoveData    Action = "move-away"
-	WritePeers  Action = "write-peers"
-	StartKept   Action = "start"
-	JoinEmpty   Action = "join"
-	CompareData Action = "compare"
+	CopyData    StepAction = "copy" // after stopping the servers
+	DeleteFile  StepAction = "delete"
+	MoveData    StepAction = "move-away"
+	WritePeers  StepAction = "write-peers"
+	StartKept   StepAction = "start"
+	JoinEmpty   StepAction = "join"
+	CompareData StepAction = "compare"
 )
 
 // ownFiles limits each prediction: raftscope does not know what a program makes of raft's files.
 const ownFiles = "The program's own files can differ from raft's log."
 
-func (r *Recovery) steps() (steps []Step) {
-	add := func(action Action, servers Group, file, text string) {
-		steps = append(steps, Step{action, names(servers), file, text})
+func (r *Recovery) steps() (steps []RecoveryStep) {
+	add := func(action StepAction, servers ServerGroup, file, text string) {
+		steps = append(steps, RecoveryStep{action, names(servers), file, text})
 	}
 
 	c := r.cluster

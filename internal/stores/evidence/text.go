@@ -13,20 +13,20 @@ import (
 	"raftscope/internal/base/nodename"
 )
 
-// page is plain text with sections. Sentences are wrapped, tables are not.
-type page struct {
+// textPage is plain text with sections. Sentences are wrapped, tables are not.
+type textPage struct {
 	strings.Builder
 	width int
 }
 
 // say writes sentences after a margin. Further lines are indented as far.
-func (p *page) say(margin, text string) {
+func (p *textPage) say(margin, text string) {
 	p.WriteString(human.Hang(margin, strings.TrimSpace(text), max(p.width, utf8.RuneCountInString(margin)+20)))
 }
 
-func (p *page) section(title string) { p.WriteString("\n" + title + "\n") }
+func (p *textPage) section(title string) { p.WriteString("\n" + title + "\n") }
 
-func (p *page) table(rows [][]string) { p.WriteString(human.Columns("  ", rows)) }
+func (p *textPage) table(rows [][]string) { p.WriteString(human.Columns("  ", rows)) }
 
 // rowsMax limits the lists of a report. Its JSON has everything.
 const rowsMax = 20
@@ -51,7 +51,7 @@ func (s *Server) IsLarge() bool {
 // Report returns everything about the cluster as plain text, with sentences of at most width columns.
 // It reads a few entries from the files.
 func (c *Cluster) Report(ctx context.Context, width int, options ...ReportOption) string {
-	p := &page{width: width}
+	p := &textPage{width: width}
 	for _, f := range c.Findings {
 		mark := "- "
 		if f.IsProblem() {
@@ -77,7 +77,7 @@ func (c *Cluster) Report(ctx context.Context, width int, options ...ReportOption
 		shown = c.Servers.where(func(s *Server) bool { return len(s.Store.Entries) > 0 })
 	}
 	if len(shown) > 0 {
-		s := best(shown)
+		s := mostUpToDate(shown)
 		p.section("What fills the raft log of " + s.Name + ", with the largest entry of each kind")
 		p.table(c.shareRows(ctx, s, width))
 	}
@@ -100,7 +100,7 @@ func (c *Cluster) serverRows() [][]string {
 		if s.Assumed {
 			return "unknown"
 		}
-		return show(text)
+		return cleanText(text)
 	}
 	add("", func(s *Server) string { return s.Name })
 	add("term", func(s *Server) string { return fmt.Sprint(s.Store.Term) })
@@ -118,7 +118,7 @@ func (c *Cluster) serverRows() [][]string {
 	add("free", func(s *Server) string { return fmt.Sprintf("%d%%", s.Store.Free*100/max(s.Store.Size, 1)) })
 	add("ID", func(s *Server) string { return known(s, nodename.ShortID(s.ID)) })
 	add("address", func(s *Server) string { return known(s, s.Address) })
-	add("calls itself", func(s *Server) string { return show(s.ownAddress) })
+	add("calls itself", func(s *Server) string { return cleanText(s.ownAddress) })
 	add("can win", func(s *Server) string { return s.Election.Text })
 	add("format", func(s *Server) string { return string(s.Store.Format) })
 	return rows
@@ -174,7 +174,7 @@ func (r Range) cellText(server int) string {
 	if r.Twins && cell.In != InSnapshot {
 		text += string(rune('a' + cell.Version%26))
 	}
-	if r.Conflict() && !v.Unmatched && v.backing != confirmed && (v.Standing != Committed || len(r.committed()) > 1) {
+	if r.Conflict() && !v.Unmatched && v.support != confirmed && (v.Standing != Committed || len(r.committed()) > 1) {
 		text += "!"
 	}
 	return text
@@ -186,7 +186,7 @@ func (c *Cluster) shareRows(ctx context.Context, s *Server, width int) (rows [][
 	for _, share := range shares[:min(len(shares), most)] {
 		text, err := c.Text(ctx, s, share.Largest, max(width-before, 20))
 		if err != nil {
-			text = show(err.Error())
+			text = cleanText(err.Error())
 		}
 		if share.Bytes == 0 {
 			text = ""
@@ -198,7 +198,7 @@ func (c *Cluster) shareRows(ctx context.Context, s *Server, width int) (rows [][
 
 // Report returns the recovery as plain text, with sentences of at most width columns.
 func (r *Recovery) Report(width int) string {
-	p := &page{width: width}
+	p := &textPage{width: width}
 	for _, doubt := range r.FirstDoubts(rowsMax) {
 		p.say("! ", doubt)
 	}

@@ -11,27 +11,27 @@ import (
 // A leader appends only one entry at an index. So if servers of one history have twins, one of the copies is not what the leader wrote.
 // Raft-boltdb has no checksum for an entry, so only the number of equal copies can say which.
 
-// backing is what the other copies say about a version.
-type backing uint8
+// versionSupport is what the other copies say about a version.
+type versionSupport uint8
 
 const (
-	unopposed backing = iota // it has no twin in its history
-	confirmed                // more than half of the copies in logs are equal to it
-	outvoted                 // a twin is confirmed
-	disputed                 // no twin is
+	unopposed versionSupport = iota // it has no twin in its history
+	confirmed                       // more than half of the copies in logs are equal to it
+	outvoted                        // a twin is confirmed
+	disputed                        // no twin is
 )
 
-func (b backing) isSuspect() bool { return b == outvoted || b == disputed }
+func (b versionSupport) isSuspect() bool { return b == outvoted || b == disputed }
 
 // twinsOf returns the other versions in logs that have the same term as v, and share a history with it.
-func (r Range) twinsOf(v Version) []Version {
-	return slices.DeleteFunc(slices.Clone(r.Versions), func(w Version) bool {
+func (r Range) twinsOf(v RangeVersion) []RangeVersion {
+	return slices.DeleteFunc(slices.Clone(r.Versions), func(w RangeVersion) bool {
 		sharesHistory := slices.ContainsFunc(w.Servers, func(s *Server) bool { return v.Servers.hasHistory(s.history) })
 		return w.Has(v.Servers[0]) || w.LastTerm != v.LastTerm || !sharesHistory
 	})
 }
 
-func (g Group) hasHistory(history int) bool {
+func (g ServerGroup) hasHistory(history int) bool {
 	return slices.ContainsFunc(g, func(s *Server) bool { return s.history == history })
 }
 
@@ -48,17 +48,17 @@ func (r *Range) weighTwins() {
 		for _, twin := range twins {
 			copies += len(twin.Servers)
 		}
-		isMajority := func(w Version) bool { return 2*len(w.Servers) > copies }
+		isMajority := func(w RangeVersion) bool { return 2*len(w.Servers) > copies }
 		switch winner := slices.IndexFunc(twins, isMajority); {
 		case isMajority(*v):
-			v.backing = confirmed
+			v.support = confirmed
 		case winner >= 0:
-			v.backing = outvoted
+			v.support = outvoted
 			v.isRepeat = isOneAppend(r.First, v.Servers[0], twins[winner].Servers[0])
 		default:
-			v.backing = disputed
-			v.isRepeat = slices.ContainsFunc(twins, func(w Version) bool {
-				return w.backing == disputed && isOneAppend(r.First, v.Servers[0], w.Servers[0]) // only earlier ones have a backing yet
+			v.support = disputed
+			v.isRepeat = slices.ContainsFunc(twins, func(w RangeVersion) bool {
+				return w.support == disputed && isOneAppend(r.First, v.Servers[0], w.Servers[0]) // only earlier ones have a backing yet
 			})
 		}
 	}
@@ -73,18 +73,18 @@ func isOneAppend(index uint64, a, b *Server) bool {
 
 // isDisputed reports whether the range has twins, and no majority decides between them.
 func (r Range) isDisputed() bool {
-	return slices.ContainsFunc(r.Versions, func(v Version) bool { return v.backing == disputed })
+	return slices.ContainsFunc(r.Versions, func(v RangeVersion) bool { return v.support == disputed })
 }
 
 // hasTwinOf reports whether a server has the index and term of a version with other contents, in the same history.
-func (r Range) hasTwinOf(s *Server, v Version) bool {
-	return v.backing != unopposed && slices.ContainsFunc(r.twinsOf(v), func(w Version) bool { return w.Has(s) })
+func (r Range) hasTwinOf(s *Server, v RangeVersion) bool {
+	return v.support != unopposed && slices.ContainsFunc(r.twinsOf(v), func(w RangeVersion) bool { return w.Has(s) })
 }
 
 // twinsAcrossHistories returns the versions in logs that have the same term as one of another history.
-func (r Range) twinsAcrossHistories() []Version {
-	return slices.DeleteFunc(slices.Clone(r.Versions), func(v Version) bool {
-		isAcross := func(w Version) bool {
+func (r Range) twinsAcrossHistories() []RangeVersion {
+	return slices.DeleteFunc(slices.Clone(r.Versions), func(v RangeVersion) bool {
+		isAcross := func(w RangeVersion) bool {
 			return w.LastTerm == v.LastTerm && len(w.Servers[0].Entries(r.Range)) > 0 && !w.Has(v.Servers[0]) && !r.hasTwinOf(w.Servers[0], v)
 		}
 		return !r.Twins || len(v.Servers[0].Entries(r.Range)) == 0 || !slices.ContainsFunc(r.Versions, isAcross)
@@ -92,7 +92,7 @@ func (r Range) twinsAcrossHistories() []Version {
 }
 
 // inLog returns the servers whose logs have a version.
-func (c *Cluster) inLog(r Range, v Version) Group {
+func (c *Cluster) inLog(r Range, v RangeVersion) ServerGroup {
 	return c.sorted(v.Servers).where(func(s *Server) bool { return len(s.Entries(r.Range)) > 0 })
 }
 
@@ -101,7 +101,7 @@ func (c *Cluster) noteSuspects() {
 	for _, r := range c.Ranges {
 		for _, v := range r.Versions {
 			for _, s := range v.Servers {
-				s.isSuspect = s.isSuspect || v.backing.isSuspect()
+				s.isSuspect = s.isSuspect || v.support.isSuspect()
 			}
 		}
 	}
@@ -109,7 +109,7 @@ func (c *Cluster) noteSuspects() {
 
 // confirmedLatest returns the server's latest configuration as a majority of the copies of its entry have it, or else as it is.
 // So a damaged copy does not decide the members or their addresses.
-func (g Group) confirmedLatest(s *Server) Configuration {
+func (g ServerGroup) confirmedLatest(s *Server) Configuration {
 	latest := s.Latest()
 	own, inLog := s.Entry(latest.Index)
 	holders := g.where(func(other *Server) bool {
@@ -138,13 +138,13 @@ func (c *Cluster) findOutvoted() {
 		var spans []catalog.Range
 		majority := c.Servers // those that are in it everywhere
 		for _, r := range c.Ranges {
-			i := slices.IndexFunc(r.Versions, func(v Version) bool { return v.backing == outvoted && v.Has(s) })
+			i := slices.IndexFunc(r.Versions, func(v RangeVersion) bool { return v.support == outvoted && v.Has(s) })
 			if i < 0 {
 				continue
 			}
 			spans = addSpan(spans, r.Range)
 			for _, twin := range r.twinsOf(r.Versions[i]) {
-				if twin.backing == confirmed {
+				if twin.support == confirmed {
 					majority = majority.where(c.inLog(r, twin).has)
 				}
 			}
@@ -167,9 +167,9 @@ func (c *Cluster) findDisputes() {
 	var divisions []string
 	spans := map[string][]catalog.Range{}
 	for _, r := range c.Ranges {
-		var sides []Group
+		var sides []ServerGroup
 		for _, v := range r.Versions {
-			if v.backing == disputed {
+			if v.support == disputed {
 				sides = append(sides, c.sorted(v.Servers))
 			}
 		}
@@ -191,7 +191,7 @@ func (c *Cluster) findDisputes() {
 }
 
 // divisionText returns "a and b have different contents", or "a and b have other contents than c and d".
-func divisionText(sides []Group) string {
+func divisionText(sides []ServerGroup) string {
 	if all := slices.Concat(sides...); len(all) == len(sides) {
 		return list(all) + " have different contents"
 	}

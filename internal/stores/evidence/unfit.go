@@ -51,15 +51,15 @@ func (s *Server) onlySnapshotFails() bool {
 	return newest.Integrity() == Failed && newest.Index > 0 && s.Last.Index >= newest.Index
 }
 
-func (g Group) unfit() Group   { return g.where((*Server).isUnfit) }
-func (g Group) failing() Group { return g.where((*Server).mayFail) }
-func (g Group) fit() Group     { return g.without(g.unfit()...) }
+func (g ServerGroup) unfit() ServerGroup   { return g.where((*Server).isUnfit) }
+func (g ServerGroup) failing() ServerGroup { return g.where((*Server).mayFail) }
+func (g ServerGroup) fit() ServerGroup     { return g.without(g.unfit()...) }
 
 func (s *Server) cannotRestore(snap Snapshot) string {
 	if snap.Index == 0 {
-		return s.Name + " cannot restore its snapshot: " + show(snap.Problem) + "."
+		return s.Name + " cannot restore its snapshot: " + cleanText(snap.Problem) + "."
 	}
-	return fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, show(snap.Problem))
+	return fmt.Sprintf("%s cannot restore its snapshot up to entry %d: %s.", s.Name, snap.Index, cleanText(snap.Problem))
 }
 
 // unfitText says why a server may fail.
@@ -69,14 +69,14 @@ func (s *Server) unfitText() string {
 	}
 	if s.integrity() != Failed {
 		return fmt.Sprintf("%s died of its files, and nothing shows it at work since. %s:%d says: %s.",
-			s.Name, show(s.death.File), s.death.Line, strings.TrimSuffix(show(s.death.Error), "."))
+			s.Name, cleanText(s.death.File), s.death.Line, strings.TrimSuffix(cleanText(s.death.Error), "."))
 	}
 
 	newest, _ := s.newestSnapshot()
 	text := s.cannotRestore(newest)
 	switch {
 	case s.death != nil:
-		text += fmt.Sprintf(" It died of its files (%s:%d).", show(s.death.File), s.death.Line)
+		text += fmt.Sprintf(" It died of its files (%s:%d).", cleanText(s.death.File), s.death.Line)
 	case s.Broken != "":
 		text += " It cannot start from these files."
 	case s.Snapshot().Index > 0 && s.snapshot.Integrity() != Failed:
@@ -96,17 +96,17 @@ func (r *Recovery) doubtUnfit() {
 }
 
 // leftOut returns the servers with files that are not kept.
-func (r *Recovery) leftOut() Group { return r.cluster.Servers.without(r.Keep...) }
+func (r *Recovery) leftOut() ServerGroup { return r.cluster.Servers.without(r.Keep...) }
 
 // unfitHeadline is the headline if unfit servers are kept.
-func (r *Recovery) unfitHeadline(unfit Group) (text, more string) {
+func (r *Recovery) unfitHeadline(unfit ServerGroup) (text, more string) {
 	why, loses := "a recovery from "+verb(unfit, "its", "their")+" files can fail.", "Even if it works, you can lose "
 	if len(unfit.failing()) == 0 {
 		why, loses = verb(unfit, "its raft log", "their raft logs")+" may be damaged.", " You can lose "
 		more = "A recovery can replace acknowledged writes with the damaged contents."
 	}
 
-	text = "Do not keep " + either(unfit) + ": " + why
+	text = "Do not keep " + listWithOr(unfit) + ": " + why
 	if most := r.worst(); len(most.Lost) > 0 {
 		more += loses + r.lostText(most) + "."
 	}

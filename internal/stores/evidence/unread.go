@@ -8,12 +8,12 @@ import (
 )
 
 // Unread returns the files that could not be read in full. A Cluster adds its damaged raft logs.
-func (f Files) Unread() []Unused {
+func (f Files) Unread() []UnusedFile {
 	return slices.Concat(skippedIn(f.Unused), f.FlawedLogs, f.Unreadable, f.BadPeers)
 }
 
-func skippedIn(files []Unused) []Unused {
-	return slices.DeleteFunc(slices.Clone(files), func(u Unused) bool { return !u.Skipped && !u.Partly })
+func skippedIn(files []UnusedFile) []UnusedFile {
+	return slices.DeleteFunc(slices.Clone(files), func(u UnusedFile) bool { return !u.Skipped && !u.Partly })
 }
 
 // noteUnread sets Unread.
@@ -21,7 +21,7 @@ func (c *Cluster) noteUnread(f Files) {
 	f.Unused = c.Unused // with the servers that are set aside
 	c.Unread = f.Unread()
 	for _, s := range c.Servers.where((*Server).hasDamagedLog) {
-		c.Unread = append(c.Unread, Unused{Path: s.Store.Path, What: "a damaged raft log"})
+		c.Unread = append(c.Unread, UnusedFile{Path: s.Store.Path, What: "a damaged raft log"})
 	}
 }
 
@@ -29,7 +29,7 @@ func (c *Cluster) noteUnread(f Files) {
 func (c *Cluster) findUnread() {
 	const most = 3 // files that get a sentence
 	if files := slices.Concat(skippedIn(c.Unused), c.flawedLogs); len(files) > 0 {
-		subject := show(files[0].Path)
+		subject := cleanText(files[0].Path)
 		if len(files) > 1 {
 			subject += " and " + human.Plural(len(files)-1, "other file")
 		}
@@ -39,7 +39,7 @@ func (c *Cluster) findUnread() {
 		}
 
 		unread := " not read"
-		if len(c.flawedLogs) > 0 || slices.ContainsFunc(files, func(u Unused) bool { return u.Partly }) {
+		if len(c.flawedLogs) > 0 || slices.ContainsFunc(files, func(u UnusedFile) bool { return u.Partly }) {
 			unread += " in full"
 		}
 		c.add(Unread, subject+human.Pick(len(files), " was", " were")+unread+", so the findings may be incomplete.", strings.Join(more, " "))
@@ -60,7 +60,7 @@ func (c *Cluster) absentText() string {
 }
 
 // missingFilesText says that some members have no files. It counts them as a noun if nothing says who they are.
-func (c *Cluster) missingFilesText(absent Group, noun string) string {
+func (c *Cluster) missingFilesText(absent ServerGroup, noun string) string {
 	who := list(absent)
 	if c.assumed() != nil {
 		who = human.Plural(len(absent), noun)

@@ -14,14 +14,14 @@ func (s *Server) hasUnverifiedLog() bool      { return s.Store.logState == LogUn
 func (s *Server) isUnverified() bool          { return s.hasUnverifiedSnapshot() || s.hasUnverifiedLog() }
 
 // isVerified reports whether the servers of an alternative are verified. They all are, or none.
-func (o Outcome) isVerified() bool { return !o.Leaders[0].isUnverified() }
+func (o RecoveryOutcome) isVerified() bool { return !o.Leaders[0].isUnverified() }
 
 // outranked returns the fit servers that are unverified, and whose recovery loses at least as much as that of a verified one.
-func (c *Cluster) outranked() (servers Group) {
+func (c *Cluster) outranked() (servers ServerGroup) {
 	all := c.alternatives()
 	in := unitFor(all)
 	for _, o := range all {
-		outranks := func(rival Outcome) bool {
+		outranks := func(rival RecoveryOutcome) bool {
 			return rival.isVerified() && rival.Leaders[0].history == o.Leaders[0].history && rival.lost(in) <= o.lost(in)
 		}
 		if !o.isVerified() && slices.ContainsFunc(all, outranks) {
@@ -31,12 +31,12 @@ func (c *Cluster) outranked() (servers Group) {
 	return c.sorted(servers)
 }
 
-func couldNotVerify(what string, servers Group) string {
+func couldNotVerify(what string, servers ServerGroup) string {
 	return "raftscope could not verify the " + verb(servers, what, what+"s") + " of " + list(servers)
 }
 
 // unverifiedText returns sentences about what is unverified in the files of some servers, each after a space.
-func unverifiedText(servers Group) (text string) {
+func unverifiedText(servers ServerGroup) (text string) {
 	if some := servers.where((*Server).hasUnverifiedSnapshot); len(some) > 0 {
 		text += " " + couldNotVerify("snapshot", some) + "."
 	}

@@ -90,7 +90,7 @@ func TestWithheldPeers(t *testing.T) {
 	differing := files(store("a", three, "1 2x4"), store("b", three, "1 2x9"), store("c", three, "1 2x11"))
 	listed, cutOff := differing, files(store("a", three, "1 2x9"))
 	listed.Peers = []evidence.Peers{{Path: "peers.json", Members: three}}
-	cutOff.Unused = []evidence.Unused{{Path: "all.tar", What: "cut off", Partly: true}}
+	cutOff.Unused = []evidence.UnusedFile{{Path: "all.tar", What: "cut off", Partly: true}}
 	seven := members("a", "b", "c", "d", "e", "f", "g")
 	moved := files(store("a", three, "1 2x9"), store("b", three, "1 2x9"))
 	moved.Known = []evidence.Identity{{Name: "b", ID: "b", OwnAddress: "10.0.0.9:8300"}}
@@ -126,7 +126,7 @@ func TestWithheldPeers(t *testing.T) {
 func TestFilesOlderThanTheirLog(t *testing.T) {
 	f := files(store("a", three, "1 2x9"), store("b", three, "1 2x9"), store("c", three, "1 2x9"))
 	appended := f.Stores[0].Entries[9].Time()
-	for reached, want := range map[evidence.Reached]bool{
+	for reached, want := range map[evidence.LoggedProgress]bool{
 		{Term: 2, Snapshot: 10}:                 false,
 		{Term: 3}:                               true,
 		{Term: 2, Snapshot: 11}:                 true,

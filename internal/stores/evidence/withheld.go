@@ -38,7 +38,7 @@ func (r *Recovery) hasNoSafeChoice() bool {
 
 // needsNewFiles reports whether a doubt tells the user to collect files again.
 func (r *Recovery) needsNewFiles() bool {
-	isCutOff := slices.ContainsFunc(r.Unread, func(u Unused) bool { return u.Partly })
+	isCutOff := slices.ContainsFunc(r.Unread, func(u UnusedFile) bool { return u.Partly })
 	return isCutOff || slices.ContainsFunc(r.cluster.Servers, (*Server).isOutdated)
 }
 
@@ -70,7 +70,7 @@ func (r *Recovery) Remedy(command func(keep []string) string) string {
 }
 
 // options returns the sets of servers that the user can name instead. There is more than one if raftscope cannot rank them.
-func (r *Recovery) options() (all []Group) {
+func (r *Recovery) options() (all []ServerGroup) {
 	c := r.cluster
 	switch {
 	case len(r.Better) > 0 && r.Keep.spansHistories(): // only the user knows whose writes matter
@@ -78,7 +78,7 @@ func (r *Recovery) options() (all []Group) {
 			all = append(all, choice.Keep)
 		}
 	case r.hasNoSafeChoice():
-		var logs []Outcome
+		var logs []RecoveryOutcome
 		for _, s := range slices.SortedStableFunc(slices.Values(c.worthKeeping()), newestFirst) {
 			logs = c.addOutcome(logs, s)
 		}
@@ -86,9 +86,9 @@ func (r *Recovery) options() (all []Group) {
 			all = append(all, o.Leaders)
 		}
 	case len(r.Better) > 0:
-		all = []Group{r.Better[0].Keep}
+		all = []ServerGroup{r.Better[0].Keep}
 	default:
-		all = []Group{r.Keep}
+		all = []ServerGroup{r.Keep}
 	}
 	return all
 }

@@ -8,10 +8,10 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// show returns a text from outside so that it fits into a sentence.
-func show(text string) string { return human.Clip(human.Clean(text), 200) }
+// cleanText returns a text from outside so that it fits into a sentence.
+func cleanText(text string) string { return human.Clip(human.Clean(text), 200) }
 
-func names(servers Group) []string {
+func names(servers ServerGroup) []string {
 	all := make([]string, len(servers))
 	for i, s := range servers {
 		all[i] = s.Name
@@ -20,12 +20,12 @@ func names(servers Group) []string {
 }
 
 // list returns "n1, n2 and n3".
-func list(servers Group) string { return human.JoinAnd(names(servers)) }
+func list(servers ServerGroup) string { return human.JoinAnd(names(servers)) }
 
-// either returns "n1, n2 or n3".
-func either(servers Group) string { return human.JoinOr(names(servers)) }
+// listWithOr returns "n1, n2 or n3".
+func listWithOr(servers ServerGroup) string { return human.JoinOr(names(servers)) }
 
-func verb(subject Group, one, several string) string {
+func verb(subject ServerGroup, one, several string) string {
 	return human.Pick(len(subject), one, several)
 }
 

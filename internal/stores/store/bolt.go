@@ -28,7 +28,7 @@ type boltLog struct {
 }
 
 // readBolt reads a file of raft-boltdb. It takes no lock, so a server can be running.
-func readBolt(ctx context.Context, path string) (*collector, error) {
+func readBolt(ctx context.Context, path string) (*storeBuilder, error) {
 	for attempt := 1; ; attempt++ {
 		f, err := boltfile.Open(path)
 		if err != nil {
@@ -58,13 +58,13 @@ func readBolt(ctx context.Context, path string) (*collector, error) {
 		}
 		c.noteLive(name, inUse, changed)
 		c.Size = f.Size()
-		c.log = log{path: path, scan: boltLog{path, state.TxID}.scan}
+		c.log = verifiedLog{path: path, scan: boltLog{path, state.TxID}.scan}
 		return c, nil
 	}
 }
 
 // noteLive says that a server still uses a file or a folder.
-func (c *collector) noteLive(name string, inUse, changed bool) {
+func (c *storeBuilder) noteLive(name string, inUse, changed bool) {
 	switch {
 	case inUse:
 		c.problem("A running server has %s open, so what you see may already be out of date.", name)
@@ -74,14 +74,14 @@ func (c *collector) noteLive(name string, inUse, changed bool) {
 }
 
 // noteOlder says that a database was read through its older meta page.
-func (c *collector) noteOlder(name string) {
+func (c *storeBuilder) noteOlder(name string) {
 	c.Store.NoteLog(evidence.LastWriteDamaged)
 	c.problem("The last write to %s is damaged, perhaps because the file was copied while the server was running. "+
 		"You see the state before that write.", name)
 }
 
 // readBestState takes the older state if it is intact, and if the newer one is damaged and knows nothing newer.
-func readBestState(ctx context.Context, f *boltfile.File, name string) (*collector, *boltfile.State, error) {
+func readBestState(ctx context.Context, f *boltfile.File, name string) (*storeBuilder, *boltfile.State, error) {
 	states := f.States()
 	c, err := readState(ctx, states[0], name)
 	if err == nil && len(states) == 1 {
@@ -108,7 +108,7 @@ func readBestState(ctx context.Context, f *boltfile.File, name string) (*collect
 
 // confirmed reports whether the state before the last write agrees with the log that was read. A write
 // only moves one end of a log. The older state stays intact until the next write begins.
-func confirmed(ctx context.Context, f *boltfile.File, state *boltfile.State, c *collector) bool {
+func confirmed(ctx context.Context, f *boltfile.File, state *boltfile.State, c *storeBuilder) bool {
 	states := f.States()
 	if len(c.Entries) == 0 || c.Skipped > 0 || c.Damaged || len(states) == 1 {
 		return true // there is nothing to compare
@@ -137,8 +137,8 @@ func confirmed(ctx context.Context, f *boltfile.File, state *boltfile.State, c *
 // readState reads one state of a file. It leaves out damaged entries, but fails if the end of the log is
 // damaged: most conclusions about a server depend on its last entry. With boltfile.ErrLeak, it also
 // returns what it has read.
-func readState(ctx context.Context, state *boltfile.State, name string) (*collector, error) {
-	c := newCollector(evidence.BoltDB)
+func readState(ctx context.Context, state *boltfile.State, name string) (*storeBuilder, error) {
+	c := newStoreBuilder(evidence.BoltDB)
 	var badEnd error // why the last entry so far cannot be read
 	item := func(bucket string, key, value []byte) error {
 		switch bucket {

@@ -20,10 +20,10 @@ const (
 // indexes do not overflow.
 const IndexMax = 1 << 62
 
-// collector builds a Store from one pass over a log.
-type collector struct {
+// storeBuilder builds a Store from one pass over a log.
+type storeBuilder struct {
 	evidence.Store
-	log         log
+	log         verifiedLog
 	entriesMax  int
 	oldest      int // once Entries is full, it is a ring that begins here
 	memberBytes int
@@ -31,11 +31,11 @@ type collector struct {
 	unsaid      int // problems that did not fit
 }
 
-func newCollector(format evidence.Format) *collector {
-	return &collector{Format: format, entriesMax: entriesMax}
+func newStoreBuilder(format evidence.Format) *storeBuilder {
+	return &storeBuilder{Format: format, entriesMax: entriesMax}
 }
 
-func (c *collector) problem(format string, args ...any) {
+func (c *storeBuilder) problem(format string, args ...any) {
 	if len(c.Problems) >= problemsMax {
 		c.unsaid++
 		return
@@ -44,13 +44,13 @@ func (c *collector) problem(format string, args ...any) {
 }
 
 // doubt notes a problem that may hide entries of the log.
-func (c *collector) doubt(format string, args ...any) {
+func (c *storeBuilder) doubt(format string, args ...any) {
 	c.Store.NoteLog(evidence.LogUncertain)
 	c.problem(format, args...)
 }
 
 // lost notes that the entries from first to last cannot be read.
-func (c *collector) lost(first, last uint64, why string) {
+func (c *storeBuilder) lost(first, last uint64, why string) {
 	c.Damaged = true
 	if first == last {
 		c.problem("Entry %d is left out, because %s.", first, why)
@@ -60,7 +60,7 @@ func (c *collector) lost(first, last uint64, why string) {
 }
 
 // add adds the next entry.
-func (c *collector) add(e evidence.Contents) {
+func (c *storeBuilder) add(e evidence.Contents) {
 	if len(c.Entries) < c.entriesMax {
 		if len(c.Entries) == cap(c.Entries) { // append would copy a long log many more times
 			c.Entries = slices.Grow(c.Entries, min(len(c.Entries)+16, c.entriesMax-len(c.Entries)))
@@ -80,14 +80,14 @@ func (c *collector) add(e evidence.Contents) {
 }
 
 // last returns the entry that was added last, or zero.
-func (c *collector) last() evidence.Entry {
+func (c *storeBuilder) last() evidence.Entry {
 	if n := len(c.Entries); n > 0 {
 		return c.Entries[(c.oldest+n-1)%n]
 	}
 	return evidence.Entry{}
 }
 
-func (c *collector) addConfiguration(e evidence.Contents, decode func([]byte) (members, error)) {
+func (c *storeBuilder) addConfiguration(e evidence.Contents, decode func([]byte) (memberList, error)) {
 	ms, err := decode(e.Data)
 	if err != nil {
 		c.Damaged = true
@@ -96,14 +96,14 @@ func (c *collector) addConfiguration(e evidence.Contents, decode func([]byte) (m
 	}
 	c.Configurations = append(c.Configurations, evidence.Configuration{Index: e.Index, Members: ms})
 	for c.memberBytes += ms.size(); c.memberBytes > memberBytesMax; c.forgotten++ {
-		c.memberBytes -= members(c.Configurations[0].Members).size()
+		c.memberBytes -= memberList(c.Configurations[0].Members).size()
 		c.Configurations[0] = evidence.Configuration{}
 		c.Configurations = c.Configurations[1:]
 	}
 }
 
 // size estimates the memory of a configuration in bytes.
-func (ms members) size() int {
+func (ms memberList) size() int {
 	size := memberOverhead
 	for _, m := range ms {
 		size += memberOverhead + len(m.ID) + len(m.Address)
@@ -119,7 +119,7 @@ const (
 )
 
 // setStable takes a key of the stable store. It ignores the application's own keys.
-func (c *collector) setStable(key string, value []byte, order binary.ByteOrder) error {
+func (c *storeBuilder) setStable(key string, value []byte, order binary.ByteOrder) error {
 	switch key {
 	case keyTerm, keyVoteTerm:
 		if len(value) != 8 {
@@ -144,7 +144,7 @@ func (c *collector) setStable(key string, value []byte, order binary.ByteOrder) 
 }
 
 // finish returns the store.
-func (c *collector) finish() *evidence.Store {
+func (c *storeBuilder) finish() *evidence.Store {
 	slices.Reverse(c.Entries[:c.oldest])
 	slices.Reverse(c.Entries[c.oldest:])
 	slices.Reverse(c.Entries)

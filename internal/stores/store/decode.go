@@ -41,7 +41,7 @@ func decodeEntry(b []byte) (evidence.Contents, error) {
 		index, term, kind       uint64
 		data, extensions, stamp []byte
 	)
-	m := msgpack{rest: b}
+	m := msgpackReader{rest: b}
 	for name := range m.fields {
 		switch string(name) {
 		case "Index":
@@ -86,11 +86,11 @@ func decodeTime(b []byte) (t time.Time) {
 	return t
 }
 
-// members collects the members of a configuration, within the limits.
-type members []evidence.Member
+// memberList collects the members of a configuration, within the limits.
+type memberList []evidence.Member
 
 // add adds a member. suffrage is raft's ServerSuffrage: 0 means voter (configuration.go).
-func (ms *members) add(id, address string, suffrage uint64) error {
+func (ms *memberList) add(id, address string, suffrage uint64) error {
 	switch {
 	case len(*ms) >= membersMax:
 		return fmt.Errorf("it has more than %d members", membersMax)
@@ -102,9 +102,9 @@ func (ms *members) add(id, address string, suffrage uint64) error {
 }
 
 // decodeConfiguration decodes what raft.EncodeConfiguration returns.
-func decodeConfiguration(b []byte) (members, error) {
-	var ms members
-	m := msgpack{rest: b}
+func decodeConfiguration(b []byte) (memberList, error) {
+	var ms memberList
+	m := msgpackReader{rest: b}
 	for name := range m.fields {
 		if string(name) != "Servers" {
 			m.skip()
@@ -122,7 +122,7 @@ func decodeConfiguration(b []byte) (members, error) {
 	return ms, m.err
 }
 
-func decodeServer(m *msgpack) (id, address string, suffrage uint64) {
+func decodeServer(m *msgpackReader) (id, address string, suffrage uint64) {
 	for name := range m.fields {
 		switch string(name) {
 		case "ID":
@@ -140,9 +140,9 @@ func decodeServer(m *msgpack) (id, address string, suffrage uint64) {
 
 // decodePeers decodes the list of addresses that old protocol versions have in place of a
 // configuration. Each is a voter, and its address is its ID (raft's decodePeers).
-func decodePeers(b []byte) (members, error) {
-	var ms members
-	m := msgpack{rest: b}
+func decodePeers(b []byte) (memberList, error) {
+	var ms memberList
+	m := msgpackReader{rest: b}
 	for range m.elements {
 		address := string(m.bytes())
 		if err := ms.add(address, address, 0); err != nil {

@@ -46,28 +46,28 @@ const depthMax = 8
 // Find searches files and folders. It follows symbolic links, lists everything once, and does not search
 // hidden folders. It only fails if one of the paths does not exist, or if ctx ends.
 func Find(ctx context.Context, paths ...string) (Found, error) {
-	f, err := find(newSurvey(ctx), paths)
+	f, err := find(newPathCache(ctx), paths)
 	if err != nil {
 		return Found{}, err
 	}
 	return f.Found, nil
 }
 
-// finder is one search.
-type finder struct {
-	*survey
+// fileFinder is one search.
+type fileFinder struct {
+	*pathCache
 	Found
-	layouts []layout        // of Stores
+	layouts []serverLayout  // of Stores
 	seen    map[string]bool // identities
 	parts   map[string]bool // identities of the parts of layouts
 	loose   []string        // folders of snapshots, which may turn out to be parts
 	hidden  []string        // folders that look like a server's
-	rest    []file          // files that may turn out to be parts
+	rest    []sniffedFile   // files that may turn out to be parts
 	tooMany bool            // Others says that there are too many files
 }
 
-func find(s *survey, paths []string) (*finder, error) {
-	f := &finder{survey: s, seen: map[string]bool{}, parts: map[string]bool{}}
+func find(s *pathCache, paths []string) (*fileFinder, error) {
+	f := &fileFinder{pathCache: s, seen: map[string]bool{}, parts: map[string]bool{}}
 	for _, path := range paths {
 		info, err := os.Stat(path)
 		if err != nil {
@@ -84,8 +84,8 @@ func find(s *survey, paths []string) (*finder, error) {
 		}
 	}
 	for _, dir := range f.loose {
-		if !hasMeta(dir) || !f.parts[identity(parent(dir))] { // a single snapshot can be in a folder that is a part
-			f.add(layout{snapshots: dir})
+		if !hasMeta(dir) || !f.parts[fileIdentity(parent(dir))] { // a single snapshot can be in a folder that is a part
+			f.add(serverLayout{snapshots: dir})
 		}
 	}
 	for _, dir := range f.hidden {
@@ -100,16 +100,18 @@ func find(s *survey, paths []string) (*finder, error) {
 }
 
 // isNew reports whether the search gets to a file or a folder for the first time.
-func (f *finder) isNew(path string) bool {
-	id := identity(path)
+func (f *fileFinder) isNew(path string) bool {
+	id := fileIdentity(path)
 	seen := f.seen[id]
 	f.seen[id] = true
 	return !seen
 }
 
-func (f *finder) other(path, what string) { f.rest = append(f.rest, file{path: path, what: what}) }
+func (f *fileFinder) other(path, what string) {
+	f.rest = append(f.rest, sniffedFile{path: path, what: what})
+}
 
-func (f *finder) search(dir string, depth int) {
+func (f *fileFinder) search(dir string, depth int) {
 	if f.ctx.Err() != nil || !f.isNew(dir) {
 		return
 	}
@@ -121,7 +123,7 @@ func (f *finder) search(dir string, depth int) {
 		f.tooMany = true
 		f.other(dir, "the first directory that was not searched to its end, because there are too many files")
 	case depth == 0 && !folder.more && len(folder.files)+len(folder.folders) == 0:
-		f.rest = append(f.rest, file{dir, kindUnrelated, "an empty directory"})
+		f.rest = append(f.rest, sniffedFile{dir, kindUnrelated, "an empty directory"})
 	}
 	isWAL, isSnapshots := f.isWAL(dir), f.isSnapshots(dir)
 	isSingle := depth == 0 && hasMeta(dir)
@@ -171,13 +173,13 @@ func isPartOfSnapshot(path string) bool {
 
 // isLeftover recognizes a file like raft.db.bak in a server's own folder. Elsewhere, files with such
 // names are more likely from different servers.
-func (f *finder) isLeftover(path string) bool {
+func (f *fileFinder) isLeftover(path string) bool {
 	dir, name := filepath.Dir(path), filepath.Base(path)
 	return name != usualLog && strings.HasPrefix(name, usualLog) && f.file(path).kind.isRaftBolt() && isFolder(filepath.Join(dir, "snapshots")) &&
 		(f.file(filepath.Join(dir, usualLog)).kind.isRaftBolt() || f.isWAL(filepath.Join(dir, usualWAL)))
 }
 
-func (f *finder) take(path string) {
+func (f *fileFinder) take(path string) {
 	if !f.isNew(path) {
 		return
 	}
@@ -188,21 +190,21 @@ func (f *finder) take(path string) {
 	}
 }
 
-func (f *finder) add(l layout) {
-	if f.parts[identity(l.path())] {
+func (f *fileFinder) add(l serverLayout) {
+	if f.parts[fileIdentity(l.path())] {
 		return
 	}
 	f.layouts, f.Stores = append(f.layouts, l), append(f.Stores, l.path())
 	for _, path := range []string{l.bolt, l.wal, l.snapshots, l.vault, l.nodeID} {
 		if path != "" {
-			f.parts[identity(path)] = true
+			f.parts[fileIdentity(path)] = true
 		}
 	}
 }
 
 // list adds a file that is not a log to its list.
-func (f *finder) list(file file) {
-	isPart := f.parts[identity(file.path)]
+func (f *fileFinder) list(file sniffedFile) {
+	isPart := f.parts[fileIdentity(file.path)]
 	switch file.kind {
 	case kindText:
 		if !isPart {
@@ -234,13 +236,13 @@ func (f *finder) list(file file) {
 }
 
 // isWithLog reports whether a file is in the data folder of one of the stores.
-func (f *finder) isWithLog(path string) bool {
+func (f *fileFinder) isWithLog(path string) bool {
 	return slices.ContainsFunc(f.Stores, func(store string) bool {
 		home := filepath.Dir(store)
 		if nameOf(home) == usualFolder {
 			home = parent(home)
 		}
-		rest, err := filepath.Rel(identity(home), identity(filepath.Dir(path)))
+		rest, err := filepath.Rel(fileIdentity(home), fileIdentity(filepath.Dir(path)))
 		return err == nil && filepath.IsLocal(rest)
 	})
 }

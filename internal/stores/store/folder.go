@@ -13,32 +13,32 @@ import (
 // namesMax limits the files and folders that one call of Find or Read looks at.
 const namesMax = 20_000
 
-// survey remembers the folders and files that have been looked at.
-type survey struct {
+// pathCache remembers the folders and files that have been looked at.
+type pathCache struct {
 	ctx     context.Context
-	folders map[string]*folder
-	files   map[string]file
+	folders map[string]*folderListing
+	files   map[string]sniffedFile
 	names   int // in all folders so far
 }
 
-func newSurvey(ctx context.Context) *survey {
-	return &survey{ctx: ctx, folders: map[string]*folder{}, files: map[string]file{}}
+func newPathCache(ctx context.Context) *pathCache {
+	return &pathCache{ctx: ctx, folders: map[string]*folderListing{}, files: map[string]sniffedFile{}}
 }
 
-// folder is the list of what is in a folder, as paths. Symbolic links count as what they point to.
-type folder struct {
+// folderListing is the list of what is in a folder, as paths. Symbolic links count as what they point to.
+type folderListing struct {
 	path           string
 	files, folders []string
 	more           bool // it has more than namesMax allows
 	err            error
-	pairs          []layout // what survey.pairs has returned
+	pairs          []serverLayout // what pathCache.pairs has returned
 }
 
-func (s *survey) folder(path string) *folder {
+func (s *pathCache) folder(path string) *folderListing {
 	if f := s.folders[path]; f != nil {
 		return f
 	}
-	f := &folder{path: path}
+	f := &folderListing{path: path}
 	s.folders[path] = f
 	var names []string
 	names, f.more, f.err = fsutil.ReadNames(path, min(namesMax/2, namesMax-s.names))
@@ -55,12 +55,12 @@ func (s *survey) folder(path string) *folder {
 
 // listBelow lists the folders below a path, level by level. So if there are too many names, it leaves out
 // the deepest folders, like those of Nomad's allocations.
-func (s *survey) listBelow(path string) {
+func (s *pathCache) listBelow(path string) {
 	seen := map[string]bool{}
 	for depth, level := 0, []string{path}; depth <= depthMax; depth++ {
 		var next []string
 		for _, dir := range level {
-			if id := identity(dir); !seen[id] && s.ctx.Err() == nil && (depth == 0 || !isHidden(dir)) {
+			if id := fileIdentity(dir); !seen[id] && s.ctx.Err() == nil && (depth == 0 || !isHidden(dir)) {
 				seen[id], next = true, append(next, s.folder(dir).folders...)
 			}
 		}
@@ -70,7 +70,7 @@ func (s *survey) listBelow(path string) {
 
 func isHidden(path string) bool { return strings.HasPrefix(filepath.Base(path), ".") }
 
-func (s *survey) file(path string) file {
+func (s *pathCache) file(path string) sniffedFile {
 	f, ok := s.files[path]
 	if !ok && s.ctx.Err() == nil {
 		f.path = path
@@ -81,7 +81,7 @@ func (s *survey) file(path string) file {
 }
 
 // filesOf returns the files of some kinds in a folder.
-func (s *survey) filesOf(dir string, kinds ...kind) (paths []string) {
+func (s *pathCache) filesOf(dir string, kinds ...fileKind) (paths []string) {
 	for _, path := range s.folder(dir).files {
 		if slices.Contains(kinds, s.file(path).kind) {
 			paths = append(paths, path)
@@ -106,8 +106,8 @@ func parent(dir string) string { return filepath.Join(dir, "..") }
 // nameOf is filepath.Base, but also works for "." and "..".
 func nameOf(dir string) string { return filepath.Base(fsutil.Absolute(dir)) }
 
-// identity is the same for all paths that lead to a file or folder, except for hard links.
-func identity(path string) string {
+// fileIdentity is the same for all paths that lead to a file or folder, except for hard links.
+func fileIdentity(path string) string {
 	path = fsutil.Absolute(path)
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		return real

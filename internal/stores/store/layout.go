@@ -19,8 +19,8 @@ const (
 	vaultName   = "vault.db"
 )
 
-// layout says which files belong to one server. Each path can be empty.
-type layout struct {
+// serverLayout says which files belong to one server. Each path can be empty.
+type serverLayout struct {
 	bolt      string // the log, if it is a file of raft-boltdb
 	wal       string // the log, if it is a folder of raft-wal
 	stable    string // the term and the vote, if they have a file of their own
@@ -31,12 +31,12 @@ type layout struct {
 }
 
 // path returns the path that stands for the server. Read finds the same layout from it.
-func (l layout) path() string { return cmp.Or(l.bolt, l.wal, l.snapshots, l.vault) }
+func (l serverLayout) path() string { return cmp.Or(l.bolt, l.wal, l.snapshots, l.vault) }
 
 // boltLayout returns the layout that a file of raft-boltdb is part of.
-func (s *survey) boltLayout(path string) layout {
+func (s *pathCache) boltLayout(path string) serverLayout {
 	dir := filepath.Dir(path)
-	l := layout{bolt: path}
+	l := serverLayout{bolt: path}
 	servers := s.pairs(dir)
 	for _, pair := range servers {
 		if pair.bolt == path || pair.stable == path {
@@ -64,7 +64,7 @@ func (s *survey) boltLayout(path string) layout {
 
 // pairs returns the servers among the files of raft-boltdb in a folder. A file with entries but no
 // term needs one with a term but no entries. If there are several, the most similar name wins.
-func (s *survey) pairs(dir string) []layout {
+func (s *pathCache) pairs(dir string) []serverLayout {
 	f := s.folder(dir)
 	if f.pairs != nil {
 		return f.pairs
@@ -79,7 +79,7 @@ func (s *survey) pairs(dir string) []layout {
 	}
 	var paired []string
 	for _, log := range logs {
-		l := layout{bolt: log}
+		l := serverLayout{bolt: log}
 		if stable := mostSimilar(log, stables); stable != "" && mostSimilar(stable, logs) == log {
 			l.stable, paired = stable, append(paired, stable)
 		}
@@ -87,14 +87,14 @@ func (s *survey) pairs(dir string) []layout {
 	}
 	for _, path := range slices.Concat(rest, stables) {
 		if !slices.Contains(paired, path) {
-			f.pairs = append(f.pairs, layout{bolt: path})
+			f.pairs = append(f.pairs, serverLayout{bolt: path})
 		}
 	}
 	return f.pairs
 }
 
 // damagedLogOf returns the unreadable file, if any, that can be the log of a lone stable store. Without it, the server would look empty.
-func (s *survey) damagedLogOf(stable string) []string {
+func (s *pathCache) damagedLogOf(stable string) []string {
 	dir := filepath.Dir(stable)
 	if filepath.Base(stable) == usualLog || slices.ContainsFunc(s.folder(dir).folders, s.isWAL) {
 		return nil
@@ -134,12 +134,12 @@ func mostSimilar(path string, candidates []string) (best string) {
 	return best
 }
 
-func (s *survey) isWAL(dir string) bool {
+func (s *pathCache) isWAL(dir string) bool {
 	return s.file(filepath.Join(dir, walfile.MetaName)).kind == kindWALMeta
 }
 
 // stableOfWAL returns the file in a folder that may have the term and the vote for a log of raft-wal, or "".
-func (s *survey) stableOfWAL(dir string) string {
+func (s *pathCache) stableOfWAL(dir string) string {
 	if servers := s.pairs(dir); len(servers) == 1 && servers[0].stable == "" {
 		if path := servers[0].bolt; s.file(path).kind == kindStable && filepath.Base(path) != usualLog {
 			return path
@@ -149,8 +149,8 @@ func (s *survey) stableOfWAL(dir string) string {
 }
 
 // walLayout returns the layout that a folder of raft-wal is part of.
-func (s *survey) walLayout(dir string) layout {
-	l := layout{wal: dir}
+func (s *pathCache) walLayout(dir string) serverLayout {
+	l := serverLayout{wal: dir}
 	if name := nameOf(dir); name == usualWAL || s.snapshotsIn(dir) == "" && s.isOnlyLog(parent(dir), name) {
 		dir = parent(dir)
 		l.stable = s.stableOfWAL(dir)
@@ -160,14 +160,14 @@ func (s *survey) walLayout(dir string) layout {
 }
 
 // isOnlyLog reports whether a folder of raft-wal is the only log in its parent.
-func (s *survey) isOnlyLog(dir, name string) bool {
+func (s *pathCache) isOnlyLog(dir, name string) bool {
 	other := func(path string) bool { return filepath.Base(path) != name && s.isWAL(path) }
 	return len(s.filesOf(dir, kindComplete, kindLog)) == 0 && !slices.ContainsFunc(s.folder(dir).folders, other)
 }
 
 // addSurroundings adds what belongs to the log in a folder. Consul, Nomad and Vault call this folder
 // raft, and keep some files next to it.
-func (s *survey) addSurroundings(l *layout, dir string) {
+func (s *pathCache) addSurroundings(l *serverLayout, dir string) {
 	homes := []string{dir}
 	if nameOf(dir) == usualFolder && len(s.pairs(parent(dir))) == 0 {
 		homes = append(homes, parent(dir))
@@ -187,7 +187,7 @@ func (s *survey) addSurroundings(l *layout, dir string) {
 
 // mayBeVault reports whether a file has Vault's data, or is too damaged to tell. Without it, a server whose log begins at
 // entry 1 would seem to need no snapshot.
-func (s *survey) mayBeVault(path string) bool {
+func (s *pathCache) mayBeVault(path string) bool {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() {
 		return false
@@ -197,7 +197,7 @@ func (s *survey) mayBeVault(path string) bool {
 
 // snapshotsIn returns the folder of snapshots in a server's folder, or "". FileSnapshotStore adds
 // "snapshots" to the path that it gets, which often ends in a similar word.
-func (s *survey) snapshotsIn(home string) string {
+func (s *pathCache) snapshotsIn(home string) string {
 	for _, name := range []string{"wsnapshots", "rsnapshots", "snapshots", "snapshots/snapshots", "snapshot/snapshots", "snap/snapshots"} {
 		if dir := filepath.Join(home, name); s.isSnapshots(dir) {
 			return dir
@@ -207,7 +207,7 @@ func (s *survey) snapshotsIn(home string) string {
 }
 
 // isSnapshots reports whether a folder has snapshots, even unfinished or damaged ones.
-func (s *survey) isSnapshots(dir string) bool {
+func (s *pathCache) isSnapshots(dir string) bool {
 	return slices.ContainsFunc(s.folder(dir).folders, isSnapshot)
 }
 

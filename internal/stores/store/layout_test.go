@@ -265,7 +265,7 @@ func TestManyFiles(t *testing.T) {
 	for i := range 20 {
 		write(t, fmt.Sprintf("alloc/%d/data/%d", i%2, i), "text")
 	}
-	s := newSurvey(t.Context())
+	s := newPathCache(t.Context())
 	s.names = namesMax - 10
 	f, err := find(s, []string{"."})
 	must(t, err)

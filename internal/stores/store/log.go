@@ -8,8 +8,8 @@ import (
 	"raftscope/internal/stores/evidence"
 )
 
-// log checks what it reads against what the files had when the store was read. It keeps no file open between calls.
-type log struct {
+// verifiedLog checks what it reads against what the files had when the store was read. It keeps no file open between calls.
+type verifiedLog struct {
 	path string // of its file or folder
 	// scan calls each for the entries from an index on, until it returns false or the log ends.
 	scan    func(ctx context.Context, from uint64, each func(evidence.Contents) bool) error
@@ -17,7 +17,7 @@ type log struct {
 }
 
 // Read implements evidence.Log. It only returns entries that the store has.
-func (l *log) Read(ctx context.Context, from, to uint64, each func(evidence.Contents) bool) error {
+func (l *verifiedLog) Read(ctx context.Context, from, to uint64, each func(evidence.Contents) bool) error {
 	want := l.entries[:sort.Search(len(l.entries), func(i int) bool { return l.entries[i].Index > to })]
 	want = want[sort.Search(len(want), func(i int) bool { return want[i].Index >= from }):]
 	// Each scan ends at a gap, so it never meets a damaged page that the store has left out. A scan can

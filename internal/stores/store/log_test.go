@@ -95,7 +95,7 @@ func TestReadWhileWriting(t *testing.T) {
 	writeBolt(t, "raft.db", 2, entries(2, 500)...)
 	db := openBolt(t, "raft.db", true)
 	defer db.Close()
-	read := func(write func()) (*collector, error) {
+	read := func(write func()) (*storeBuilder, error) {
 		checks := 0
 		c, err := readBolt(meddler{t.Context(), func() {
 			if checks++; checks > 5 {
@@ -117,7 +117,7 @@ func TestReadWhileWriting(t *testing.T) {
 }
 
 func TestLimits(t *testing.T) {
-	c := newCollector(evidence.BoltDB)
+	c := newStoreBuilder(evidence.BoltDB)
 	c.entriesMax = 7
 	large := raft.EncodeConfiguration(raft.Configuration{Servers: make([]raft.Server, membersMax)})
 	for index := uint64(1); index <= 300; index++ {
@@ -133,7 +133,7 @@ func TestLimits(t *testing.T) {
 		t.Errorf("configurations from %d, problems %q", s.Configurations[0].Index, s.Problems)
 	}
 
-	c = newCollector(evidence.BoltDB)
+	c = newStoreBuilder(evidence.BoltDB)
 	for range problemsMax + 5 {
 		c.problem("Something is wrong.")
 	}

@@ -4,27 +4,27 @@ import "errors"
 
 var errMsgpack = errors.New("it is not the MessagePack that raft writes")
 
-// msgpack reads the parts of MessagePack (msgpack.org) that raft uses. Unlike go-msgpack, it
+// msgpackReader reads the parts of MessagePack (msgpack.org) that raft uses. Unlike go-msgpack, it
 // allocates nothing, so a false length does no harm. After an error, all methods return zero.
-type msgpack struct {
+type msgpackReader struct {
 	rest []byte
 	err  error
 }
 
-// family is what a value is, whatever its width.
-type family int
+// valueFamily is what a value is, whatever its width.
+type valueFamily int
 
 const (
-	familyNil family = iota
+	familyNil valueFamily = iota
 	familyNumber
 	familyBytes // also strings, floats and extensions
 	familyArray
 	familyMap
 )
 
-func (m *msgpack) fail() { m.rest, m.err = nil, errMsgpack }
+func (m *msgpackReader) fail() { m.rest, m.err = nil, errMsgpack }
 
-func (m *msgpack) take(n uint64) []byte {
+func (m *msgpackReader) take(n uint64) []byte {
 	if n > uint64(len(m.rest)) {
 		m.fail()
 		return nil
@@ -34,7 +34,7 @@ func (m *msgpack) take(n uint64) []byte {
 	return b
 }
 
-func (m *msgpack) bigEndian(width uint64) (n uint64) {
+func (m *msgpackReader) bigEndian(width uint64) (n uint64) {
 	for _, b := range m.take(width) {
 		n = n<<8 | uint64(b)
 	}
@@ -42,7 +42,7 @@ func (m *msgpack) bigEndian(width uint64) (n uint64) {
 }
 
 // header reads the beginning of a value. n is the number itself, or the count of bytes, elements or pairs.
-func (m *msgpack) header() (f family, n uint64) {
+func (m *msgpackReader) header() (f valueFamily, n uint64) {
 	switch b := m.bigEndian(1); {
 	case b <= 0x7f, b >= 0xe0:
 		return familyNumber, b
@@ -82,7 +82,7 @@ func (m *msgpack) header() (f family, n uint64) {
 }
 
 // expect reads the header of a value of one family. Nil counts as zero or empty.
-func (m *msgpack) expect(want family) uint64 {
+func (m *msgpackReader) expect(want valueFamily) uint64 {
 	f, n := m.header()
 	if f != want && f != familyNil || f != familyNumber && n > uint64(len(m.rest)) {
 		m.fail()
@@ -91,24 +91,24 @@ func (m *msgpack) expect(want family) uint64 {
 	return n
 }
 
-func (m *msgpack) number() uint64 { return m.expect(familyNumber) }
+func (m *msgpackReader) number() uint64 { return m.expect(familyNumber) }
 
-func (m *msgpack) bytes() []byte { return m.take(m.expect(familyBytes)) }
+func (m *msgpackReader) bytes() []byte { return m.take(m.expect(familyBytes)) }
 
 // elements yields once for each element of an array. The loop's body must read it.
-func (m *msgpack) elements(yield func() bool) {
+func (m *msgpackReader) elements(yield func() bool) {
 	for n := m.expect(familyArray); n > 0 && m.err == nil && yield(); n-- {
 	}
 }
 
 // fields yields the name of each field of a struct. The loop's body must read or skip its value.
-func (m *msgpack) fields(yield func(name []byte) bool) {
+func (m *msgpackReader) fields(yield func(name []byte) bool) {
 	for n := m.expect(familyMap); n > 0 && m.err == nil && yield(m.bytes()); n-- {
 	}
 }
 
 // skip reads a value of any family.
-func (m *msgpack) skip() {
+func (m *msgpackReader) skip() {
 	for pending := uint64(1); pending > 0 && m.err == nil; pending-- {
 		switch f, n := m.header(); f {
 		case familyBytes:

@@ -17,7 +17,7 @@ import (
 // If a part of the files is damaged, the store has the rest, and its Problems say so. An error is one
 // line that names the file. Read starts no goroutine, and does not wait for a running server.
 func Read(ctx context.Context, path string) (*evidence.Store, error) {
-	s := newSurvey(ctx)
+	s := newPathCache(ctx)
 	l, err := s.locate(path)
 	if err != nil {
 		return nil, err
@@ -62,33 +62,33 @@ func Read(ctx context.Context, path string) (*evidence.Store, error) {
 	return c.finish(), nil
 }
 
-func readLog(ctx context.Context, l layout) (*collector, error) {
+func readLog(ctx context.Context, l serverLayout) (*storeBuilder, error) {
 	switch {
 	case l.bolt != "":
 		return readBolt(ctx, l.bolt)
 	case l.wal != "":
 		return readWAL(ctx, l.wal)
 	}
-	return newCollector(""), nil
+	return newStoreBuilder(""), nil
 }
 
 // locate returns the layout of the only server at a path.
-func (s *survey) locate(path string) (layout, error) {
+func (s *pathCache) locate(path string) (serverLayout, error) {
 	f, err := find(s, []string{path})
 	switch {
 	case err != nil:
-		return layout{}, err
+		return serverLayout{}, err
 	case len(f.layouts) == 1:
 		return f.layouts[0], nil
 	case len(f.layouts) > 1:
-		return layout{}, fmt.Errorf("%s has the files of %d servers, expected one, like %s", path, len(f.layouts), f.Stores[0])
+		return serverLayout{}, fmt.Errorf("%s has the files of %d servers, expected one, like %s", path, len(f.layouts), f.Stores[0])
 	}
 	for _, file := range f.rest {
 		if file.path == filepath.Clean(path) || filepath.Base(file.path) == usualLog {
-			return layout{}, &UnusableError{file.path, fmt.Errorf("%s, expected a raft log", file.what)}
+			return serverLayout{}, &UnusableError{file.path, fmt.Errorf("%s, expected a raft log", file.what)}
 		}
 	}
-	return layout{}, fmt.Errorf("%s has no raft log and no snapshot", path)
+	return serverLayout{}, fmt.Errorf("%s has no raft log and no snapshot", path)
 }
 
 // UnusableError says that a file is damaged, or is something other than a raft log.

@@ -69,7 +69,7 @@ func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
 		ms, err := decodePeers(m.Peers)
 		return evidence.Configuration{Index: m.Index, Members: ms}, err
 	}
-	var ms members
+	var ms memberList
 	for _, s := range m.Configuration.Servers {
 		if err := ms.add(s.ID, s.Address, s.Suffrage); err != nil {
 			return evidence.Configuration{}, err
@@ -79,7 +79,7 @@ func (m *snapshotMeta) configuration() (evidence.Configuration, error) {
 }
 
 // addSnapshots adds the snapshots in a folder, or the folder itself. Those that raft would not even list become problems.
-func (c *collector) addSnapshots(ctx context.Context, folder *folder) error {
+func (c *storeBuilder) addSnapshots(ctx context.Context, folder *folderListing) error {
 	var list []*snapshotMeta
 	var unreadable []string
 	dirs := slices.DeleteFunc(slices.Clone(folder.folders), func(dir string) bool { return !isSnapshot(dir) })

@@ -22,14 +22,14 @@ import (
 	"raftscope/internal/stores/walfile"
 )
 
-// kind is what a file is, judging by its contents.
-type kind int
+// fileKind is what a file is, judging by its contents.
+type fileKind int
 
 const (
-	kindOther     kind = iota // it may have a server's data
-	kindUnrelated             // it cannot
-	kindDatabase              // of a program, without a raft log
-	kindArchive               // tar, compressed tar, or zip
+	kindOther     fileKind = iota // it may have a server's data
+	kindUnrelated                 // it cannot
+	kindDatabase                  // of a program, without a raft log
+	kindArchive                   // tar, compressed tar, or zip
 	kindText
 	kindFlawed // text that plaintext.CheckHead refuses
 	kindPeers
@@ -44,19 +44,19 @@ const (
 	kindBlank    // neither
 )
 
-func (k kind) isRaftBolt() bool { return k >= kindComplete }
+func (k fileKind) isRaftBolt() bool { return k >= kindComplete }
 
-// file is a file that has been looked at.
-type file struct {
+// sniffedFile is a file that has been looked at.
+type sniffedFile struct {
 	path string
-	kind kind
+	kind fileKind
 	what string // a noun phrase, like "a gzip file"
 }
 
 const peersSizeMax = 1 << 20
 
 // sniff looks at the beginning of a file.
-func sniff(ctx context.Context, path string) (kind, string) {
+func sniff(ctx context.Context, path string) (fileKind, string) {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:
@@ -123,7 +123,7 @@ func unreadable(err error) string { return fmt.Sprintf("unreadable (%v)", fsutil
 
 const unpack = " (unpack it first)"
 
-func sniffCompressed(path, what string) (kind, string) {
+func sniffCompressed(path, what string) (fileKind, string) {
 	begin, _, err := archive.Head(path, magic.Size)
 	switch format, _ := magic.Of(begin); {
 	case format == magic.Tar && bytes.HasPrefix(begin, []byte(metaName+"\x00")):
@@ -145,7 +145,7 @@ func sniffCompressed(path, what string) (kind, string) {
 }
 
 // sniffBolt tells databases apart by their buckets. It only reads a few pages.
-func sniffBolt(ctx context.Context, db *boltfile.File, path string) (kind, string) {
+func sniffBolt(ctx context.Context, db *boltfile.File, path string) (fileKind, string) {
 	const whatRaft = "a database of raft-boltdb"
 	for _, state := range db.States() {
 		var damage error
@@ -208,7 +208,7 @@ func isPeers(path string, begin []byte) bool {
 }
 
 // sniffText returns kindText or kindFlawed for a file that may be compressed, or else kindOther.
-func sniffText(path, what string) (kind, string) {
+func sniffText(path, what string) (fileKind, string) {
 	begin, _, _ := archive.Head(path, plaintext.HeadSize)
 	if flaw := plaintext.CheckHead(begin); flaw != nil {
 		return kindFlawed, flaw.What()

@@ -21,7 +21,7 @@ const (
 )
 
 // addVault adds Vault's data as a snapshot. The file can be huge, so only these two keys are read.
-func (c *collector) addVault(ctx context.Context, path string) {
+func (c *storeBuilder) addVault(ctx context.Context, path string) {
 	var err error
 	for range attemptsMax { // a running server can reuse the pages
 		var s evidence.Snapshot
@@ -63,7 +63,7 @@ func readVault(ctx context.Context, path string) (s evidence.Snapshot, err error
 }
 
 func decodeVaultConfiguration(b []byte) (evidence.Configuration, error) {
-	var ms members
+	var ms memberList
 	config, err := decodeMessage(b, func(field uint64, b []byte) error {
 		if field != 2 {
 			return nil
@@ -77,15 +77,15 @@ func decodeVaultConfiguration(b []byte) (evidence.Configuration, error) {
 	return evidence.Configuration{Index: config.numbers[1], Members: ms}, err
 }
 
-// message has the first fields of a Protocol Buffers message, by their numbers.
-type message struct {
+// protoFields has the first fields of a Protocol Buffers message, by their numbers.
+type protoFields struct {
 	numbers [4]uint64
 	bytes   [4][]byte
 }
 
 // decodeMessage reads a message that only has varints and strings (protobuf.dev/programming-guides/encoding).
 // If each is not nil, it gets all strings, including repeated ones.
-func decodeMessage(b []byte, each func(field uint64, b []byte) error) (m message, err error) {
+func decodeMessage(b []byte, each func(field uint64, b []byte) error) (m protoFields, err error) {
 	const wireNumber, wireBytes = 0, 2
 	for len(b) > 0 && err == nil {
 		tag, tagSize := binary.Uvarint(b)

@@ -11,10 +11,10 @@ import (
 )
 
 // readWAL reads a folder of raft-wal. It takes no lock, so a server can be running.
-func readWAL(ctx context.Context, dir string) (*collector, error) {
+func readWAL(ctx context.Context, dir string) (*storeBuilder, error) {
 	for attempt := 1; ; attempt++ {
 		log, err := walfile.Open(ctx, dir)
-		c := newCollector(evidence.WAL)
+		c := newStoreBuilder(evidence.WAL)
 		c.log.path = dir
 		c.log.scan = func(ctx context.Context, from uint64, each func(evidence.Contents) bool) error {
 			return log.Read(ctx, from, func(e walfile.Entry) bool {
@@ -45,7 +45,7 @@ func readWAL(ctx context.Context, dir string) (*collector, error) {
 	}
 }
 
-func (c *collector) noteWAL(log *walfile.Log) {
+func (c *storeBuilder) noteWAL(log *walfile.Log) {
 	c.noteLive("the log", log.InUse, log.Changed)
 	if log.Older {
 		c.noteOlder(walfile.MetaName)

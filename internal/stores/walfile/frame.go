@@ -26,23 +26,23 @@ const (
 
 var le = binary.LittleEndian
 
-// frames reads the frames of a segment in order.
-type frames struct {
+// frameReader reads the frames of a segment in order.
+type frameReader struct {
 	r   *bufio.Reader
 	at  int64  // the offset of the next frame
 	end int64  // of the file
 	raw []byte // the current frame, with its header and padding
 }
 
-func newFrames(file io.ReaderAt, at, end int64) *frames {
-	return &frames{r: bufio.NewReaderSize(io.NewSectionReader(file, at, end-at), 64<<10), at: at, end: end}
+func newFrames(file io.ReaderAt, at, end int64) *frameReader {
+	return &frameReader{r: bufio.NewReaderSize(io.NewSectionReader(file, at, end-at), 64<<10), at: at, end: end}
 }
 
 // errNoFrame: there are zeros, other bytes, or the end of the file.
 var errNoFrame = errors.New("no frame")
 
 // next reads a frame. Its payload is valid until the next call. That of a commit frame is its CRC.
-func (f *frames) next() (kind byte, payload []byte, err error) {
+func (f *frameReader) next() (kind byte, payload []byte, err error) {
 	head, err := f.r.Peek(frameHeader)
 	if err == io.EOF {
 		return 0, nil, errNoFrame

@@ -29,7 +29,7 @@ type Log struct {
 	Changed bool   // wal-meta.db changed while the folder was read
 
 	dir  string
-	runs []run
+	runs []entryRun
 }
 
 // Hole is a range of entries that the log should have, but that cannot be read.
@@ -73,7 +73,7 @@ func Open(ctx context.Context, dir string) (*Log, error) {
 	return l, nil
 }
 
-func (l *Log) addSegment(ctx context.Context, s segment) error {
+func (l *Log) addSegment(ctx context.Context, s segmentInfo) error {
 	file, info, err := fsutil.OpenRegular(filepath.Join(l.dir, s.name()))
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && s.sealed():
@@ -113,7 +113,7 @@ func (l *Log) addSegment(ctx context.Context, s segment) error {
 func newerSegment(dir string, nextID uint64) string {
 	names, _, _ := fsutil.ReadNames(dir, 100_000) // without names, there is nothing to report
 	for _, name := range names {
-		var s segment
+		var s segmentInfo
 		if _, err := fmt.Sscanf(name, segmentName, &s.BaseIndex, &s.ID); err == nil && s.name() == name && s.ID >= nextID {
 			return name
 		}
@@ -134,7 +134,7 @@ func (l *Log) Read(ctx context.Context, from uint64, each func(Entry) bool) erro
 	return nil
 }
 
-func (l *Log) readRun(ctx context.Context, r run, next uint64, each func(Entry) bool) (more bool, err error) {
+func (l *Log) readRun(ctx context.Context, r entryRun, next uint64, each func(Entry) bool) (more bool, err error) {
 	file, _, err := fsutil.OpenRegular(filepath.Join(l.dir, r.segment))
 	if err != nil {
 		return false, err

@@ -22,17 +22,17 @@ const (
 	indexMax     = 1 << 62
 )
 
-// meta is the contents of wal-meta.db.
-type meta struct {
+// walMeta is the contents of wal-meta.db.
+type walMeta struct {
 	NextSegmentID uint64
-	Segments      []segment
+	Segments      []segmentInfo
 
 	stable map[string][]byte
 	free   int64 // bytes
 }
 
-// segment is an element of the list of segments (raft-wal's types.SegmentInfo).
-type segment struct {
+// segmentInfo is an element of the list of segments (raft-wal's types.SegmentInfo).
+type segmentInfo struct {
 	ID        uint64
 	BaseIndex uint64 // of the first entry in the file
 	MinIndex  uint64 // of the first entry that has not been deleted
@@ -43,12 +43,12 @@ type segment struct {
 
 const segmentName = "%020d-%016x.wal" // base index and ID
 
-func (s segment) name() string { return fmt.Sprintf(segmentName, s.BaseIndex, s.ID) }
+func (s segmentInfo) name() string { return fmt.Sprintf(segmentName, s.BaseIndex, s.ID) }
 
-func (s segment) sealed() bool { return !s.SealTime.IsZero() }
+func (s segmentInfo) sealed() bool { return !s.SealTime.IsZero() }
 
-func readMeta(ctx context.Context, state *boltfile.State) (*meta, error) {
-	m := &meta{stable: map[string][]byte{}}
+func readMeta(ctx context.Context, state *boltfile.State) (*walMeta, error) {
+	m := &walMeta{stable: map[string][]byte{}}
 	stableSize := 0
 	free, err := state.Check(ctx, boltfile.Visitor{Item: func(bucket string, key, value []byte) error {
 		switch size := len(key) + len(value); {
@@ -70,7 +70,7 @@ func readMeta(ctx context.Context, state *boltfile.State) (*meta, error) {
 }
 
 // verify checks that the segments follow each other.
-func (m *meta) verify() error {
+func (m *walMeta) verify() error {
 	next := uint64(1)
 	for i, s := range m.Segments {
 		switch {

@@ -17,24 +17,24 @@ const (
 	runsMax = 1 << 16 // of one segment. Only damage in very many places leads to more.
 )
 
-// run is a sequence of entries in batches with valid checksums.
-type run struct {
+// entryRun is a sequence of entries in batches with valid checksums.
+type entryRun struct {
 	segment     string // its file's name
 	from, to    int64  // offsets in the file
 	first, last uint64 // indexes of the entries that count
 }
 
-// survey is what a pass over a segment finds.
-type survey struct {
-	runs []run
+// segmentScan is what a pass over a segment finds.
+type segmentScan struct {
+	runs []entryRun
 	used int64 // bytes of the entries that count
 	end  int64 // the offset after the last valid batch
 	bad  int   // batches with a wrong checksum after that
 	torn bool  // there is more than zeros after that
 }
 
-// batch is the frames since the last commit frame.
-type batch struct {
+// pendingBatch is the frames since the last commit frame.
+type pendingBatch struct {
 	from        int64
 	crc         uint32
 	first, last uint64 // 0: it has no entries
@@ -43,8 +43,8 @@ type batch struct {
 }
 
 // check verifies the batches of a segment.
-func (s segment) check(ctx context.Context, file io.ReaderAt, size int64) (survey, error) {
-	var found survey
+func (s segmentInfo) check(ctx context.Context, file io.ReaderAt, size int64) (segmentScan, error) {
+	var found segmentScan
 	size = min(size, math.MaxUint32) // the library's offsets have 32 bits
 	table := crc32.MakeTable(crc32.Castagnoli)
 	// The header that the file should have. If it has another, its first checksum is wrong.
@@ -52,7 +52,7 @@ func (s segment) check(ctx context.Context, file io.ReaderAt, size int64) (surve
 	if size < headerSize {
 		return found, nil
 	}
-	b := batch{from: headerSize, crc: crc32.Checksum(header, table)}
+	b := pendingBatch{from: headerSize, crc: crc32.Checksum(header, table)}
 	next := s.BaseIndex
 	for f := newFrames(file, headerSize, size); ; {
 		kind, payload, err := f.next()
@@ -82,11 +82,11 @@ func (s segment) check(ctx context.Context, file io.ReaderAt, size int64) (surve
 			found.add(s, b, f.at)
 			next = max(next, b.last+1)
 		}
-		b = batch{from: f.at}
+		b = pendingBatch{from: f.at}
 	}
 }
 
-func (s segment) addEntry(b *batch, payload []byte, size int) {
+func (s segmentInfo) addEntry(b *pendingBatch, payload []byte, size int) {
 	e, ok := decode(payload)
 	if !ok || e.Index == 0 || b.first != 0 && e.Index != b.last+1 {
 		b.foreign = true
@@ -100,7 +100,7 @@ func (s segment) addEntry(b *batch, payload []byte, size int) {
 }
 
 // last returns the highest index that can count in the segment.
-func (s segment) last() uint64 {
+func (s segmentInfo) last() uint64 {
 	if s.sealed() {
 		return s.MaxIndex
 	}
@@ -108,9 +108,9 @@ func (s segment) last() uint64 {
 }
 
 // add adds a valid batch that ends at an offset.
-func (v *survey) add(s segment, b batch, end int64) {
+func (v *segmentScan) add(s segmentInfo, b pendingBatch, end int64) {
 	v.end, v.bad, v.used = end, 0, v.used+b.used
-	r := run{from: b.from, to: end, first: max(b.first, s.MinIndex), last: min(b.last, s.last())}
+	r := entryRun{from: b.from, to: end, first: max(b.first, s.MinIndex), last: min(b.last, s.last())}
 	if r.first > r.last {
 		return
 	}

@@ -38,7 +38,7 @@ func Expect(t testing.TB, run *replay.Timeline, conds ...string) {
 			t.Fatalf("%s: %v", text, err)
 		}
 		if !run.View().Holds(c) {
-			t.Errorf("expected %s, saw %s", text, run.View().Saw(c))
+			t.Errorf("expected %s, saw %s", text, run.View().DescribeActual(c))
 		}
 	}
 }

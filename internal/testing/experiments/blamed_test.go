@@ -26,8 +26,8 @@ type claim struct {
 }
 
 // span returns the time in which the writes of a claim wait.
-func (x claim) span() latency.Span {
-	s := latency.Span{From: max(x.since, x.writes[0].born)}
+func (x claim) span() latency.TimeSpan {
+	s := latency.TimeSpan{From: max(x.since, x.writes[0].born)}
 	for _, w := range x.writes {
 		s.To = max(s.To, min(w.answered, x.until))
 	}

@@ -53,7 +53,7 @@ func TestClaimsInRareRuns(t *testing.T) {
 func checkClaims(t *testing.T, end replay.View) {
 	whole := readRun(t, end)
 	t.Run("figures", func(t *testing.T) {
-		var tracker health.Tracker
+		var tracker health.IncidentTracker
 		for v, n := range moments(t, end) {
 			checkIncidents(t, n, v.Nodes(), tracker.At(v))
 			checkStuck(t, n, health.StateAt(v).Stuck)
@@ -112,7 +112,7 @@ func checkHealth(t *testing.T, end replay.View, whole reading) {
 			t.Errorf("%d writes are overdue, but the cockpit only says: %s", n.waiting(overdue), f.Sentence)
 		}
 		for i, row := range f.Table.Periods {
-			checkAnswers(t, fmt.Sprint("live row ", row.Span), row, n, rowTime{row.Span, i == len(f.Table.Periods)-1, f.Table.Events})
+			checkAnswers(t, fmt.Sprint("live row ", row.TimeSpan), row, n, rowTime{row.TimeSpan, i == len(f.Table.Periods)-1, f.Table.Events})
 		}
 	}
 	if isUnhealthy(end, naiveAt(end)) && whole.isCalm() {
@@ -152,7 +152,7 @@ func (r reading) values() (all []string) {
 	add("writes", f.OK, f.Failed, f.Unanswered, r.Slowest[0].Took)
 	add("run", f.Leaderless, f.Behind, f.Installs, f.Cause.Kind)
 	for _, x := range r.Incidents {
-		add(x.Kind, x.Node, x.Span, x.Open, x.Count, x.Change.Old, x.Change.Why.Cause, x.Change.CutOff)
+		add(x.Kind, x.Node, x.TimeSpan, x.Open, x.Count, x.Change.Old, x.Change.Why.Cause, x.Change.CutOff)
 	}
 	for _, x := range r.Stuck {
 		add("stuck", x.Kind, x.Node, x.Count, x.Since, x.Cause.Absence, x.Cause.Fault)

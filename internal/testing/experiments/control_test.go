@@ -13,7 +13,7 @@ import (
 func (e *trial) wrongBlames(x claim) (all [][]factor) {
 	blamed := e.blamedBy(x)
 	waiting := x.span()
-	leader := facts.At(e.actual, e.start+waiting.From).NewestLeader()
+	leader := facts.ViewAt(e.actual, e.start+waiting.From).NewestLeader()
 
 	// Writes only wait for a follower if the others are no majority. So what holds back another follower is a true cause.
 	namesFollower := slices.ContainsFunc(x.causes, func(c latency.Cause) bool { return c.Node != "" && c.Node != leader })

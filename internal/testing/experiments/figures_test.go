@@ -58,21 +58,21 @@ func checkTotals(t *testing.T, end replay.View, r reading) {
 	equal(t, "waiting", r.Writes.Pending, n.waiting(0))
 	equal(t, "overdue", r.figures.Unanswered, n.waiting(overdue))
 	equal(t, "slowest", r.Slowest[0].Took, longest(func(call) bool { return true }))
-	leaderless := n.withoutLeader(latency.Span{From: n.tenures[0].from, To: n.now})
+	leaderless := n.withoutLeader(latency.TimeSpan{From: n.tenures[0].from, To: n.now})
 	equal(t, "time without a leader", r.figures.Leaderless, leaderless)
 }
 
 func checkIncidents(t *testing.T, n *naive, nodes []string, all health.Incidents) {
 	for _, x := range all.Of(health.Failover) {
-		if x.Took() > 0 && !slices.Contains(n.leaderless(), x.Span) {
-			t.Errorf("no leader: got %v, want one of %v", x.Span, n.leaderless())
+		if x.Took() > 0 && !slices.Contains(n.leaderless(), x.TimeSpan) {
+			t.Errorf("no leader: got %v, want one of %v", x.TimeSpan, n.leaderless())
 		}
 	}
 	for _, node := range nodes {
 		own := all.Where(func(x health.Incident) bool { return x.Node == node })
-		var down []latency.Span
+		var down []latency.TimeSpan
 		for _, x := range own.Of(health.Down) {
-			down = append(down, x.Span)
+			down = append(down, x.TimeSpan)
 		}
 		equal(t, "downtimes of "+node, fmt.Sprint(down), fmt.Sprint(n.downtimes(node)))
 	}

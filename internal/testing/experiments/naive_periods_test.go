@@ -59,7 +59,7 @@ func (a answers) median() sm.Time {
 }
 
 // inFlight adds up for how much of a span each write had no final answer.
-func (n *naive) inFlight(s latency.Span) (sum sm.Time) {
+func (n *naive) inFlight(s latency.TimeSpan) (sum sm.Time) {
 	for _, c := range n.calls() {
 		sum += max(0, min(c.ended, s.To)-max(c.born, s.From))
 	}
@@ -67,7 +67,7 @@ func (n *naive) inFlight(s latency.Span) (sum sm.Time) {
 }
 
 // withoutLeader returns for how much of a span no node led. A leader that is shutting down takes no writes, so it does not count.
-func (n *naive) withoutLeader(s latency.Span) (sum sm.Time) {
+func (n *naive) withoutLeader(s latency.TimeSpan) (sum sm.Time) {
 	changes := []sm.Time{s.From, s.To}
 	for _, x := range n.tenures {
 		for _, at := range []sm.Time{x.from, x.stopping, x.to} {

@@ -170,14 +170,14 @@ func (n *naive) waiting(atLeast sm.Time) int {
 }
 
 // leaderless returns the times from the end of the newest leadership to the next one.
-func (n *naive) leaderless() (all []latency.Span) {
+func (n *naive) leaderless() (all []latency.TimeSpan) {
 	for i, x := range n.tenures {
 		next := n.now
 		if i+1 < len(n.tenures) {
 			next = n.tenures[i+1].from
 		}
 		if x.to < next {
-			all = append(all, latency.Span{From: x.to, To: next})
+			all = append(all, latency.TimeSpan{From: x.to, To: next})
 		}
 	}
 	return all
@@ -193,7 +193,7 @@ func (n *naive) leader(at sm.Time) (newest tenure) {
 	return newest
 }
 
-func (n *naive) downtimes(node string) (all []latency.Span) {
+func (n *naive) downtimes(node string) (all []latency.TimeSpan) {
 	for _, life := range n.byKind["node"] {
 		if life.node != node {
 			continue
@@ -204,7 +204,7 @@ func (n *naive) downtimes(node string) (all []latency.Span) {
 		isLater := func(write *record) bool { return write.born > life.ended }
 		// A shutdown after the last write is the end of the run, and no outage.
 		if life.state == catalog.Crashed || slices.ContainsFunc(n.byKind["exec"], isLater) {
-			all = append(all, latency.Span{From: life.ended, To: n.now})
+			all = append(all, latency.TimeSpan{From: life.ended, To: n.now})
 		}
 	}
 	return all

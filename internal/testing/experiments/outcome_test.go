@@ -18,7 +18,7 @@ import (
 
 // summedWrite is a write with its retries. Without a response, it lasts until the end of the run.
 type summedWrite struct {
-	latency.Span
+	latency.TimeSpan
 	first                   sm.ID
 	isOK, isFailed, isTwice bool
 }
@@ -41,7 +41,7 @@ func summedWrites(end replay.View) (all []summedWrite) {
 // checkOutcome tests the items that sum up writes against those writes.
 func checkOutcome(t *testing.T, end replay.View, r reading) {
 	writes := summedWrites(end)
-	kinds := []runoutcome.Kind{runoutcome.Stall, runoutcome.Slow, runoutcome.Failed, runoutcome.Twice}
+	kinds := []runoutcome.ItemKind{runoutcome.Stall, runoutcome.Slow, runoutcome.Failed, runoutcome.Twice}
 	for i, x := range r.Outcome.Items {
 		if !slices.Contains(kinds, x.Kind) || len(x.Writes) > 0 {
 			continue
@@ -52,7 +52,7 @@ func checkOutcome(t *testing.T, end replay.View, r reading) {
 			checkStallIsWhole(t, x, stall, writes)
 		}
 		for _, other := range r.Outcome.Items[:i] {
-			if other.Kind == x.Kind && other.Overlap(x.Span) > 0 {
+			if other.Kind == x.Kind && other.Overlap(x.TimeSpan) > 0 {
 				t.Errorf("these overlap:\n%s\n%s", other.Text(), x.Text())
 			}
 		}
@@ -71,13 +71,13 @@ func checkExample(t *testing.T, end replay.View, x runoutcome.Item, writes []sum
 		case runoutcome.Twice:
 			return w.isTwice
 		case runoutcome.Stall:
-			return w.From <= x.To && x.From <= w.To && (!w.isOK || w.Overlap(x.Span) >= periods.StallMin/2)
+			return w.From <= x.To && x.From <= w.To && (!w.isOK || w.Overlap(x.TimeSpan) >= periods.StallMin/2)
 		}
-		return w.Overlap(x.Span) > 0
+		return w.Overlap(x.TimeSpan) > 0
 	}
 	waited := func(w summedWrite) sm.Time {
 		if x.Kind == runoutcome.Stall || x.Kind == runoutcome.Slow {
-			return w.Overlap(x.Span)
+			return w.Overlap(x.TimeSpan)
 		}
 		return w.To - w.From
 	}
@@ -98,10 +98,10 @@ func checkExample(t *testing.T, end replay.View, x runoutcome.Item, writes []sum
 }
 
 // checkStallIsWhole tests that no write waits or fails between a stall and the successes next to it.
-func checkStallIsWhole(t *testing.T, x runoutcome.Item, stall latency.Span, writes []summedWrite) {
+func checkStallIsWhole(t *testing.T, x runoutcome.Item, stall latency.TimeSpan, writes []summedWrite) {
 	const pause = 2 * second // after it, clients begin anew
-	before := latency.Span{From: stall.From - pause, To: stall.From - periods.Noticeable}
-	after := latency.Span{From: stall.To, To: stall.To + pause}
+	before := latency.TimeSpan{From: stall.From - pause, To: stall.From - periods.Noticeable}
+	after := latency.TimeSpan{From: stall.To, To: stall.To + pause}
 	for _, w := range writes {
 		if w.isOK && w.To <= stall.From {
 			before.From = max(before.From, w.To)
@@ -125,7 +125,7 @@ func checkStallIsWhole(t *testing.T, x runoutcome.Item, stall latency.Span, writ
 func namesCause(x runoutcome.Item, events []periods.Event) bool {
 	followsFault := slices.ContainsFunc(events, func(e periods.Event) bool { return e.IsFault() && e.At <= x.From })
 	limits := []latency.Resource{latency.OnBandwidth, latency.OnDiskRate, latency.OnSnapshot, latency.OnPersist, latency.OnCommitTimeout}
-	isLimit := func(s periods.Share) bool { return slices.Contains(limits, s.Resource) }
+	isLimit := func(s periods.WaitShare) bool { return slices.Contains(limits, s.Resource) }
 
 	awaited, _ := x.Awaited()
 	namesLimit := x.Kind == runoutcome.Slow && len(x.Period.Shares()) > 0 || x.Kind == runoutcome.Stall && slices.ContainsFunc(awaited, isLimit)

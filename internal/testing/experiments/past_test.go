@@ -96,7 +96,7 @@ func verdicts(c cluster, run replay.View, after sm.Time) map[string]sm.Time {
 		verdict := fmt.Sprintf("%v", values)
 		all[verdict] = max(all[verdict], took)
 	}
-	for _, x := range new(health.Tracker).At(end) {
+	for _, x := range new(health.IncidentTracker).At(end) {
 		if x.To > start {
 			add(x.Took(), x.Kind, x.Node, x.Change.Old)
 		}

@@ -26,8 +26,8 @@ func checkPeriods(t *testing.T, end replay.View, whole reading) {
 	}
 
 	for i, row := range rows {
-		what := fmt.Sprint("row ", row.Span)
-		in := rowTime{row.Span, i == len(rows)-1, whole.Outcome.Events}
+		what := fmt.Sprint("row ", row.TimeSpan)
+		in := rowTime{row.TimeSpan, i == len(rows)-1, whole.Outcome.Events}
 		checkAnswers(t, what, row, n, in)
 		equal(t, what+": behind", behindIn(row), fmt.Sprint(n.mostBehind(end, in)))
 		checkWaits(t, what, row, legs)
@@ -46,19 +46,19 @@ func checkParts(t *testing.T, what string, row periods.Period, end replay.View, 
 	own := surveyOf(t, end, in)
 	crossesBorder := func(r *record) bool { return in.has(r.ended) != in.has(in.countsAt(r)) }
 	if slices.ContainsFunc(slices.Concat(n.byKind["exec"], n.byKind["read"]), crossesBorder) { // a chosen span only goes by the clock
-		checkAnswers(t, what+" by the clock", own, n, rowTime{Span: in.Span, isLast: in.isLast})
+		checkAnswers(t, what+" by the clock", own, n, rowTime{TimeSpan: in.TimeSpan, isLast: in.isLast})
 		behind := row.Behind
-		row.Counts = own.Counts
+		row.PeriodCounts = own.PeriodCounts
 		row.Behind = behind
 	}
 	equal(t, what+" on its own", cellsOf(own), cellsOf(row))
 
 	middle := row.From + row.Took()/2
 	var halves []periods.Period
-	for _, half := range []rowTime{{From: row.From, To: middle}, {latency.Span{From: middle, To: row.To}, in.isLast, nil}} {
+	for _, half := range []rowTime{{From: row.From, To: middle}, {latency.TimeSpan{From: middle, To: row.To}, in.isLast, nil}} {
 		p := surveyOf(t, end, half)
 		if p.IsIdle() { // a time without clients has no table
-			equal(t, "time in flight in an idle half of "+what, n.inFlight(half.Span), 0)
+			equal(t, "time in flight in an idle half of "+what, n.inFlight(half.TimeSpan), 0)
 			return
 		}
 		checkAnswers(t, "a half of "+what, p, n, half)
@@ -69,7 +69,7 @@ func checkParts(t *testing.T, what string, row periods.Period, end replay.View, 
 
 // rowTime is the time of a row. Only the last row of a table has what happens at its very end.
 type rowTime struct {
-	latency.Span
+	latency.TimeSpan
 	isLast bool
 	events []periods.Event // of the table; nil for a span that only goes by the clock
 }
@@ -106,7 +106,7 @@ func surveyOf(t *testing.T, end replay.View, in rowTime) periods.Period {
 // cellsOf returns all figures of a row, in a form that can be compared.
 func cellsOf(p periods.Period) string {
 	return fmt.Sprintf("%v: %d ok, %d failed, %d retried, %d twice, errors %v, %d reads, %d failed, median %d, p99 %d, leaderless %d, behind %v, waits %v",
-		p.Span, p.OK, p.Failed, p.Retried, p.Twice, p.Errors, p.Reads, p.FailedReads, p.Median(), p.P99(), p.Leaderless, p.Behind, p.Waits)
+		p.TimeSpan, p.OK, p.Failed, p.Retried, p.Twice, p.Errors, p.Reads, p.FailedReads, p.Median(), p.P99(), p.Leaderless, p.Behind, p.Waits)
 }
 
 func behindIn(p periods.Period) string {
@@ -137,14 +137,14 @@ func checkAnswers(t *testing.T, what string, row periods.Period, n *naive, in ro
 	equal(t, what+": reads", row.Reads, len(reads.took))
 	equal(t, what+": failed reads", row.FailedReads, reads.failed)
 
-	equal(t, what+": time in flight", row.Waited(), n.inFlight(in.Span))
-	equal(t, what+": time without a leader", row.Leaderless, n.withoutLeader(in.Span))
+	equal(t, what+": time in flight", row.Waited(), n.inFlight(in.TimeSpan))
+	equal(t, what+": time without a leader", row.Leaderless, n.withoutLeader(in.TimeSpan))
 }
 
 // leg is one stage of a write's path. Its span and its totals are exact, but the order of its waits is not.
 type leg struct {
-	latency.Span
-	stage latency.Stage
+	latency.TimeSpan
+	stage latency.WriteStage
 	waits map[latency.Cause]sm.Time
 }
 
@@ -157,7 +157,7 @@ func legsOf(end replay.View) (all []leg) {
 		first := len(all)
 		for _, s := range latency.CallPath(end, exec) {
 			if len(all) == first || all[len(all)-1].stage != s.Stage {
-				all = append(all, leg{latency.Span{From: s.From}, s.Stage, map[latency.Cause]sm.Time{}})
+				all = append(all, leg{latency.TimeSpan{From: s.From}, s.Stage, map[latency.Cause]sm.Time{}})
 			}
 			current := &all[len(all)-1]
 			current.To = s.From + s.Took
@@ -173,7 +173,7 @@ func checkWaits(t *testing.T, what string, row periods.Period, legs []leg) {
 	least := map[latency.Cause]sm.Time{}
 	most := map[latency.Cause]sm.Time{}
 	for _, l := range legs {
-		inside := max(0, l.Overlap(row.Span))
+		inside := max(0, l.Overlap(row.TimeSpan))
 		outside := l.To - l.From - inside
 		for cause, took := range l.waits {
 			least[cause] += max(0, took-outside)

@@ -28,10 +28,10 @@ func checkRows(t *testing.T, end replay.View) {
 	}
 }
 
-func lifeOf(end replay.View, m *replay.Machine) latency.Span {
+func lifeOf(end replay.View, m *replay.Machine) latency.TimeSpan {
 	motion, took := end.Motion(end.Of(m))
 	if motion == replay.Running {
-		return latency.Span{From: m.Born(), To: forever}
+		return latency.TimeSpan{From: m.Born(), To: forever}
 	}
-	return latency.Span{From: m.Born(), To: m.Born() + took}
+	return latency.TimeSpan{From: m.Born(), To: m.Born() + took}
 }

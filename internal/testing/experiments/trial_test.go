@@ -31,17 +31,17 @@ type trial struct {
 // outcome is what an experiment keeps of a run. Its times count from the client's start.
 type outcome struct {
 	writes    []clientWrite
-	elections []latency.Span // the times without a leader
-	captures  []sm.Time      // when leaders began to take a snapshot
+	elections []latency.TimeSpan // the times without a leader
+	captures  []sm.Time          // when leaders began to take a snapshot
 }
 
 func (c cluster) outcome(v replay.View) outcome {
 	o, start := outcome{writes: c.clientWrites(v)}, v.Now()-sm.Time(c.length)
-	for _, change := range new(health.Tracker).LeaderChanges(v) {
-		o.elections = append(o.elections, latency.Span{From: change.To - change.Gap() - start, To: change.To - start})
+	for _, change := range new(health.IncidentTracker).LeaderChanges(v) {
+		o.elections = append(o.elections, latency.TimeSpan{From: change.To - change.Gap() - start, To: change.To - start})
 	}
 	for _, m := range v.ByKind(catalog.Snapshot) {
-		if facts.At(v, m.Born()).NewestLeader() == m.Node() {
+		if facts.ViewAt(v, m.Born()).NewestLeader() == m.Node() {
 			o.captures = append(o.captures, m.Born()-start)
 		}
 	}
@@ -49,7 +49,7 @@ func (c cluster) outcome(v replay.View) outcome {
 }
 
 // leaderless returns for how much of a span no node leads.
-func (o outcome) leaderless(s latency.Span) (sum sm.Time) {
+func (o outcome) leaderless(s latency.TimeSpan) (sum sm.Time) {
 	for _, gap := range o.elections {
 		sum += max(0, gap.Overlap(s))
 	}
@@ -57,7 +57,7 @@ func (o outcome) leaderless(s latency.Span) (sum sm.Time) {
 }
 
 func (o outcome) meetsElection(w clientWrite) bool {
-	return o.leaderless(latency.Span{From: w.born, To: w.served}) > 0
+	return o.leaderless(latency.TimeSpan{From: w.born, To: w.served}) > 0
 }
 
 func newTrial(t *testing.T, c cluster) *trial {
@@ -134,7 +134,7 @@ func (e *trial) waitIn(c cluster, x claim) sm.Time {
 		if x.countsErrors && !w.ok {
 			end = twin.answered
 		}
-		waited := latency.Span{From: max(twin.born, x.since), To: min(end, x.until)}
+		waited := latency.TimeSpan{From: max(twin.born, x.since), To: min(end, x.until)}
 		byChance := max(0, other.leaderless(waited)-actual.leaderless(waited))
 		sum += max(0, waited.To-waited.From-byChance)
 	}

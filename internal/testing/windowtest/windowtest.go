@@ -62,7 +62,7 @@ func RollWith(t testing.TB, whole *replay.Timeline, opt window.AppenderOptions) 
 		}
 	}
 	r.EndInstant()
-	r.Timeline().Reach(whole.Now())
+	r.Timeline().AdvanceTo(whole.Now())
 	r.Timeline().SetEnd(whole.Now())
 	if err := r.Store(); err != nil {
 		t.Fatal(err)

@@ -20,7 +20,7 @@ var (
 )
 
 // call reads a write or a read. It goes to the leader, unless a node comes first or last. Keys and values stay as they are.
-func call(s sentence) (r Reading) {
+func call(s verbSentence) (r Reading) {
 	op, node, all := at(s.implied, 0), "", s.typed
 	isStale := callFlags[at(all, 0)] == "stale"
 	if isStale {
@@ -101,7 +101,7 @@ func splitAssignment(op string, all []string) []string {
 }
 
 // namesOrLeader is names for a command that knows the word leader, which is also the default.
-func (s sentence) namesOrLeader(side ...string) []string {
+func (s verbSentence) namesOrLeader(side ...string) []string {
 	if cmp.Or(join(side...), Leader) == Leader {
 		return []string{Leader}
 	}
@@ -109,7 +109,7 @@ func (s sentence) namesOrLeader(side ...string) []string {
 }
 
 // deletion tells breakpoints, which have numbers, from keys.
-func deletion(s sentence) (r Reading) {
+func deletion(s verbSentence) (r Reading) {
 	switch first := at(s.typed, 0); {
 	case len(s.implied) > 0, first == "", human.Nearest(first, []string{All, "breakpoints"}) != "":
 		return means(s.verb, join(s.implied...), join(s.typed...))
@@ -132,7 +132,7 @@ var (
 )
 
 // load reads a client with a bare rate. Like the cockpit's menu, the verb load only writes, and replaces other clients.
-func load(s sentence) (r Reading) {
+func load(s verbSentence) (r Reading) {
 	if len(s.implied) > 0 {
 		return means("client", join(s.implied...), join(except(s.typed, []string{All})...))
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // passTime reads how long to run: for a duration, for some steps, or until a condition holds.
-func passTime(s sentence) Reading {
+func passTime(s verbSentence) Reading {
 	all := tidy(s.typed)
 	amount := strings.TrimPrefix(strings.TrimPrefix(join(all...), "for="), "by=")
 	switch isNumber := number.MatchString(amount); {
@@ -28,17 +28,17 @@ func passTime(s sentence) Reading {
 			return means(s.verb, join(all...))
 		}
 	case s.verb == "run" && all[0] == "back" && at(all, 1) == "until":
-		return conditional(sentence{Cluster: s.Cluster, verb: "run back until", typed: all[2:]})
+		return conditional(verbSentence{Cluster: s.Cluster, verb: "run back until", typed: all[2:]})
 	case s.verb == "run":
 		return means(s.verb, join(all...))
 	}
 	if last := len(all) - 1; last > 0 && isDuration(all[last]) && !strings.ContainsAny(all[last-1], "<=>") {
 		all[last] = "timeout=" + all[last]
 	}
-	return conditional(sentence{Cluster: s.Cluster, verb: "run until", typed: all})
+	return conditional(verbSentence{Cluster: s.Cluster, verb: "run until", typed: all})
 }
 
-func travel(s sentence) Reading {
+func travel(s verbSentence) Reading {
 	place := join(tidy(s.typed)...)
 	if s.verb == "rewind" {
 		place = "-" + strings.TrimPrefix(place, "by=")
@@ -47,10 +47,10 @@ func travel(s sentence) Reading {
 }
 
 // reverse reads how far to run back: to a breakpoint, for a duration, or until a condition holds.
-func reverse(s sentence) Reading {
+func reverse(s verbSentence) Reading {
 	switch all := tidy(s.typed); {
 	case at(all, 0) == "until":
-		return conditional(sentence{Cluster: s.Cluster, verb: "run back until", typed: all[1:]})
+		return conditional(verbSentence{Cluster: s.Cluster, verb: "run back until", typed: all[1:]})
 	case isDuration(join(all...)):
 		return means("goto", "-"+all[0])
 	}
@@ -58,7 +58,7 @@ func reverse(s sentence) Reading {
 }
 
 // speed reads a factor of real time.
-func speed(s sentence) Reading {
+func speed(s verbSentence) Reading {
 	if factor := strings.Trim(join(s.typed...), "x"); number.MatchString(factor) {
 		return means("pace", factor+"x")
 	}
@@ -66,7 +66,7 @@ func speed(s sentence) Reading {
 }
 
 // compare is no command, because it may mean with or diff.
-func compare(s sentence) Reading {
+func compare(s verbSentence) Reading {
 	hint := s.ToSet(s.typed, false)
 	if hint == "" || len(s.typed) == 0 {
 		return Reading{Advice: "the cockpit's command diff compares two branches, and with compares settings. To see how, " + human.TypeMark + "help with"}
@@ -77,12 +77,14 @@ func compare(s sentence) Reading {
 var winnersFillers = setOf("the a an next election leader now")
 
 // winners reads the rest of a question like "who can win". The answer is about all nodes.
-func winners(s sentence) Reading {
+func winners(s verbSentence) Reading {
 	namesNode := func(word string) bool { return nodeWord(word, s) != "" }
 	return means("print winners", join(slices.DeleteFunc(without(s.typed, winnersFillers, s), namesNode)...))
 }
 
-func help(s sentence) Reading { return means(s.verb, cmp.Or(Verb(join(s.typed...)), join(s.typed...))) }
+func help(s verbSentence) Reading {
+	return means(s.verb, cmp.Or(Verb(join(s.typed...)), join(s.typed...)))
+}
 
 var (
 	// inSource matches a line of a file, or the name of a function.
@@ -94,7 +96,7 @@ var (
 )
 
 // conditional reads a command with a condition, which can be the name of an event.
-func conditional(s sentence) Reading {
+func conditional(s verbSentence) Reading {
 	all, options := without(s.typed, conditionFillers, s), s.implied
 	for last := len(all) - 1; last > 0 && (all[last] == "once" || optionNames[strings.Split(all[last], "=")[0]]); last-- {
 		all, options = all[:last], append([]string{all[last]}, options...)
@@ -112,7 +114,7 @@ func conditional(s sentence) Reading {
 	case isEvent && node != "": // the grammar says which nodes there are
 		return means(s.verb, event, "node:"+node, join(options...))
 	case s.verb == "break" && len(all) > 1 && strings.TrimRight(all[len(all)-1], "sd") == "change":
-		return watch(sentence{Cluster: s.Cluster, verb: "watch", typed: slices.Concat(all[:len(all)-1], options)})
+		return watch(verbSentence{Cluster: s.Cluster, verb: "watch", typed: slices.Concat(all[:len(all)-1], options)})
 	case len(all) == 1 && inSource.MatchString(all[0]) && fields[fold(all[0])] == "":
 		return Reading{Advice: useDelve}
 	}
@@ -120,7 +122,7 @@ func conditional(s sentence) Reading {
 }
 
 // condition rewords the operators of programming languages, and puts a node after what is said about it.
-func (s sentence) condition(typed []string) string {
+func (s verbSentence) condition(typed []string) string {
 	var all, out []string
 	for _, w := range typed {
 		if strings.ContainsAny(w, `":`) {
@@ -152,7 +154,7 @@ func (s sentence) condition(typed []string) string {
 }
 
 // onAnyNode compares a field for which no node is named. A wait cannot be about the leader, which may change meanwhile.
-func (s sentence) onAnyNode(field, operator, value string) string {
+func (s verbSentence) onAnyNode(field, operator, value string) string {
 	if s.verb == "expect" {
 		return join(field, Leader, operator, value)
 	}
@@ -164,7 +166,7 @@ func (s sentence) onAnyNode(field, operator, value string) string {
 }
 
 // splitSelectors turns n1.term into two words, and removes the receiver of r.commitIndex.
-func (s sentence) splitSelectors(typed []string) (all []string) {
+func (s verbSentence) splitSelectors(typed []string) (all []string) {
 	for _, w := range typed {
 		switch owner, field, _ := strings.Cut(w, "."); {
 		case field == "" || s.IsNode(w):
@@ -181,7 +183,7 @@ func (s sentence) splitSelectors(typed []string) (all []string) {
 var topicFillers = setOf("the of on for in is are me node current and")
 
 // subjects separates nodes from other words.
-func (s sentence) subjects(typed []string) (nodes, rest []string) {
+func (s verbSentence) subjects(typed []string) (nodes, rest []string) {
 	for _, w := range typed {
 		if node := nodeWord(w, s); node != "" {
 			nodes = append(nodes, node)
@@ -193,11 +195,11 @@ func (s sentence) subjects(typed []string) (nodes, rest []string) {
 }
 
 // watch reads nodes and a field, in any order.
-func watch(s sentence) (r Reading) {
+func watch(s verbSentence) (r Reading) {
 	nodes, rest := s.subjects(without(s.splitSelectors(s.typed), topicFillers, s))
 	if last := len(nodes) - 1; len(rest) == 0 && at(nodes, last) == Leader { // that is also a field
 		if nodes, rest = nodes[:last], nodes[last:]; last == 0 {
-			return conditional(sentence{Cluster: s.Cluster, verb: "break", typed: []string{"new-leader"}})
+			return conditional(verbSentence{Cluster: s.Cluster, verb: "break", typed: []string{"new-leader"}})
 		}
 	}
 	if len(nodes) == 0 && fields[fold(at(rest, 0))] == "term" { // the leader is the last to see a new one
@@ -213,7 +215,7 @@ func watch(s sentence) (r Reading) {
 var raftField = regexp.MustCompile(`^(r\.\w|[a-z]+[A-Z])[\w.\[\]-]*$`)
 
 // inspection reads what to look at. The verb may be missing.
-func inspection(s sentence) (r Reading) {
+func inspection(s verbSentence) (r Reading) {
 	all := without(s.splitSelectors(slices.Concat(s.implied, tidy(s.typed))), topicFillers, s)
 	command, rest, found := topics.find(all, s)
 	nodes, rest := s.subjects(rest)
@@ -225,7 +227,7 @@ func inspection(s sentence) (r Reading) {
 	case s.Setting(word) != "":
 		return means("print settings")
 	case command == "print settings" && s.verb == "" && (len(rest) > 1 || strings.Contains(word, "=")): // with a value
-		return reload(sentence{Cluster: s.Cluster, typed: slices.Concat(nodes, rest)})
+		return reload(verbSentence{Cluster: s.Cluster, typed: slices.Concat(nodes, rest)})
 	case s.Shown() != "" && join(s.typed...) == "r.state": // the source has this field, and print nodes calls it role
 		command, rest = "print raft NODE", []string{"--field", "state"}
 	case found:

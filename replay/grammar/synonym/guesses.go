@@ -16,7 +16,7 @@ import (
 func guess(typed []string, c Cluster) string {
 	meaning, rest, _ := synonyms.find(typed, c)
 	verb, implied, _ := strings.Cut(meaning, " ")
-	s := sentence{c, verb, strings.Fields(implied), rest}
+	s := verbSentence{c, verb, strings.Fields(implied), rest}
 	if tools[fold(typed[0])] {
 		return guessForTool(typed, c)
 	}
@@ -27,7 +27,7 @@ func guess(typed []string, c Cluster) string {
 var fileVerbs = byWord(map[string]string{"save": ".rsc .txt", "draw": ".svg .png", "report": ".md"})
 
 // guessFile is for "w out.rsc", as in vi.
-func (s sentence) guessFile() string {
+func (s verbSentence) guessFile() string {
 	if s.verb != "write" || len(s.implied) > 0 || len(s.typed) != 1 {
 		return ""
 	}
@@ -39,7 +39,7 @@ func (s sentence) guessFile() string {
 }
 
 // guessSnapshot is for "add n4 with a snapshot".
-func (s sentence) guessSnapshot() string {
+func (s verbSentence) guessSnapshot() string {
 	isSnapshot := func(w string) bool { return strings.Contains(fold(w), "snapshot") }
 	if s.verb != "add" || !slices.ContainsFunc(s.typed, isSnapshot) {
 		return ""
@@ -50,7 +50,7 @@ func (s sentence) guessSnapshot() string {
 }
 
 // guessBreakpoint is for a field after break, and for a condition after watch.
-func (s sentence) guessBreakpoint() string {
+func (s verbSentence) guessBreakpoint() string {
 	rest := join(join(s.typed...), join(s.implied...))
 	switch {
 	case s.verb == "break" && rest != "":
@@ -67,7 +67,7 @@ var (
 )
 
 // guessTrigger is for a command that waits for something, like "crash the leader after the next write".
-func (s sentence) guessTrigger(typed []string) string {
+func (s verbSentence) guessTrigger(typed []string) string {
 	i := slices.IndexFunc(typed, func(w string) bool { return triggers[w] })
 	if s.verb == "" || i < 1 || i == len(typed)-1 {
 		return ""
@@ -94,7 +94,7 @@ func (s sentence) guessTrigger(typed []string) string {
 var eventFillers = setOf("the a an its next")
 
 // guessDelay is for an operation with a duration, like "fsync n1 200ms".
-func (s sentence) guessDelay(typed []string) string {
+func (s verbSentence) guessDelay(typed []string) string {
 	s.typed = typed
 	_, rest := s.subjects(s.pieces())
 	if len(rest) < 2 || !s.IsOperation(rest[0]) || !isDuration(rest[1]) {

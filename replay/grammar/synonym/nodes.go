@@ -10,7 +10,7 @@ import (
 )
 
 // eachNode repeats a command for each of its nodes.
-func eachNode(s sentence) (r Reading) {
+func eachNode(s verbSentence) (r Reading) {
 	p := s.parts("for=")
 	ofCluster := (s.verb == "add" || s.verb == "remove") && len(p.sides) == 2 && join(p.sides[1]...) == All // "to the cluster"
 	if len(p.links) > 0 && !ofCluster || repeatsNode(p.sides[0]) {
@@ -61,7 +61,7 @@ func repeatsNode(side []string) bool {
 	return len(slices.Compact(names)) < len(names)
 }
 
-func (s sentence) unusedName() string {
+func (s verbSentence) unusedName() string {
 	for n := 1; ; n++ {
 		if name := "n" + strconv.Itoa(n); !s.IsNode(name) {
 			return name
@@ -70,7 +70,7 @@ func (s sentence) unusedName() string {
 }
 
 // oneNode reads a command that chooses the next leader.
-func oneNode(s sentence) Reading {
+func oneNode(s verbSentence) Reading {
 	all := except(s.pieces(), []string{"to"})
 	if len(all) == 0 && s.verb == "elect" {
 		all = []string{Follower}
@@ -79,12 +79,12 @@ func oneNode(s sentence) Reading {
 }
 
 // nodeList reads a command that takes several nodes at once.
-func nodeList(s sentence) Reading {
+func nodeList(s verbSentence) Reading {
 	return means(s.verb, join(s.names(except(s.pieces(), []string{",", "and"}))...))
 }
 
 // restore needs the word from, because "restore n1" may as well mean restart.
-func restore(s sentence) Reading {
+func restore(s verbSentence) Reading {
 	if all := s.pieces(); at(all, 0) == "from" {
 		return means(s.verb, "from="+join(all[1:]...))
 	}
@@ -92,7 +92,7 @@ func restore(s sentence) Reading {
 }
 
 // partition reads the sides of cut and heal. A single side faces all other nodes.
-func partition(s sentence) (r Reading) {
+func partition(s verbSentence) (r Reading) {
 	s.typed = separateGroups(slices.Concat(s.implied, s.typed), s)
 	p, verb := s.parts("for="), cmp.Or(variants[s.verb], s.verb)
 	if join(p.links...) != "to" || verb != "heal" { // "connect n1 to n2" has no direction
@@ -151,7 +151,7 @@ func separateGroups(typed []string, c Cluster) (out []string) {
 }
 
 // faultRule reads a fault for operations. These are messages, unless it says otherwise.
-func faultRule(s sentence) (r Reading) {
+func faultRule(s verbSentence) (r Reading) {
 	durationOption := "for="
 	if s.verb == "delay" || s.verb == "duplicate" {
 		durationOption = "by="
@@ -194,7 +194,7 @@ func faultRule(s sentence) (r Reading) {
 }
 
 // corruption reads a fault for applies, or the change of a variable. A node can be called raft too.
-func corruption(s sentence) Reading {
+func corruption(s verbSentence) Reading {
 	if fold(at(s.typed, 0)) != "raft" || nodeWord(s.typed[0], s) != "" {
 		return faultRule(s)
 	}
@@ -206,7 +206,7 @@ func corruption(s sentence) Reading {
 var countsOne = setOf("a an one")
 
 // messageRules returns a rule for each direction. A node without a link means all that it sends and receives.
-func (s sentence) messageRules(p parts) (r Reading) {
+func (s verbSentence) messageRules(p commandParts) (r Reading) {
 	if pair := p.sides[0]; p.isPair() {
 		return Reading{Advice: join("for their link, type:", s.verb, p.kind, pair[0]+"<>"+pair[1], p.end()) + ". For all their messages, write " + pair[0] + "," + pair[1]}
 	}
@@ -235,7 +235,7 @@ func (s sentence) messageRules(p parts) (r Reading) {
 }
 
 // namesOrAll is names for a command that knows the word all.
-func (s sentence) namesOrAll(side []string) []string {
+func (s verbSentence) namesOrAll(side []string) []string {
 	if join(side...) == All {
 		return side
 	}
@@ -243,7 +243,7 @@ func (s sentence) namesOrAll(side []string) []string {
 }
 
 // reload reads nodes, and settings with or without an equals sign.
-func reload(s sentence) (r Reading) {
+func reload(s verbSentence) (r Reading) {
 	var nodes, settings []string
 	for _, w := range except(s.pieces(), []string{"=", "to", ",", "and"}) {
 		if last := len(settings) - 1; nodeWord(w, s) != "" {

@@ -17,7 +17,7 @@ import (
 //	hold vote request n1>n2       break vote request n1>n2
 
 // Operations are the names that break and run until know besides Events. As with hold, the clock stops where the operation begins.
-var Operations = []Event{
+var Operations = []NamedEvent{
 	{"disk", "a node begins a disk operation", begins(catalog.KindNames(catalog.DiskKinds())...), "disks|io|storage, disk operation|operations"},
 	{"meta", "a node begins to write its term or vote", begins("meta"), ""},
 	{"current-term", "a node begins to write its term", begins("meta") + " text:CurrentTerm", ""},
@@ -46,11 +46,11 @@ var treeWords = map[string]string{
 }
 
 // The phrases of operationNames yield to the names of nodes, so a node that is called disk keeps its conditions.
-var operationNames = func() table {
-	var rows []row
-	add := func(e Event, phrases string) {
+var operationNames = func() phraseTable {
+	var rows []phraseRow
+	add := func(e NamedEvent, phrases string) {
 		if phrases = strings.Trim(phrases, ","); phrases != "" {
-			rows = append(rows, row{e.condition, strings.ReplaceAll(phrases, ",", "?,") + "?"})
+			rows = append(rows, phraseRow{e.condition, strings.ReplaceAll(phrases, ",", "?,") + "?"})
 		}
 	}
 	for _, e := range Operations {
@@ -59,7 +59,7 @@ var operationNames = func() table {
 	for _, e := range Events {
 		add(e, treeWords[e.Name])
 	}
-	return newTable(append(rows, row{begins("entry"), "entry?"}, row{begins("restore"), "loads snapshot?"}))
+	return newTable(append(rows, phraseRow{begins("entry"), "entry?"}, phraseRow{begins("restore"), "loads snapshot?"}))
 }()
 
 // begins returns the condition for the birth of an operation of some kinds.
@@ -77,7 +77,7 @@ func anyOf(prefix string, values []string) string {
 }
 
 // operation returns the condition for the name of an operation and its nodes, as hold takes them. It is empty for other words.
-func (s sentence) operation(typed []string) string {
+func (s verbSentence) operation(typed []string) string {
 	// Only the events that hold knows take several nodes: "all crashed" must not mean that any node crashes.
 	first := fold(at(typed, 0))
 	if event, rest, ok := events.find(typed, s); ok && s.IsOperation(cmp.Or(nouns[first], first)) && !s.IsNode(first) {
@@ -94,8 +94,8 @@ func (s sentence) operation(typed []string) string {
 var firstKind = regexp.MustCompile(`^\(?kind:([\w-]+)`)
 
 // selecting limits the condition of an event to the nodes or the link that some words name. It returns "" if they name something else.
-func (s sentence) selecting(event string, words []string) string {
-	p := sentence{Cluster: s.Cluster, typed: words}.parts("")
+func (s verbSentence) selecting(event string, words []string) string {
+	p := verbSentence{Cluster: s.Cluster, typed: words}.parts("")
 	p.direct()
 	kind := firstKind.FindStringSubmatch(event)
 	isMessage := kind != nil && s.IsMessage(kind[1])
@@ -133,7 +133,7 @@ func either(a, b string) string {
 func meansAll(side []string) bool { return len(side) == 0 || slices.Contains(side, All) }
 
 // onNodes returns the condition that an event is on one of some nodes. For a message, that is its sender.
-func (s sentence) onNodes(side []string) string {
+func (s verbSentence) onNodes(side []string) string {
 	if meansAll(side) {
 		return ""
 	}
@@ -141,7 +141,7 @@ func (s sentence) onNodes(side []string) string {
 }
 
 // toNodes returns the condition that a request is born for one of some nodes. Its label begins like "n1>n2 ".
-func (s sentence) toNodes(side []string) string {
+func (s verbSentence) toNodes(side []string) string {
 	if meansAll(side) {
 		return ""
 	}
@@ -164,7 +164,7 @@ func Receiver(text string) (node string, ok bool) {
 }
 
 // ruleWords are the tree's names for the operations of fault rules, where nouns lacks them.
-var ruleWords = newTable([]row{
+var ruleWords = newTable([]phraseRow{
 	{"append", "disk|cached write|writes?"},
 	{"truncate", "removal|truncation?, removes entry|entries?"},
 	{"compact", "compaction?, compacts entry|entries?"},
@@ -175,7 +175,7 @@ var ruleWords = newTable([]row{
 })
 
 // withKind replaces the tree's name for an operation with its kind.
-func (s sentence) withKind() sentence {
+func (s verbSentence) withKind() verbSentence {
 	if kind, rest, ok := ruleWords.find(s.typed, s); ok && nodeWord(s.typed[0], s) == "" {
 		s.typed = slices.Concat(strings.Fields(kind), rest)
 	}

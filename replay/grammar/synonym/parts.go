@@ -14,8 +14,8 @@ const (
 	others   = "others"
 )
 
-// parts are the words of a command about nodes, sorted by what they are. So their order hardly matters.
-type parts struct {
+// commandParts are the words of a command about nodes, sorted by what they are. So their order hardly matters.
+type commandParts struct {
 	sides    [][]string // names and roles; at least one side, which may be empty
 	links    []string   // what separates the sides: bothWays, oneWay, from or to
 	listed   bool       // "and" or a comma has joined nodes
@@ -31,7 +31,7 @@ var (
 )
 
 // pieces splits words at arrows, commas and brackets, and replaces nouns and nodes with their standard words.
-func (s sentence) pieces() (all []string) {
+func (s verbSentence) pieces() (all []string) {
 	for _, w := range tidy(s.typed) {
 		if strings.ContainsAny(strings.ReplaceAll(strings.TrimPrefix(w, ":"), "=>", ""), `"=:`) {
 			all = append(all, w)
@@ -47,8 +47,8 @@ func (s sentence) pieces() (all []string) {
 }
 
 // parts sorts the words. A bare duration becomes the option with this name.
-func (s sentence) parts(durationOption string) parts {
-	p, all := parts{sides: [][]string{nil}}, s.pieces()
+func (s verbSentence) parts(durationOption string) commandParts {
+	p, all := commandParts{sides: [][]string{nil}}, s.pieces()
 	between := false
 	for i, w := range all {
 		side, next := &p.sides[len(p.sides)-1], at(all, i+1)
@@ -91,10 +91,10 @@ func (s sentence) parts(durationOption string) parts {
 }
 
 // end returns what follows the nodes in a standard command.
-func (p parts) end() string { return join(join(p.rest...), p.duration) }
+func (p commandParts) end() string { return join(join(p.rest...), p.duration) }
 
 // direct turns "from A to B", "A to B", "from A" and "to B" into arrows.
-func (p *parts) direct() {
+func (p *commandParts) direct() {
 	links := join(p.links...)
 	switch begins := len(p.sides[0]) == 0; {
 	case begins && links == "from to":
@@ -112,15 +112,15 @@ func (p *parts) direct() {
 }
 
 // isPair reports whether there are just two nodes in a row. They may mean the link between them, or each of them.
-func (p parts) isPair() bool { return len(p.sides) == 1 && len(p.sides[0]) == 2 && !p.listed }
+func (p commandParts) isPair() bool { return len(p.sides) == 1 && len(p.sides[0]) == 2 && !p.listed }
 
 // lacksSide reports whether a link has no nodes at one of its ends.
-func (p parts) lacksSide() bool {
+func (p commandParts) lacksSide() bool {
 	return len(p.links) > 0 && slices.ContainsFunc(p.sides, func(side []string) bool { return len(side) == 0 })
 }
 
 // names replaces roles with their nodes.
-func (s sentence) names(side []string) (all []string) {
+func (s verbSentence) names(side []string) (all []string) {
 	for _, w := range side {
 		if isRole(w) && !s.IsNode(w) {
 			all = append(all, except(s.Nodes(w), slices.Concat(all, side))...)

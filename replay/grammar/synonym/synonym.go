@@ -73,8 +73,8 @@ func join(words ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), " ")
 }
 
-// sentence is a command whose verb is known.
-type sentence struct {
+// verbSentence is a command whose verb is known.
+type verbSentence struct {
 	Cluster
 	verb    string
 	implied []string // what the synonym adds to the verb
@@ -99,7 +99,7 @@ func read(typed []string, c Cluster) Reading {
 		}
 	}
 	if !found {
-		return inspection(sentence{Cluster: c, typed: typed})
+		return inspection(verbSentence{Cluster: c, typed: typed})
 	}
 	if advice, ok := strings.CutPrefix(meaning, adviceMark); ok {
 		return Reading{Advice: strings.TrimSpace(strings.ReplaceAll(advice, "...", join(rest...)))}
@@ -112,7 +112,7 @@ func read(typed []string, c Cluster) Reading {
 		return Reading{Advice: human.TypeMark + strings.NewReplacer(" and then ", " ; ", " then ", " ; ").Replace(join(typed...))}
 	}
 	head := strings.Fields(meaning)
-	s := sentence{c, head[0], head[1:], rest}
+	s := verbSentence{c, head[0], head[1:], rest}
 	rule, ok := rules[s.verb]
 	if !ok {
 		return means(meaning, join(rest...))
@@ -151,7 +151,7 @@ func WritesFile(word string) bool {
 // IsPreamble reports whether a word can precede a verb without changing its meaning, like "please".
 func IsPreamble(word string) bool {
 	word = fold(word)
-	return slices.ContainsFunc(preambles(), func(p phrase) bool { return slices.Contains(p.words, word) && len(p.words) == 1 })
+	return slices.ContainsFunc(preambles(), func(p tablePhrase) bool { return slices.Contains(p.words, word) && len(p.words) == 1 })
 }
 
 // BeginsPowerCut reports whether some words begin with a phrase like "power cut", whose first word is no Verb.
@@ -178,7 +178,7 @@ var variants = map[string]string{"isolate": "cut", "wipe": "forge", "load": "cli
 
 // rules has the rule for each verb. Other verbs keep their words as they are.
 var rules = map[string]struct {
-	read    func(sentence) Reading
+	read    func(verbSentence) Reading
 	example string
 }{
 	"write":  {call, "write leader set x 1"},

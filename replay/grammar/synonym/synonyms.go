@@ -13,13 +13,13 @@ const (
 const powerCut = "crash power=off"
 
 // preambles can come before a verb, and mean nothing.
-var preambles = newTable([]row{{"", `please|a|an|now|make|let|force|trigger|take|do|cause|inject|simulate|fault|create|sudo,
+var preambles = newTable([]phraseRow{{"", `please|a|an|now|make|let|force|trigger|take|do|cause|inject|simulate|fault|create|sudo,
 	etcdctl|redis-cli|consul|vault|nomad|kv|operator|raft|cluster|nemesis|docker|kubectl|systemctl|network|net,
 	tc|netem|root|dev|eth0, qdisc add|change|replace`}})
 
 // synonyms has the verbs of debuggers, fault injectors, key-value stores, plain English and raftscope's own screens.
 // Options in a meaning are defaults.
-var synonyms = newTable([]row{
+var synonyms = newTable([]phraseRow{
 	{"write", "write|w|propose"},
 	{"write set", "set|put|store|insert|update, set var|variable"},
 	{"write del", "unset, delete|remove key, kv delete"},
@@ -158,7 +158,7 @@ var synonyms = newTable([]row{
 
 // topics are what you can look at, with or without a verb. NODE stands for each node that is named, or else the one
 // that the source view shows, or else the leader.
-var topics = newTable([]row{
+var topics = newTable([]phraseRow{
 	{"print nodes", `nodes|members|peers|servers|voters|membership|cluster|list-peers|ps|ping|health|roles|replication|quorum|leads,
 		status|state|role|term|terms|commit|applied|all., endpoint|cluster status|health|state, commit index.`},
 	{"print node NODE", "status|state|role|term|commit|applied|vote|last|timers, commit index"},
@@ -184,14 +184,14 @@ var topics = newTable([]row{
 	{"notes", "notes|bookmarks"},
 })
 
-// Event is something that happens in a run, and has a plain name.
-type Event struct{ Name, Doc, condition, otherNames string }
+// NamedEvent is something that happens in a run, and has a plain name.
+type NamedEvent struct{ Name, Doc, condition, otherNames string }
 
 // Condition returns what the event stands for.
-func (e Event) Condition() string { return e.condition }
+func (e NamedEvent) Condition() string { return e.condition }
 
 // Events are those that break and run until know by name.
-var Events = []Event{
+var Events = []NamedEvent{
 	{"election", "a node becomes a candidate", "kind:node state:candidate", "elections|elect|candidate|campaign, election timeout|starts|start, new|leader election"},
 	{"new-leader", "a node wins an election", "kind:node state:leader", "elected|leader-change|failover, new leader, new leader elected, leader|leadership change|changes|elected"},
 	{"step-down", "a leader becomes a follower", "kind:node move:leader>follower", "stepdown, step|steps down"},
@@ -216,10 +216,10 @@ var Events = []Event{
 	{"fsync", "a node has written entries to its disk", "kind:append state:DONE", "disk write"},
 }
 
-var events = func() table {
-	var rows []row
+var events = func() phraseTable {
+	var rows []phraseRow
 	for _, e := range Events {
-		rows = append(rows, row{e.condition, e.Name + "," + e.otherNames})
+		rows = append(rows, phraseRow{e.condition, e.Name + "," + e.otherNames})
 	}
 	return newTable(rows)
 }()

@@ -6,33 +6,33 @@ import (
 	"sync"
 )
 
-// row gives several phrases one meaning. Commas separate the phrases, and a|b is either word. A phrase that ends with a
+// phraseRow gives several phrases one meaning. Commas separate the phrases, and a|b is either word. A phrase that ends with a
 // period only counts if no other word is left. One that ends with a question mark only counts if none of its words names a node,
 // so that a new phrase like "cut power" changes no valid line.
-type row struct{ meaning, phrases string }
+type phraseRow struct{ meaning, phrases string }
 
-type phrase struct {
+type tablePhrase struct {
 	meaning string
 	words   []string
 	alone   bool
 	yields  bool // to the names of nodes
 }
 
-// table returns its phrases, the most specific ones first.
-type table func() []phrase
+// phraseTable returns its phrases, the most specific ones first.
+type phraseTable func() []tablePhrase
 
-func newTable(rows []row) table {
-	return sync.OnceValue(func() (all []phrase) {
+func newTable(rows []phraseRow) phraseTable {
+	return sync.OnceValue(func() (all []tablePhrase) {
 		for _, r := range rows {
 			for text := range strings.SplitSeq(r.phrases, ",") {
 				text, alone := strings.CutSuffix(text, ".")
 				text, yields := strings.CutSuffix(text, "?")
 				for _, words := range combinations(strings.Fields(text)) {
-					all = append(all, phrase{r.meaning, words, alone, yields})
+					all = append(all, tablePhrase{r.meaning, words, alone, yields})
 				}
 			}
 		}
-		slices.SortStableFunc(all, func(a, b phrase) int { return b.rank() - a.rank() })
+		slices.SortStableFunc(all, func(a, b tablePhrase) int { return b.rank() - a.rank() })
 		return all
 	})
 }
@@ -49,7 +49,7 @@ func combinations(choices []string) (all [][]string) {
 	return all
 }
 
-func (p phrase) rank() int {
+func (p tablePhrase) rank() int {
 	if p.alone {
 		return 2*len(p.words) + 1
 	}
@@ -58,7 +58,7 @@ func (p phrase) rank() int {
 
 // find looks up the phrase that some words begin with. Nodes, amounts and "the" may interrupt it, as in "bring n1 back".
 // rest has these nodes and amounts, and the words after the phrase.
-func (t table) find(typed []string, c Cluster) (meaning string, rest []string, ok bool) {
+func (t phraseTable) find(typed []string, c Cluster) (meaning string, rest []string, ok bool) {
 	folded, isNode := make([]string, len(typed)), make([]bool, len(typed))
 	for i, w := range typed {
 		folded[i], isNode[i] = fold(w), nodeWord(w, c) != ""

@@ -40,8 +40,8 @@ type Copy struct {
 	frame    []byte             // the newest investigation frame in it
 	stale    int64              // bytes of the earlier ones, uncompressed
 	events   int
-	commands int    // see countCommands
-	marks    []mark // ascending
+	commands int        // see countCommands
+	marks    []copyMark // ascending
 	file     *recorder.File
 	created  os.FileInfo // of file
 	written  time.Time   // its modification time after the last Update

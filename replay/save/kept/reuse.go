@@ -14,8 +14,8 @@ import (
 
 // A copy starts again after each undo, and most events stay the same. So the new file takes their frames from the old one.
 
-// mark is a place in the file of a Copy.
-type mark struct {
+// copyMark is a place in the file of a Copy.
+type copyMark struct {
 	save.Mark
 	events, commands int
 }
@@ -34,12 +34,12 @@ func (c *Copy) addMark() {
 	}
 
 	if m, ok := c.to.Mark(); ok {
-		c.marks = append(c.marks, mark{m, c.events, c.commands})
+		c.marks = append(c.marks, copyMark{m, c.events, c.commands})
 	}
 }
 
 // marksIn returns the marks up to which the file has the events of a run.
-func (c *Copy) marksIn(ctx context.Context, run replay.View) []mark {
+func (c *Copy) marksIn(ctx context.Context, run replay.View) []copyMark {
 	differs := func(i int) bool {
 		m := c.marks[i]
 		if m.events > run.Events() {

@@ -78,7 +78,7 @@ func (a *Aside) supersede(path string, reads []string) {
 }
 
 // moveOver takes the place of an earlier backup, if that is unchanged, and neither read-only nor claimed.
-func (a *Aside) moveOver(earlier string, proof receipt) {
+func (a *Aside) moveOver(earlier string, proof backupReceipt) {
 	release, err := tryClaim(earlier)
 	defer release()
 	if err != nil || !proof.proves(earlier) {

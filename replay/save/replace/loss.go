@@ -64,8 +64,8 @@ func mayBeRecording(path string) bool {
 	return isWreck || bytes.HasPrefix(head, []byte(wire.Magic)) || bytes.Contains(head, []byte(wire.FrameMagic))
 }
 
-// loss is what would be gone if a draft replaced a file.
-type loss struct {
+// replacementLoss is what would be gone if a draft replaced a file.
+type replacementLoss struct {
 	because string // see Aside
 	values  bool
 	isPlain bool // the file only has an intact run of the embedded cluster
@@ -74,17 +74,17 @@ type loss struct {
 const unreadable = "this raftscope cannot read it"
 
 // lossOf compares the file at a path with the result of readBack. In doubt, it reports a loss.
-func lossOf(ctx context.Context, draft *save.File, path string, removed save.Inventory) loss {
+func lossOf(ctx context.Context, draft *save.File, path string, removed save.Inventory) replacementLoss {
 	old, err := save.Open(path)
 	switch {
 	case errors.Is(err, wire.ErrServer):
-		return loss{because: "it is the recording of a server"}
+		return replacementLoss{because: "it is the recording of a server"}
 	case err != nil:
-		return loss{because: unreadable}
+		return replacementLoss{because: unreadable}
 	}
 	defer old.Close()
 
-	lost := loss{values: draft != nil && draft.CutsMoreThan(old)}
+	lost := replacementLoss{values: draft != nil && draft.CutsMoreThan(old)}
 	switch {
 	case !old.Intact():
 		lost.because = "it is damaged" // a later release, or a person, may get more out of it

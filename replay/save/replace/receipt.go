@@ -10,9 +10,9 @@ import (
 	"raftscope/internal/base/fsutil"
 )
 
-// receipt proves that a backup is the plain run that raftscope has set aside last, and that nobody has touched it since. It is a
+// backupReceipt proves that a backup is the plain run that raftscope has set aside last, and that nobody has touched it since. It is a
 // hidden file next to the recording, so it needs neither a home directory nor a change to the backup. Without it, the backup stays.
-type receipt struct {
+type backupReceipt struct {
 	Format   string `json:"format"`
 	Name     string `json:"name"`     // of the backup, without its directory
 	Modified int64  `json:"modified"` // Unix time in ns. It tells the backup from a copy that the user has put in its place
@@ -31,31 +31,31 @@ func receiptPath(recording string) string {
 }
 
 // receiptFor describes a backup as it is now.
-func receiptFor(backup string) (receipt, error) {
+func receiptFor(backup string) (backupReceipt, error) {
 	file, info, err := fsutil.OpenRegular(backup)
 	if err != nil {
-		return receipt{}, err
+		return backupReceipt{}, err
 	}
 	defer file.Close()
 
 	hash := sha256.New()
 	_, err = io.Copy(hash, file)
-	return receipt{receiptFormat, filepath.Base(backup), info.ModTime().UnixNano(), hex.EncodeToString(hash.Sum(nil))}, err
+	return backupReceipt{receiptFormat, filepath.Base(backup), info.ModTime().UnixNano(), hex.EncodeToString(hash.Sum(nil))}, err
 }
 
-func (r receipt) names(backup string) bool { return r.Name == filepath.Base(backup) }
+func (r backupReceipt) names(backup string) bool { return r.Name == filepath.Base(backup) }
 
-func (r receipt) proves(backup string) bool {
+func (r backupReceipt) proves(backup string) bool {
 	now, err := receiptFor(backup)
 	return err == nil && now == r
 }
 
 // readReceipt returns the receipt of a recording. It is zero if there is none, or if another file has its name.
-func readReceipt(recording string) (r receipt) {
+func readReceipt(recording string) (r backupReceipt) {
 	data, _ := fsutil.ReadHead(receiptPath(recording), receiptBytesMax)
 	err := json.Unmarshal(data, &r)
 	if err != nil || r.Format != receiptFormat {
-		return receipt{}
+		return backupReceipt{}
 	}
 	return r
 }
@@ -68,7 +68,7 @@ func writeReceipt(recording, backup string) error {
 	}
 
 	data, _ := json.Marshal(r) // strings and numbers cannot fail
-	hasReceipt := readReceipt(recording) != receipt{}
+	hasReceipt := readReceipt(recording) != backupReceipt{}
 	return fsutil.WriteBytes(receiptPath(recording), hasReceipt, append(data, '\n'))
 }
 

@@ -69,7 +69,7 @@ func With(ctx context.Context, draft, path string, opt Options) (Aside, error) {
 		return Aside{}, err
 	}
 
-	var lost loss
+	var lost replacementLoss
 	switch { // any other file is what Force is for
 	case mayBeRecording(path):
 		lost = lossOf(ctx, written, path, opt.Removed)

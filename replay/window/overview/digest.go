@@ -84,21 +84,21 @@ func (d *Digest) Fits(from, to int) bool {
 	return len(d.Incidents) <= sorts*sections
 }
 
-// digester reads a growing part of a run once. It holds no timeline, so any that has the next events will do. The zero value is
+// digestBuilder reads a growing part of a run once. It holds no timeline, so any that has the next events will do. The zero value is
 // for a short run: it keeps every incident, and ignores writes.
-type digester struct {
+type digestBuilder struct {
 	from, next int
 	each       int        // events in a section
 	kept       []Incident // in order
 	notable    int
 }
 
-func newDigester(from, events int) digester {
-	return digester{from: from, next: from, each: max(0, events)/sections + 1}
+func newDigester(from, events int) digestBuilder {
+	return digestBuilder{from: from, next: from, each: max(0, events)/sections + 1}
 }
 
 // read reads the new events of a view, and returns how long the writes took that ended there.
-func (r *digester) read(v replay.View) (took []sm.Time) {
+func (r *digestBuilder) read(v replay.View) (took []sm.Time) {
 	if v.Events() <= r.next {
 		return nil
 	}
@@ -147,7 +147,7 @@ func isWrite(exec replay.MachineView) bool {
 }
 
 // thin leaves each section its last turn, and the first of its most important marks and of its slowest writes.
-func (r *digester) thin() {
+func (r *digestBuilder) thin() {
 	best := map[int]int{} // positions in kept, by section and sort
 	for i, x := range r.kept {
 		place := (x.Event-r.from)/r.each*sorts + x.sort()

@@ -12,8 +12,8 @@ type Leader struct {
 	Term uint64
 }
 
-// Turn is a notable event of a node, and who leads after its instant.
-type Turn struct {
+// LeaderChange is a notable event of a node, and who leads after its instant.
+type LeaderChange struct {
 	Leader
 	event   int
 	at      sm.Time
@@ -24,7 +24,7 @@ type Turn struct {
 }
 
 // Leaders has the turns of a run, oldest first. The zero value is ready to use.
-type Leaders []Turn
+type Leaders []LeaderChange
 
 // Note reads the next notable event of a run, and reports whether it is a turn.
 func (h *Leaders) Note(t *replay.Timeline, i int) bool {
@@ -33,7 +33,7 @@ func (h *Leaders) Note(t *replay.Timeline, i int) bool {
 	if m == nil || !isLife(m.Kind()) {
 		return false
 	}
-	x, then := Turn{event: i, at: e.At, node: m.Node(), several: acting(t.At(i+1)) > 1}, t.At(t.EndOfInstant(i))
+	x, then := LeaderChange{event: i, at: e.At, node: m.Node(), several: acting(t.At(i+1)) > 1}, t.At(t.EndOfInstant(i))
 	x.Leader, x.elected = leaderOf(then)
 	if m.Kind().Model() == catalog.Node && (e.Type == sm.Moved || e.Type == sm.Failed) && !then.Unseen(x.node) {
 		x.state = m.Kind().StateName(e.State)

@@ -13,25 +13,25 @@ import (
 // value is ready. It is not safe for concurrent use.
 type Outline struct {
 	parts          int
-	stored         []Incident // of the digests
-	anchors        []anchor   // the same, and their ends
-	usual, slowest []sm.Time  // of each digest that has enough writes, sorted
-	slowFrom       sm.Time    // 0: no write is slow
+	stored         []Incident    // of the digests
+	anchors        []scaleAnchor // the same, and their ends
+	usual, slowest []sm.Time     // of each digest that has enough writes, sorted
+	slowFrom       sm.Time       // 0: no write is slow
 
-	rest digester
-	end  anchor
+	rest digestBuilder
+	end  scaleAnchor
 
 	cells []Cell
 	marks []Incident // what each cell is marked for
 }
 
-// anchor is a moment whose place on a Scale is known.
-type anchor struct {
+// scaleAnchor is a moment whose place on a Scale is known.
+type scaleAnchor struct {
 	at       sm.Time
 	instants int
 }
 
-func anchorOf(v replay.View) anchor { return anchor{v.Now(), v.Instants()} }
+func anchorOf(v replay.View) scaleAnchor { return scaleAnchor{v.Now(), v.Instants()} }
 
 // A write is slow if it takes timesUsual as long as most do, and timesSpike as long as the slowest ones of a calm time. Real disks
 // have spikes all the time, and these would hide the one that matters.
@@ -49,14 +49,14 @@ func (o *Outline) Parts() int { return o.parts }
 func (o *Outline) Add(d Digest, end keyframe.Point) {
 	var slowest sm.Time
 	for _, x := range d.Incidents {
-		o.anchors, slowest = append(o.anchors, anchor{x.At, x.Instants}), max(slowest, x.Took)
+		o.anchors, slowest = append(o.anchors, scaleAnchor{x.At, x.Instants}), max(slowest, x.Took)
 	}
 	if d.Usual > 0 {
 		o.usual, o.slowest = insert(o.usual, d.Usual), insert(o.slowest, slowest)
 		o.slowFrom = max(timesUsual*o.Usual(), timesSpike*o.slowest[len(o.slowest)/4])
 	}
 	o.parts++
-	o.stored, o.anchors = append(o.stored, d.Incidents...), append(o.anchors, anchor{end.At, end.Instants})
+	o.stored, o.anchors = append(o.stored, d.Incidents...), append(o.anchors, scaleAnchor{end.At, end.Instants})
 	o.rest = newDigester(end.Events, end.Events/o.parts)
 }
 
@@ -114,7 +114,7 @@ func (o *Outline) Cells(s Scale) []Cell {
 			break
 		}
 
-		fillUpTo(s.column(anchor{x.At, x.Instants}))
+		fillUpTo(s.column(scaleAnchor{x.At, x.Instants}))
 		if x.Mark == 0 {
 			turn = *x
 		} else if x.At >= s.From && (x.outweighs(&most) || endsLine(x)) {
@@ -135,7 +135,7 @@ func (o *Outline) Marked(column int) (x Incident, ok bool) {
 
 // Column is Scale.Column for a time whose events are not loaded. It is an estimate.
 func (o *Outline) Column(s Scale, at sm.Time) int {
-	from, to := anchor{}, o.end
+	from, to := scaleAnchor{}, o.end
 	i := sort.Search(len(o.anchors), func(i int) bool { return o.anchors[i].at > at })
 	if i > 0 {
 		from = o.anchors[i-1]
@@ -144,7 +144,7 @@ func (o *Outline) Column(s Scale, at sm.Time) int {
 		to = o.anchors[i]
 	}
 	instants := from.instants + int(share(at-from.at, to.at-from.at)*float64(to.instants-from.instants))
-	return s.column(anchor{at, instants})
+	return s.column(scaleAnchor{at, instants})
 }
 
 // Time returns the middle of a column, to the millisecond if that is in the column too.

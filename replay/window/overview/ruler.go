@@ -11,7 +11,7 @@ import (
 // Ruler is a Scale for a run that comes in parts. It holds no timeline.
 type Ruler struct {
 	width  int
-	end    anchor
+	end    scaleAnchor
 	starts []sm.Time // of the columns after the first, as far as they are read
 	filled int       // how many columns have got their last moment
 }
@@ -27,7 +27,7 @@ func (r *Ruler) Read(v replay.View, from int, isLast bool, do func(then replay.V
 	for column := len(r.starts) + 1; column <= r.columnOf(anchorOf(v)); column++ {
 		hasBegun := func(passed int) bool {
 			at := before.at + sm.Time(passed)
-			return r.columnOf(anchor{at, t.AtTime(at).Instants()}) >= column
+			return r.columnOf(scaleAnchor{at, t.AtTime(at).Instants()}) >= column
 		}
 		r.starts = append(r.starts, before.at+sm.Time(sort.Search(int(v.Now()-before.at), hasBegun)))
 	}
@@ -35,7 +35,7 @@ func (r *Ruler) Read(v replay.View, from int, isLast bool, do func(then replay.V
 	for ; r.filled < r.width-1; r.filled++ {
 		isAfter := func(passed int) bool {
 			n := before.instants + passed + 1
-			return r.columnOf(anchor{t.AtInstant(n).Now(), n}) > r.filled
+			return r.columnOf(scaleAnchor{t.AtInstant(n).Now(), n}) > r.filled
 		}
 		n := before.instants + sort.Search(v.Instants()-before.instants, isAfter)
 		if n == v.Instants() && !isLast {
@@ -48,7 +48,7 @@ func (r *Ruler) Read(v replay.View, from int, isLast bool, do func(then replay.V
 	}
 }
 
-func (r *Ruler) columnOf(moment anchor) int { return columnOf(moment, r.end, r.width) }
+func (r *Ruler) columnOf(moment scaleAnchor) int { return columnOf(moment, r.end, r.width) }
 
 // Column returns the column of a time that is read.
 func (r *Ruler) Column(at sm.Time) int {

@@ -25,7 +25,7 @@ const (
 // Column returns the column of a moment. The end of the run is in the last one.
 func (s Scale) Column(v replay.View) int { return s.column(anchorOf(v)) }
 
-func (s Scale) column(moment anchor) int {
+func (s Scale) column(moment scaleAnchor) int {
 	if s.To > 0 {
 		return s.ColumnAt(moment.at)
 	}
@@ -44,7 +44,7 @@ func (s Scale) TimeAt(column int) sm.Time {
 	return s.From + passed/microsecond*microsecond
 }
 
-func columnOf(moment, end anchor, width int) int {
+func columnOf(moment, end scaleAnchor, width int) int {
 	place := timePart*share(moment.at, end.at) + instantPart*share(moment.instants, end.instants)
 	return int(place*float64(width-1) + 0.5)
 }
@@ -55,7 +55,7 @@ func (s Scale) At(column int) replay.View {
 		return s.Run
 	}
 	t, end := s.Run.Timeline(), anchorOf(s.Run)
-	isAfter := func(n int) bool { return columnOf(anchor{t.AtInstant(n + 1).Now(), n + 1}, end, s.Width) > column }
+	isAfter := func(n int) bool { return columnOf(scaleAnchor{t.AtInstant(n + 1).Now(), n + 1}, end, s.Width) > column }
 	return t.AtInstant(sort.Search(end.instants, isAfter))
 }
 

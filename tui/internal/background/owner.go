@@ -17,29 +17,29 @@ import (
 	"slices"
 )
 
-// Hold says what becomes of input while a task runs. A later one includes more.
-type Hold uint8
+// InputHold says what becomes of input while a task runs. A later one includes more.
+type InputHold uint8
 
 // The holds. ctrl+c never waits.
 const (
-	Free      Hold = iota
-	Brief          // keys wait for the screen that is coming, esc too
-	Stoppable      // the screen offers esc, which overtakes the waiting keys
-	Switching      // another branch is coming, so the mouse points at nothing
+	Free      InputHold = iota
+	Brief               // keys wait for the screen that is coming, esc too
+	Stoppable           // the screen offers esc, which overtakes the waiting keys
+	Switching           // another branch is coming, so the mouse points at nothing
 )
 
 // Rules say how a task gets along with the user. With the zero value, it only keeps the screen up to date.
 type Rules struct {
 	// Hold returns what becomes of input now. It may be nil.
-	Hold func() Hold
+	Hold func() InputHold
 	// Stopped is called when the user stops the task, after its context has ended. If it is nil, the user cannot.
 	Stopped func()
 	// Left is called when the task has ended because the user is elsewhere. A task whose result moves the user needs it.
 	Left func()
 }
 
-// Place is where the user is. It is the type parameter of an owner.
-type Place[P any] interface {
+// UserPlace is where the user is. It is the type parameter of an owner.
+type UserPlace[P any] interface {
 	comparable
 	// HasScreenOf reports whether both have the same branch and dialog.
 	HasScreenOf(P) bool
@@ -75,13 +75,13 @@ func (t *Task) End() {
 }
 
 // Owner has the running tasks. The zero value has none.
-type Owner[P Place[P]] struct {
-	tasks    []request[P]
+type Owner[P UserPlace[P]] struct {
+	tasks    []startedTask[P]
 	hasInput bool // since the last Follow
 }
 
-// request is a task, and the place that it was asked for.
-type request[P any] struct {
+// startedTask is a task, and the place that it was asked for.
+type startedTask[P any] struct {
 	*Task
 	asked  P
 	placed bool // the message that has started it is handled, so asked is set
@@ -91,17 +91,17 @@ type request[P any] struct {
 func (o *Owner[P]) Start(ctx context.Context, rules Rules) *Task {
 	t := &Task{rules: rules}
 	t.ctx, t.cancel = context.WithCancel(ctx)
-	o.tasks = append(o.running(), request[P]{Task: t})
+	o.tasks = append(o.running(), startedTask[P]{Task: t})
 	return t
 }
 
 // running returns a copy, because the functions of a task may start and end others.
-func (o *Owner[P]) running() []request[P] {
-	return slices.DeleteFunc(slices.Clone(o.tasks), func(r request[P]) bool { return r.ended })
+func (o *Owner[P]) running() []startedTask[P] {
+	return slices.DeleteFunc(slices.Clone(o.tasks), func(r startedTask[P]) bool { return r.ended })
 }
 
 // Hold returns the strongest hold of all tasks.
-func (o *Owner[P]) Hold() (strongest Hold) {
+func (o *Owner[P]) Hold() (strongest InputHold) {
 	for _, r := range o.tasks {
 		if r.Runs() && r.rules.Hold != nil {
 			strongest = max(strongest, r.rules.Hold())
@@ -138,7 +138,7 @@ func (o *Owner[P]) Follow(here P) {
 		if hasLeft && r.rules.Left != nil {
 			left = append(left, r.Task)
 		}
-		o.tasks[i] = request[P]{Task: r.Task, asked: here, placed: true}
+		o.tasks[i] = startedTask[P]{Task: r.Task, asked: here, placed: true}
 	}
 
 	for _, t := range left {

@@ -40,7 +40,7 @@ func TestOnlyAMoveEndsWhenTheUserLeaves(t *testing.T) {
 func TestStoppedTaskHoldsKeysUntilItEnds(t *testing.T) {
 	var o background.Owner[place]
 	upkeep := o.Start(t.Context(), background.Rules{})
-	job := o.Start(t.Context(), background.Rules{Hold: func() background.Hold { return background.Brief }, Stopped: func() {}})
+	job := o.Start(t.Context(), background.Rules{Hold: func() background.InputHold { return background.Brief }, Stopped: func() {}})
 
 	if !o.Stop() || job.Context().Err() == nil || upkeep.Context().Err() != nil || o.Hold() != background.Brief {
 		t.Error("Stop must cancel the job and nothing else, and keys must wait for its result")

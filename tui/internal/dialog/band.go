@@ -24,10 +24,10 @@ func bandMax(sh int) int {
 	return sh - bandAbove - 2
 }
 
-// band draws an empty band above the row of keys: a hairline with the title, and h rows, or
+// drawEmptyBand draws an empty band above the row of keys: a hairline with the title, and h rows, or
 // fewer if the screen is too small. about follows the title. It returns the rows, and their
 // position on the screen.
-func band(c grid.Canvas, title, about string, h int) (grid.Canvas, grid.Rect) {
+func drawEmptyBand(c grid.Canvas, title, about string, h int) (grid.Canvas, grid.Rect) {
 	sw, sh := c.Size()
 	room := sw - 6
 	if h > bandMax(sh) {
@@ -57,8 +57,8 @@ func BandTop(c grid.Canvas) int {
 	return y
 }
 
-// hidden says in the hairline of a band how many rows are hidden. The band shows rows from
+// drawHiddenCount says in the hairline of a band how many rows are hidden. The band shows rows from
 // top on, and all is the total number.
-func hidden(c grid.Canvas, band grid.Rect, top, shown, all int) {
+func drawHiddenCount(c grid.Canvas, band grid.Rect, top, shown, all int) {
 	pane.DrawHidden(c, band.X+band.W-1, band.Y-1, top, all-top-shown)
 }

@@ -12,8 +12,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Branch is a row of the list of branches.
-type Branch struct {
+// BranchRow is a row of the list of branches.
+type BranchRow struct {
 	Number  int
 	Depth   int    // below a branch without a parent
 	Began   string // a time
@@ -24,15 +24,15 @@ type Branch struct {
 	Unsaved bool
 }
 
-// Branches lists the branches as a tree. It stays open while you compare and drop them, and Set updates it.
-type Branches struct {
-	list
-	all     []Branch
+// BranchList lists the branches as a tree. It stays open while you compare and drop them, and Set updates it.
+type BranchList struct {
+	listDialog
+	all     []BranchRow
 	parting func(number int) string
 	said    map[int]string // what parting has returned for these rows
 }
 
-// branchesKeys are the keys of Branches.
+// branchesKeys are the keys of a BranchList.
 var branchesKeys = keyMap("branches", listKeys,
 	bind("go", "go there", "enter"),
 	bind("compare", "compare", "d"),
@@ -46,43 +46,43 @@ const (
 	hereWords = "you are here"
 )
 
-// NewBranches returns the list, with the cursor on the current branch. parting says where a branch differs from that one.
-func NewBranches(all []Branch, parting func(number int) string) *Branches {
-	d := &Branches{parting: parting}
-	d.list = list{
-		columns: []column{{}, {head: "began at"}, {head: "with"}, {head: "writes"}, {head: "until"}},
+// NewBranchList returns the list, with the cursor on the current branch. parting says where a branch differs from that one.
+func NewBranchList(all []BranchRow, parting func(number int) string) *BranchList {
+	d := &BranchList{parting: parting}
+	d.listDialog = listDialog{
+		columns: []listColumn{{}, {head: "began at"}, {head: "with"}, {head: "writes"}, {head: "until"}},
 		wide:    2, // the sentence below the list repeats the commands
 		gap:     3,
 		margin:  5,
 		below:   1 + saysRows,
 		open:    func() Result { return d.Key("enter", "") },
 	}
-	d.cursor.At = slices.IndexFunc(all, func(b Branch) bool { return b.Here })
+	d.cursor.At = slices.IndexFunc(all, func(b BranchRow) bool { return b.Here })
 	d.Set(all)
 	return d
 }
 
 // Set replaces the branches. There must be at least one.
-func (d *Branches) Set(all []Branch) {
+func (d *BranchList) Set(all []BranchRow) {
 	d.all, d.said = all, map[int]string{}
-	rows := make([][]cell, len(all))
+	rows := make([][]listCell, len(all))
 	for i, b := range all {
 		if b.Depth > 0 {
 			b.Began = strings.Repeat("  ", min(b.Depth, depthMax)-1) + string(theme.Child) + " " + b.Began
 		}
 		for _, text := range []string{strconv.Itoa(b.Number), b.Began, grid.Clean(b.With), b.Writes, b.Until} {
-			rows[i] = append(rows[i], cell{text, theme.Ink})
+			rows[i] = append(rows[i], listCell{text, theme.Ink})
 		}
 	}
 	d.set(rows)
 }
 
 // Selected returns the number of the branch at the cursor.
-func (d *Branches) Selected() int { return d.all[d.cursor.At].Number }
+func (d *BranchList) Selected() int { return d.all[d.cursor.At].Number }
 
 // SetWrites changes what one branch says about its writes.
-func (d *Branches) SetWrites(number int, writes string) {
-	i := slices.IndexFunc(d.all, func(b Branch) bool { return b.Number == number })
+func (d *BranchList) SetWrites(number int, writes string) {
+	i := slices.IndexFunc(d.all, func(b BranchRow) bool { return b.Number == number })
 	if i >= 0 && d.all[i].Writes != writes {
 		d.all[i].Writes = writes
 		d.Set(d.all)
@@ -90,31 +90,31 @@ func (d *Branches) SetWrites(number int, writes string) {
 }
 
 // Key implements Dialog.
-func (d *Branches) Key(key, _ string) Result {
+func (d *BranchList) Key(key, _ string) Result {
 	v, b := branchesKeys.Verb(key), d.all[d.cursor.At]
 	switch asked := d.press(v); {
 	case v == "close":
 		return Result{Close: true}
 	case v == "go":
-		return Result{Close: true, Action: runs("branch %d", b.Number)}
+		return Result{Close: true, Action: commandAction("branch %d", b.Number)}
 	case len(d.all) == 1:
 	case v == "compare":
-		return Result{Action: runs("diff %d", b.Number)}
+		return Result{Action: commandAction("diff %d", b.Number)}
 	case v == "drop" && b.Unsaved && !asked:
 		d.asked = true
 	case v == "drop":
-		return Result{Action: runs("branch %d drop", b.Number)}
-	case slices.ContainsFunc(d.all, func(b Branch) bool { return strconv.Itoa(b.Number) == key }):
-		return Result{Close: true, Action: runs("branch %s", key)}
+		return Result{Action: commandAction("branch %d drop", b.Number)}
+	case slices.ContainsFunc(d.all, func(b BranchRow) bool { return strconv.Itoa(b.Number) == key }):
+		return Result{Close: true, Action: commandAction("branch %s", key)}
 	}
 	return Result{}
 }
 
 // Keys implements Dialog.
-func (d *Branches) Keys() *keys.Map { return &branchesKeys }
+func (d *BranchList) Keys() *keys.Map { return &branchesKeys }
 
 // Draw implements Dialog.
-func (d *Branches) Draw(c grid.Canvas) (x, y int, cursor bool) {
+func (d *BranchList) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	d.draw(c, branchesKeys.Name, func(i, y int) {
 		if !d.all[i].Here {
 			return
@@ -126,13 +126,13 @@ func (d *Branches) Draw(c grid.Canvas) (x, y int, cursor bool) {
 			c.Text(x+1, y, theme.Soft, hereWords)
 		}
 	})
-	says := grid.Wrap(d.says(), min(d.area.W-indent, pane.ProseWidth+20), saysRows)
+	says := grid.Wrap(d.describeSelected(), min(d.area.W-indent, pane.ProseWidth+20), saysRows)
 	c.Lines(d.area.X+indent, d.area.Y+d.area.H+1, theme.Ink, says)
 	return 0, 0, false
 }
 
-// says returns the sentence about the marked branch.
-func (d *Branches) says() string {
+// describeSelected returns the sentence about the marked branch.
+func (d *BranchList) describeSelected() string {
 	n := d.all[d.cursor.At].Number
 	if d.asked {
 		return fmt.Sprintf("Branch %d is not saved. To drop it anyway, press D again.", n)

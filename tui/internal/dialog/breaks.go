@@ -13,14 +13,14 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Breaks is the list of breakpoints. It stays open while you switch them, and Set updates
+// BreakpointList is the list of breakpoints. It stays open while you switch them, and Set updates
 // it.
-type Breaks struct {
-	list
+type BreakpointList struct {
+	listDialog
 	all []breaks.Break
 }
 
-// breaksKeys are the keys of Breaks.
+// breaksKeys are the keys of a BreakpointList.
 var breaksKeys = keyMap("breakpoints", listKeys,
 	bind("switch", "on or off", "space"),
 	bind("delete", "delete", "d", "delete", "backspace"),
@@ -30,12 +30,12 @@ var breaksKeys = keyMap("breakpoints", listKeys,
 	bind("close", "close", "esc", "q", "B", "ctrl+c"),
 )
 
-// NewBreaks returns the list.
-func NewBreaks(all []breaks.Break) *Breaks {
-	d := &Breaks{}
-	d.list = list{
+// NewBreakpointList returns the list.
+func NewBreakpointList(all []breaks.Break) *BreakpointList {
+	d := &BreakpointList{}
+	d.listDialog = listDialog{
 		// The blanks keep the columns in place while you switch breakpoints.
-		columns: []column{{right: true}, {head: "   "}, {head: " stops", right: true}, {head: "condition"}},
+		columns: []listColumn{{right: true}, {head: "   "}, {head: " stops", right: true}, {head: "condition"}},
 		wide:    3,
 		gap:     2,
 		open:    func() Result { return d.Key("space", "") },
@@ -46,10 +46,10 @@ func NewBreaks(all []breaks.Break) *Breaks {
 
 // Set updates the breakpoints. The cursor stays at its breakpoint, or goes to the next one
 // if that was deleted.
-func (d *Breaks) Set(all []breaks.Break) {
+func (d *BreakpointList) Set(all []breaks.Break) {
 	marked := d.marked().N
 	d.all = slices.Clone(all)
-	var rows [][]cell
+	var rows [][]listCell
 	for i, b := range all {
 		if b.N == marked {
 			d.cursor.At = i
@@ -58,7 +58,7 @@ func (d *Breaks) Set(all []breaks.Break) {
 		if b.Disabled {
 			style, state = theme.Soft, "off"
 		}
-		rows = append(rows, []cell{
+		rows = append(rows, []listCell{
 			{strconv.Itoa(b.N), theme.Strong}, {state, style}, {human.Thousands(b.Stops), style}, {stopsAt(&b), style},
 		})
 	}
@@ -66,7 +66,7 @@ func (d *Breaks) Set(all []breaks.Break) {
 }
 
 // marked returns the breakpoint at the cursor, or the zero value.
-func (d *Breaks) marked() breaks.Break {
+func (d *BreakpointList) marked() breaks.Break {
 	if len(d.all) == 0 {
 		return breaks.Break{}
 	}
@@ -74,23 +74,23 @@ func (d *Breaks) marked() breaks.Break {
 }
 
 // Key implements Dialog.
-func (d *Breaks) Key(key, _ string) Result {
+func (d *BreakpointList) Key(key, _ string) Result {
 	switch v, b := d.Keys().Verb(key), d.marked(); v {
 	case "close":
 		return Result{Close: true}
 	case "add":
-		return Result{Close: true, Action: pane.Prompt{Text: "break "}}
+		return Result{Close: true, Action: pane.OpenPrompt{Text: "break "}}
 	case "switch":
 		if b.Disabled {
-			return Result{Action: runs("enable %d", b.N)}
+			return Result{Action: commandAction("enable %d", b.N)}
 		}
-		return Result{Action: runs("disable %d", b.N)}
+		return Result{Action: commandAction("disable %d", b.N)}
 	case "delete":
-		return Result{Action: runs("delete %d", b.N)}
+		return Result{Action: commandAction("delete %d", b.N)}
 	case "delete all":
-		return Result{Action: runs("delete all")}
+		return Result{Action: commandAction("delete all")}
 	case "edit":
-		return Result{Close: true, Action: pane.Prompt{Text: grammar.Break{Cond: b.Cond, Once: b.Once, Ignore: b.Ignore}.String()}}
+		return Result{Close: true, Action: pane.OpenPrompt{Text: grammar.Break{Cond: b.Cond, Once: b.Once, Ignore: b.Ignore}.String()}}
 	default:
 		d.press(v)
 		return Result{}
@@ -98,7 +98,7 @@ func (d *Breaks) Key(key, _ string) Result {
 }
 
 // Keys implements Dialog.
-func (d *Breaks) Keys() *keys.Map {
+func (d *BreakpointList) Keys() *keys.Map {
 	if len(d.all) == 0 {
 		return &noBreaksKeys
 	}
@@ -111,9 +111,9 @@ var noBreaksKeys = keys.Map{Name: breaksKeys.Name, Bindings: slices.DeleteFunc(s
 })}
 
 // Draw implements Dialog.
-func (d *Breaks) Draw(c grid.Canvas) (x, y int, cursor bool) {
+func (d *BreakpointList) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	if len(d.all) == 0 {
-		in, _ := band(c, breaksKeys.Name, "", 1)
+		in, _ := drawEmptyBand(c, breaksKeys.Name, "", 1)
 		w, _ := in.Size()
 		in.Cut(indent, 0, w-indent, theme.Soft, "No breakpoints. Press a to add one.")
 	} else {

@@ -9,7 +9,7 @@ import (
 
 // Chooser is a table that fills the screen. It ends the cockpit when the user has chosen a row, or quits.
 type Chooser struct {
-	list
+	listDialog
 	title  string
 	chosen keys.Verb
 }
@@ -26,13 +26,13 @@ func NewChooser(title string, heads []string, rows [][]string, at int) *Chooser 
 	d.open = func() Result { return d.Key("enter", "") }
 	d.cursor.At = at
 	for _, head := range heads {
-		d.columns = append(d.columns, column{head: head})
+		d.columns = append(d.columns, listColumn{head: head})
 	}
 
-	d.rows = make([][]cell, len(rows))
+	d.rows = make([][]listCell, len(rows))
 	for i, row := range rows {
 		for _, text := range row {
-			d.rows[i] = append(d.rows[i], cell{grid.Clean(text), theme.Ink})
+			d.rows[i] = append(d.rows[i], listCell{grid.Clean(text), theme.Ink})
 		}
 	}
 	return d

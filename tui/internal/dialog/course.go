@@ -14,13 +14,13 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Course is a dialog that fills the screen. It ends the cockpit when the learner has chosen a lesson, or quits.
-type Course struct {
+// LessonList is a dialog that fills the screen. It ends the cockpit when the learner has chosen a lesson, or quits.
+type LessonList struct {
 	keysOnly
 	course  *lesson.Course
 	results []lesson.Result
 	problem error
-	cursor  pane.List
+	cursor  pane.ListCursor
 	rows    grid.Rect // of the lessons when they were last drawn
 	chosen  keys.Verb
 }
@@ -37,10 +37,10 @@ var courseKeys = keyMap("course", nil,
 	bind(verbQuit, "quit", "q", "ctrl+c"),
 )
 
-// NewCourse returns the list. The cursor is on the first lesson from position at on that is not done. problem says why there
+// NewLessonList returns the list. The cursor is on the first lesson from position at on that is not done. problem says why there
 // is no progress, or is nil.
-func NewCourse(c *lesson.Course, p lesson.Progress, problem error, at int) *Course {
-	d := &Course{course: c, problem: problem}
+func NewLessonList(c *lesson.Course, p lesson.Progress, problem error, at int) *LessonList {
+	d := &LessonList{course: c, problem: problem}
 	for _, l := range c.Lessons {
 		d.results = append(d.results, p.Of(l))
 	}
@@ -49,7 +49,7 @@ func NewCourse(c *lesson.Course, p lesson.Progress, problem error, at int) *Cour
 }
 
 // Chosen returns the position of the lesson to open, and the result to continue from. ok is false if the learner quit.
-func (d *Course) Chosen() (at int, from lesson.Result, ok bool) {
+func (d *LessonList) Chosen() (at int, from lesson.Result, ok bool) {
 	at = d.cursor.At
 	if d.chosen == pane.Open && !d.results[at].Done(d.course.Lessons[at]) {
 		from = d.results[at]
@@ -58,7 +58,7 @@ func (d *Course) Chosen() (at int, from lesson.Result, ok bool) {
 }
 
 // Key implements Dialog.
-func (d *Course) Key(key, _ string) Result {
+func (d *LessonList) Key(key, _ string) Result {
 	if v := courseKeys.Verb(key); v != "" && d.chosen == "" {
 		d.chosen = v
 		return Result{Action: pane.Quit{}}
@@ -71,7 +71,7 @@ func (d *Course) Key(key, _ string) Result {
 }
 
 // Click implements Dialog.
-func (d *Course) Click(x, y int) Result {
+func (d *LessonList) Click(x, y int) Result {
 	if !d.rows.Contains(x, y) {
 		return Result{}
 	}
@@ -80,17 +80,17 @@ func (d *Course) Click(x, y int) Result {
 }
 
 // Wheel implements Dialog.
-func (d *Course) Wheel(lines int) {
+func (d *LessonList) Wheel(lines int) {
 	d.cursor.Wheel(lines, len(d.results), max(1, d.rows.H))
 }
 
 // Keys implements Dialog.
-func (d *Course) Keys() *keys.Map { return &courseKeys }
+func (d *LessonList) Keys() *keys.Map { return &courseKeys }
 
 const welcome = "Each lesson asks what you expect, and a real raft cluster shows what happens. Then you get a task."
 
 // Draw implements Dialog.
-func (d *Course) Draw(c grid.Canvas) (x, y int, cursor bool) {
+func (d *LessonList) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	w, h := c.Size()
 	c.Rows(0, h-1).Clear()
 	total := d.total()
@@ -118,7 +118,7 @@ func (d *Course) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	return 0, 0, false
 }
 
-func (d *Course) total() string {
+func (d *LessonList) total() string {
 	done := 0
 	for i, l := range d.course.Lessons {
 		if d.results[i].Done(l) {
@@ -134,7 +134,7 @@ const (
 )
 
 // drawLessons draws a row for each lesson from top on. It shortens the results if they do not all fit.
-func (d *Course) drawLessons(c grid.Canvas, top int) {
+func (d *LessonList) drawLessons(c grid.Canvas, top int) {
 	w, _ := c.Size()
 	var names, titles, results int
 	for i, l := range d.course.Lessons {
@@ -169,7 +169,7 @@ func titleOf(l *lesson.Lesson) string {
 }
 
 // String returns the list as plain text.
-func (d *Course) String() string {
+func (d *LessonList) String() string {
 	var g grid.Grid
 	g.Resize(200, len(d.results))
 	d.drawLessons(g.All(), 0)

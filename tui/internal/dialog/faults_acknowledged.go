@@ -25,8 +25,8 @@ type lossWay struct {
 	breaks string
 }
 
-// Sending is the moment just after an acknowledged write was sent.
-type Sending struct {
+// SentWrite is the moment just after an acknowledged write was sent.
+type SentWrite struct {
 	Write replay.MachineView // the attempt that was acknowledged, as of the menu's moment; zero if there is none
 	At    replay.View
 	Err   error // why no branch can begin there; At may be zero then
@@ -36,11 +36,11 @@ type Sending struct {
 // retried write, it returns the acknowledged attempt. Otherwise it returns the zero view.
 func AcknowledgedAt(s *pane.Scene) replay.MachineView {
 	v := s.View
-	stake, ok := StakeAt(s)
+	stake, ok := LossTargetAt(s)
 	if !ok { // an attempt that a follower has refused is in no log
 		stake.Call = v.Machine(s.Subject)
 	}
-	if !facts.Is(stake.Call, catalog.Exec) {
+	if !facts.IsKind(stake.Call, catalog.Exec) {
 		return replay.MachineView{}
 	}
 
@@ -52,14 +52,14 @@ func AcknowledgedAt(s *pane.Scene) replay.MachineView {
 }
 
 // acknowledgedWrite offers both ways to go back, and lose a write after its ok.
-func (b *builder) acknowledgedWrite(sent Sending) (items []Item) {
+func (b *menuBuilder) acknowledgedWrite(sent SentWrite) (items []MenuItem) {
 	if !sent.Write.Known() {
 		return nil
 	}
 
-	then := &builder{View: sent.At, alias: b.alias}
+	then := &menuBuilder{View: sent.At, alias: b.alias}
 	for _, w := range lossWays {
-		var it Item
+		var it MenuItem
 		if sent.Err != nil {
 			it.Refused = "Not possible: " + b.sentences(human.WithoutAdvice(sent.Err))
 		} else {
@@ -67,7 +67,7 @@ func (b *builder) acknowledgedWrite(sent Sending) (items []Item) {
 		}
 
 		it.Label, it.remark = "this write, after its ok", w.how
-		it.times = func(n int) Item { return b.acknowledgedEntries(w, n) }
+		it.times = func(n int) MenuItem { return b.acknowledgedEntries(w, n) }
 		items = append(items, it)
 	}
 	return items
@@ -75,15 +75,15 @@ func (b *builder) acknowledgedWrite(sent Sending) (items []Item) {
 
 // lossOfSent offers to lose a write that was just sent at the builder's moment. It shows no command, because that would be
 // refused at the menu's moment.
-func (b *builder) lossOfSent(write replay.MachineView, w lossWay) Item {
+func (b *menuBuilder) lossOfSent(write replay.MachineView, w lossWay) MenuItem {
 	goal := grammar.Truncate{Machine: write.Ref(), Acknowledged: w.way, NoWait: true}
 	plan, err := b.planFor(goal)
 	if err != nil { // its advice is for that moment
-		return Item{Refused: "Not possible when it was sent: " + b.sentences(human.WithoutAdvice(err))}
+		return MenuItem{Refused: "Not possible when it was sent: " + b.sentences(human.WithoutAdvice(err))}
 	}
 
-	return Item{
-		Action: pane.Truncate{Goal: goal, Subject: write.ID(), Sent: b.View},
+	return MenuItem{
+		Action: pane.InjectTruncation{Goal: goal, Subject: write.ID(), Sent: b.View},
 		Effect: "Forks where the write was sent. " + b.sentences(plan.Explain(b.View, write)),
 		breaks: w.breaks,
 	}
@@ -91,29 +91,29 @@ func (b *builder) lossOfSent(write replay.MachineView, w lossWay) Item {
 
 // wayChoice opens a menu that has both ways to lose one new entry after its ok, or as many as a digit says. Their long texts would
 // hide the tree of a write that is still at risk.
-func (b *builder) wayChoice() Item {
-	var items []Item
+func (b *menuBuilder) wayChoice() MenuItem {
+	var items []MenuItem
 	for _, w := range lossWays {
 		it := b.acknowledgedEntries(w, 1)
 		it.Label = w.how
-		it.times = func(n int) Item { return b.acknowledgedEntries(w, n) }
+		it.times = func(n int) MenuItem { return b.acknowledgedEntries(w, n) }
 		items = append(items, it)
 	}
 
-	choice := Item{
+	choice := MenuItem{
 		Label:  "new entries, after their ok…",
 		Effect: "Choose how nodes forget them: by a power cut, or by a wiped disk.",
-		Menu:   NewMenu(Page{Title: "lose new entries after their ok", Columns: []Column{{Items: items}}}),
+		Menu:   NewMenu(MenuPage{Title: "lose new entries after their ok", Columns: []MenuColumn{{Items: items}}}),
 	}
-	if !slices.ContainsFunc(items, func(it Item) bool { return it.Refused == "" }) {
+	if !slices.ContainsFunc(items, func(it MenuItem) bool { return it.Refused == "" }) {
 		choice.Refused = items[0].Refused
 	}
 	return choice
 }
 
-func (b *builder) acknowledgedEntries(w lossWay, n int) Item {
+func (b *menuBuilder) acknowledgedEntries(w lossWay, n int) MenuItem {
 	goal := grammar.Truncate{Entries: n, Acknowledged: w.way, NoWait: true}
-	it, _ := b.planned(pane.Truncate{Goal: goal}, replay.MachineView{})
+	it, _ := b.planned(pane.InjectTruncation{Goal: goal}, replay.MachineView{})
 	if it.Refused == "" {
 		it.breaks = w.breaks
 	}

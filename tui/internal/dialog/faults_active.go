@@ -25,15 +25,15 @@ const (
 //raftscope:covers listedFault
 //raftscope:except Cut Single: the cuts and the held operations are added one by one
 //raftscope:except Once: it does not last
-func (b *builder) withActive(p Page) Page {
+func (b *menuBuilder) withActive(p MenuPage) MenuPage {
 	active := slices.DeleteFunc(injected.Active(b.View), func(f injected.Fault) bool {
 		return f.Kind == faultlist.Down || f.Kind == faultlist.BadDisk && !b.up(f.Node()) || facts.SetsStage(b.View, &f.Origin)
 	})
 
-	var all []Item
+	var all []MenuItem
 	add := func(label string, c grammar.Command, effect string) {
 		next := item(strconv.Itoa(len(all)+1), label, c, effect)
-		if !slices.ContainsFunc(all, func(other Item) bool { return other.Command == next.Command }) {
+		if !slices.ContainsFunc(all, func(other MenuItem) bool { return other.Command == next.Command }) {
 			all = append(all, next)
 		}
 	}
@@ -65,12 +65,12 @@ func (b *builder) withActive(p Page) Page {
 	}
 
 	all = all[:min(len(all), activeMax)]
-	p.Columns = append(p.Columns, Column{Name: "active", Row: true, Items: append(all, b.endAll(active))})
+	p.Columns = append(p.Columns, MenuColumn{Name: "active", Row: true, Items: append(all, b.endAll(active))})
 	return p
 }
 
 // endOf returns the command that ends a fault. A disk's syncs and its other faults have separate choices.
-func (b *builder) endOf(f injected.Fault) grammar.Command {
+func (b *menuBuilder) endOf(f injected.Fault) grammar.Command {
 	c, _ := f.Command.(grammar.Disk)
 	if f.Kind != faultlist.BadDisk || !b.View.Cache(c.Node).NoSync {
 		return f.End
@@ -79,7 +79,7 @@ func (b *builder) endOf(f injected.Fault) grammar.Command {
 }
 
 // activeWords returns the label of the choice that ends a fault, and its effect. A rule that is spent has none.
-func (b *builder) activeWords(f injected.Fault) (label, effect string) {
+func (b *menuBuilder) activeWords(f injected.Fault) (label, effect string) {
 	node := b.name(f.Node())
 	//raftscope:covers lastingFault
 	//raftscope:except Fault: it is the default
@@ -117,20 +117,20 @@ func (b *builder) activeWords(f injected.Fault) (label, effect string) {
 }
 
 // endAll returns the choice that ends all faults of a list.
-func (b *builder) endAll(active injected.List) Item {
+func (b *menuBuilder) endAll(active injected.List) MenuItem {
 	remedies := active.Remedies(b.View)
 	if len(active.Of(faultlist.Cut)) > 0 {
 		remedies = slices.Insert(remedies, 0, injected.Remedy{End: grammar.Heal{}})
 	}
 
 	_, line := injected.Summary(remedies)
-	end := Item{Key: "0", Label: "end all these", Command: line, Effect: "Nodes that are not running stay as they are."}
-	end.Action = pane.Command{Line: line, Picked: true}
+	end := MenuItem{Key: "0", Label: "end all these", Command: line, Effect: "Nodes that are not running stay as they are."}
+	end.Action = pane.RunCommand{Line: line, Picked: true}
 	return end
 }
 
-// way returns between which nodes a request or its answer is on its way. ok is false for other operations.
-func (b *builder) way(m replay.MachineView) (from, to string, ok bool) {
+// endpoints returns between which nodes a request or its answer is on its way. ok is false for other operations.
+func (b *menuBuilder) endpoints(m replay.MachineView) (from, to string, ok bool) {
 	from, to, ok = m.Ends()
 	if operationOf(b.View, m) == answer {
 		from, to = to, from
@@ -139,20 +139,20 @@ func (b *builder) way(m replay.MachineView) (from, to string, ok bool) {
 }
 
 // outlivesSender reports whether a message could arrive now, although its sender is not running.
-func (b *builder) outlivesSender(m replay.MachineView) bool {
-	from, to, ok := b.way(m)
+func (b *menuBuilder) outlivesSender(m replay.MachineView) bool {
+	from, to, ok := b.endpoints(m)
 	return ok && !b.state(from).Up && b.state(to).Up && !b.IsCut(from, to)
 }
 
 // releaseLabel returns the label of the choice that releases an operation.
-func (b *builder) releaseLabel(m replay.MachineView) string {
-	ops := grammar.Ops{Kind: m.Kind().Model().Name(), Answers: operationOf(b.View, m) == answer}
+func (b *menuBuilder) releaseLabel(m replay.MachineView) string {
+	ops := grammar.OpSelector{Kind: m.Kind().Model().Name(), Answers: operationOf(b.View, m) == answer}
 	if operationOf(b.View, m) == apply {
 		ops.Kind = grammar.FSM
 	}
 	what := injected.NounOf(ops)
 
-	from, to, ok := b.way(m)
+	from, to, ok := b.endpoints(m)
 	if !ok {
 		return "release " + what + " on " + b.name(m.Node())
 	}
@@ -164,8 +164,8 @@ func (b *builder) releaseLabel(m replay.MachineView) string {
 }
 
 // released says what happens to an operation when it is released.
-func (b *builder) released(m replay.MachineView) string {
-	switch from, to, ok := b.way(m); {
+func (b *menuBuilder) released(m replay.MachineView) string {
+	switch from, to, ok := b.endpoints(m); {
 	case ok && b.IsCut(from, to) && facts.OptionsOf(b.View).Retransmits():
 		return "Its link is cut, so TCP retransmits it until its deadline. To let it arrive at once, heal first."
 	case ok && b.IsCut(from, to):
@@ -176,7 +176,7 @@ func (b *builder) released(m replay.MachineView) string {
 	return "It continues."
 }
 
-func (b *builder) diskFault(node string) string {
+func (b *menuBuilder) diskFault(node string) string {
 	full, unreadable := b.BadDisk(node)
 	if full {
 		return b.name(node) + " disk full"
@@ -184,21 +184,21 @@ func (b *builder) diskFault(node string) string {
 	return b.name(node) + " cannot read " + grid.Clean(unreadable)
 }
 
-// cut is a group of cut links, and the command that heals them.
-type cut struct {
+// linkCut is a group of cut links, and the command that heals them.
+type linkCut struct {
 	label string
 	heal  grammar.Heal
 }
 
-func (b *builder) cutOffLabel(node string) string { return b.name(node) + " cut off" }
+func (b *menuBuilder) cutOffLabel(node string) string { return b.name(node) + " cut off" }
 
 // cuts returns all cut links in as few groups as possible: first the nodes that are cut off
 // from everyone, then groups of nodes, then single directions.
-func (b *builder) cuts(active injected.List) (all []cut) {
+func (b *menuBuilder) cuts(active injected.List) (all []linkCut) {
 	nodes := b.Roster()
 	seen := map[[2]string]bool{}
 	add := func(label string, left, right []string, oneWay bool) {
-		all = append(all, cut{label, grammar.Heal{Left: left, Right: right, OneWay: oneWay}})
+		all = append(all, linkCut{label, grammar.Heal{Left: left, Right: right, OneWay: oneWay}})
 		for _, l := range left {
 			for _, r := range right {
 				seen[[2]string{l, r}] = true

@@ -20,7 +20,7 @@ func TestReleaseOnACutLinkSaysWhatFollows(t *testing.T) {
 		got := "no request is held"
 		for _, request := range v.Unfinished(catalog.AppendRPC) {
 			if request.IsHeld() {
-				got = (&builder{View: v}).released(request)
+				got = (&menuBuilder{View: v}).released(request)
 			}
 		}
 		if !strings.Contains(got, want) {

@@ -15,28 +15,28 @@ import (
 )
 
 // addNode offers one more voter, with and without a snapshot, unless the cluster is full.
-func (b *builder) addNode() []Item {
+func (b *menuBuilder) addNode() []MenuItem {
 	if len(b.Roster()) >= grammar.NodesMax {
 		return nil
 	}
 	name := grammar.NextNode(b.Roster())
 	add := grammar.Change{Verb: grammar.AddVoter, Node: name, New: true}
 	it := item("+", "add a node", add, name+" starts with an empty disk, gets the log, and votes.")
-	return []Item{refuse(it, b.NewestLeader() == "", noLeaderForMembers), b.addNodeWithSnapshot(add)}
+	return []MenuItem{refuseIf(it, b.NewestLeader() == "", noLeaderForMembers), b.addNodeWithSnapshot(add)}
 }
 
 // addBySnapshotKey is the key of addNodeWithSnapshot.
 const addBySnapshotKey = "I"
 
 // addNodeWithSnapshot offers to add a node after the leader has removed the beginning of its log.
-func (b *builder) addNodeWithSnapshot(add grammar.Change) Item {
-	it := Item{Key: addBySnapshotKey, Label: "add one by snapshot"}
+func (b *menuBuilder) addNodeWithSnapshot(add grammar.Change) MenuItem {
+	it := MenuItem{Key: addBySnapshotKey, Label: "add one by snapshot"}
 	leader, members := b.leader()
 	if leader == "" {
-		return refuse(it, true, noLeaderForMembers)
+		return refuseIf(it, true, noLeaderForMembers)
 	}
 	if b.reachedVoters(leader, members.Voters, "") < election.Majority(len(members.Voters)) {
-		return refuse(it, true, "The leader cannot reach a majority.")
+		return refuseIf(it, true, "The leader cannot reach a majority.")
 	}
 
 	it.Effect = "Add a node that needs a snapshot: " + b.name(leader) + " first compacts its log, despite " + facts.TrailingLogs(b.View, leader) + "."
@@ -44,18 +44,18 @@ func (b *builder) addNodeWithSnapshot(add grammar.Change) Item {
 }
 
 // installing returns an item that runs commands, and then shows the snapshot that is being sent.
-func installing(it Item, commands []grammar.Command) Item {
+func installing(it MenuItem, commands []grammar.Command) MenuItem {
 	var lines []string
 	for _, c := range commands {
 		lines = append(lines, c.String())
 	}
 	it.Command = strings.Join(lines, " ; ")
-	it.Action = pane.Command{Line: it.Command + " ; root " + catalog.InstallRPC.Name() + "@last", Picked: true}
+	it.Action = pane.RunCommand{Line: it.Command + " ; root " + catalog.InstallRPC.Name() + "@last", Picked: true}
 	return it
 }
 
 // reachedVoters counts the voters that the leader reaches, except one.
-func (b *builder) reachedVoters(leader string, voters []string, except string) int {
+func (b *menuBuilder) reachedVoters(leader string, voters []string, except string) int {
 	return len(slices.DeleteFunc(slices.Clone(voters), func(n string) bool { return n == except || !b.Quorum(leader).Reaches(n) }))
 }
 
@@ -63,8 +63,8 @@ func (b *builder) reachedVoters(leader string, voters []string, except string) i
 const needSnapshotKey = "Z"
 
 // needSnapshot offers to leave a follower so far behind that it needs a snapshot.
-func (b *builder) needSnapshot(g group) Item {
-	it := Item{Key: needSnapshotKey, Label: "make it need a snapshot"}
+func (b *menuBuilder) needSnapshot(g nodeGroup) MenuItem {
+	it := MenuItem{Key: needSnapshotKey, Label: "make it need a snapshot"}
 	if !g.isOne() {
 		return onlyForOne(g, it, "This is planned for a single follower.")
 	}
@@ -79,7 +79,7 @@ func (b *builder) needSnapshot(g group) Item {
 }
 
 // whyNoSnapshot says why the commands of outrun cannot work, or returns "".
-func (b *builder) whyNoSnapshot(name string) string {
+func (b *menuBuilder) whyNoSnapshot(name string) string {
 	leader, members := b.leader()
 	switch n := b.name(name); {
 	case leader == "":
@@ -97,7 +97,7 @@ func (b *builder) whyNoSnapshot(name string) string {
 }
 
 // outrun returns commands that compact the leader's log beyond that of a follower, and run until it sends its snapshot.
-func (b *builder) outrun(leader, name string) (all []grammar.Command) {
+func (b *menuBuilder) outrun(leader, name string) (all []grammar.Command) {
 	if b.Node(name).Up {
 		all = append(all, grammar.Crash{Node: name})
 	}
@@ -107,7 +107,7 @@ func (b *builder) outrun(leader, name string) (all []grammar.Command) {
 
 // compact returns commands that write some entries, and remove all earlier ones from the leader's log. TrailingLogs is only
 // short for that one compaction.
-func (b *builder) compact(leader string) (all []grammar.Command) {
+func (b *menuBuilder) compact(leader string) (all []grammar.Command) {
 	const kept, written = 2, 5
 	trailing := func(n uint64) grammar.Command {
 		return grammar.Reload{Node: leader, Values: map[string]string{"TrailingLogs": strconv.FormatUint(n, 10)}}
@@ -124,7 +124,7 @@ func (b *builder) compact(leader string) (all []grammar.Command) {
 }
 
 // untilInstall returns the command that runs until a node gets its next snapshot.
-func (b *builder) untilInstall(name string) grammar.Command {
+func (b *menuBuilder) untilInstall(name string) grammar.Command {
 	return until(cond.Count{Kind: catalog.Install.Name(), Node: name, Op: cond.Greater, N: uint64(len(b.ByKindOn(catalog.Install, name)))})
 }
 

@@ -23,7 +23,7 @@ func TestNeedSnapshot(t *testing.T) {
 	} {
 		s := startCluster(t, "cluster leader=n1")
 		carryOut(t, s, "run until leader", lines)
-		b := &builder{View: s.Timeline().View()}
+		b := &menuBuilder{View: s.Timeline().View()}
 		it := b.needSnapshot(b.group("n3"))
 		if possible != (it.Refused == "") {
 			t.Fatalf("after %s: %+v", lines, it)

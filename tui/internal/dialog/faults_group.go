@@ -12,43 +12,45 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// group is the nodes that a fault is for: one, several or all.
-type group struct {
+// nodeGroup is the nodes that a fault is for: one, several or all.
+type nodeGroup struct {
 	nodes []string
 	isAll bool
 	name  string // on the screen: "n1 and n2", "all nodes"
 }
 
 // group returns a group of at least one node.
-func (b *builder) group(nodes ...string) group {
+func (b *menuBuilder) group(nodes ...string) nodeGroup {
 	if len(nodes) > 1 && len(nodes) == len(b.Roster()) {
 		return b.allNodes()
 	}
-	return group{nodes: nodes, name: b.names(nodes)}
+	return nodeGroup{nodes: nodes, name: b.names(nodes)}
 }
 
-func (b *builder) allNodes() group { return group{nodes: b.Roster(), isAll: true, name: "all nodes"} }
+func (b *menuBuilder) allNodes() nodeGroup {
+	return nodeGroup{nodes: b.Roster(), isAll: true, name: "all nodes"}
+}
 
-func (g group) isOne() bool { return len(g.nodes) == 1 && !g.isAll }
+func (g nodeGroup) isOne() bool { return len(g.nodes) == 1 && !g.isAll }
 
 // first returns the node of a group of one.
-func (g group) first() string { return g.nodes[0] }
+func (g nodeGroup) first() string { return g.nodes[0] }
 
-func (g group) has(is func(node string) bool) bool { return slices.ContainsFunc(g.nodes, is) }
+func (g nodeGroup) has(is func(node string) bool) bool { return slices.ContainsFunc(g.nodes, is) }
 
 // list returns the nodes as a short form of the language takes them in place of one node.
-func (g group) list() string { return strings.Join(g.nodes, " ") }
+func (g nodeGroup) list() string { return strings.Join(g.nodes, " ") }
 
 // word is list, or the word all.
-func (g group) word() string {
+func (g nodeGroup) word() string {
 	if g.isAll {
 		return cond.AllNodes
 	}
 	return g.list()
 }
 
-// say returns the text for one node or that for several, with the group's name in place of NODE.
-func (g group) say(one, several string) string {
+// textFor returns the text for one node or that for several, with the group's name in place of NODE.
+func (g nodeGroup) textFor(one, several string) string {
 	if g.isOne() {
 		return strings.ReplaceAll(one, "NODE", g.name)
 	}
@@ -62,7 +64,7 @@ func (g group) say(one, several string) string {
 
 // onEach returns a fault that hits each node of a group by itself, and skips those on which it is impossible. Only the refusals
 // that build returns for single nodes count.
-func (b *builder) onEach(g group, build func(group) Item) Item {
+func (b *menuBuilder) onEach(g nodeGroup, build func(nodeGroup) MenuItem) MenuItem {
 	if g.isOne() {
 		return b.onOne(g.first(), build)
 	}
@@ -100,17 +102,17 @@ func (b *builder) onEach(g group, build func(group) Item) Item {
 	return it
 }
 
-func (b *builder) onOne(node string, build func(group) Item) Item {
+func (b *menuBuilder) onOne(node string, build func(nodeGroup) MenuItem) MenuItem {
 	it := build(b.group(node))
 	if it.Refused != "" {
 		return it
 	}
-	return able(it, b.state(node))
+	return checkState(it, b.state(node))
 }
 
 // standsFor reports whether a line is a standard command, or a short form of some commands. The menu prefers such a line, because one
 // undo takes it back. There is none if the nodes need different options, or if one has the name of a keyword.
-func (b *builder) standsFor(line string, each []grammar.Command) bool {
+func (b *menuBuilder) standsFor(line string, each []grammar.Command) bool {
 	parsed, err := grammar.Parser{Nodes: b.Roster()}.Line(1, line)
 	if err != nil {
 		return false
@@ -121,7 +123,7 @@ func (b *builder) standsFor(line string, each []grammar.Command) bool {
 }
 
 // standardLine returns what some commands would run now. It leaves out those that cannot.
-func (b *builder) standardLine(commands []grammar.Command) string {
+func (b *menuBuilder) standardLine(commands []grammar.Command) string {
 	var all []grammar.Command
 	for _, c := range commands {
 		standard, _ := resolve.Command(b.View, c)
@@ -131,18 +133,18 @@ func (b *builder) standardLine(commands []grammar.Command) string {
 }
 
 // withLine returns an item with another command.
-func withLine(it Item, line string) Item {
+func withLine(it MenuItem, line string) MenuItem {
 	it.Command = line
-	if _, edits := it.Action.(pane.Prompt); edits {
-		it.Action = pane.Prompt{Text: line}
+	if _, edits := it.Action.(pane.OpenPrompt); edits {
+		it.Action = pane.OpenPrompt{Text: line}
 	} else {
-		it.Action = pane.Command{Line: line, Picked: true}
+		it.Action = pane.RunCommand{Line: line, Picked: true}
 	}
 	return it
 }
 
 // onlyForOne returns an item of a group's first node. If the group has more, the item only says why it needs a single node.
-func onlyForOne(g group, it Item, why string) Item {
+func onlyForOne(g nodeGroup, it MenuItem, why string) MenuItem {
 	if g.isOne() {
 		return it
 	}
@@ -150,4 +152,6 @@ func onlyForOne(g group, it Item, why string) Item {
 }
 
 // impossible returns an item that keeps its place in a menu, but has no command.
-func impossible(it Item, why string) Item { return Item{Key: it.Key, Label: it.Label, Refused: why} }
+func impossible(it MenuItem, why string) MenuItem {
+	return MenuItem{Key: it.Key, Label: it.Label, Refused: why}
+}

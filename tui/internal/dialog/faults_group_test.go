@@ -47,12 +47,12 @@ func enterLine(t *testing.T, s *engine.Session, line string) {
 }
 
 // itemsOf returns the choices of both pages of a group. The keys of the second page begin with M.
-func itemsOf(s *engine.Session, nodes ...string) map[string]Item {
-	b := &builder{View: s.Timeline().View()}
+func itemsOf(s *engine.Session, nodes ...string) map[string]MenuItem {
+	b := &menuBuilder{View: s.Timeline().View()}
 	g := b.group(nodes...)
 
-	all := map[string]Item{}
-	for prefix, page := range map[string]Page{"": b.nodePage(g, 0), "M": b.more(g)} {
+	all := map[string]MenuItem{}
+	for prefix, page := range map[string]MenuPage{"": b.nodePage(g, 0), "M": b.more(g)} {
 		for _, it := range NewMenu(page).items() {
 			all[prefix+it.Key] = it
 		}
@@ -221,7 +221,7 @@ func TestPowerCutOfAllLosesAWrite(t *testing.T) {
 	s := startCluster(t, "cluster leader=n1")
 	onAll := func(key string) {
 		menu := FaultMenu(&pane.Scene{View: s.Timeline().View()})
-		enterLine(t, s, press(t, menu, "*", key).Action.(pane.Command).Line)
+		enterLine(t, s, press(t, menu, "*", key).Action.(pane.RunCommand).Line)
 	}
 
 	carryOut(t, s, settled)

@@ -13,19 +13,19 @@ import (
 )
 
 // operation returns the faults of an operation, of the next one like it, and of all like it.
-func (b *builder) operation(m replay.MachineView) []Page {
+func (b *menuBuilder) operation(m replay.MachineView) []MenuPage {
 	own := b.nodeOf(m)
 	node := b.nodeColumn(m, own)
 	if own != m.Node() {
 		node.Items = append(node.Items, b.allFaults("", m.Node(), b.nodeMenu(m.Node(), 0)))
 	}
-	page := func(scope string, items []Item) Page {
-		return b.withActive(Page{
+	page := func(scope string, items []MenuItem) MenuPage {
+		return b.withActive(MenuPage{
 			Title: "faults on " + b.called(m), About: grid.Clean(m.Name()), Scope: scope, First: "H",
-			Columns: []Column{{Items: items}, node},
+			Columns: []MenuColumn{{Items: items}, node},
 		})
 	}
-	pages := []Page{page("this one", b.onThis(m))}
+	pages := []MenuPage{page("this one", b.onThis(m))}
 	if ops, scope, ok := b.like(m); ok {
 		pages = append(pages, page("the next one", b.onFuture(ops, 1)), page("every one "+scope, b.onFuture(ops, 0)))
 	}
@@ -33,7 +33,7 @@ func (b *builder) operation(m replay.MachineView) []Page {
 }
 
 // nodeOf returns the node that the letters of an operation's menu hit. That of a message is its receiver, if the cluster has it.
-func (b *builder) nodeOf(m replay.MachineView) string {
+func (b *menuBuilder) nodeOf(m replay.MachineView) string {
 	if _, to, _ := m.Ends(); facts.IsMessage(m) && slices.Contains(b.Roster(), to) {
 		return to
 	}
@@ -42,7 +42,7 @@ func (b *builder) nodeOf(m replay.MachineView) string {
 
 // nodeColumn returns the common faults of the selected row's node, and the way to the others. They are those of the node's own menu, so
 // a letter does the same whether or not something is in flight.
-func (b *builder) nodeColumn(selected replay.MachineView, node string) (c Column) {
+func (b *menuBuilder) nodeColumn(selected replay.MachineView, node string) (c MenuColumn) {
 	_, entry, _ := selected.Position()
 	all := b.nodeMenu(node, entry)
 	name := b.name(node)
@@ -59,12 +59,12 @@ func (b *builder) nodeColumn(selected replay.MachineView, node string) (c Column
 }
 
 // allFaults returns the choice that opens the menu of a node.
-func (b *builder) allFaults(key, node string, menu *Menu) Item {
-	return Item{Key: key, Label: "all faults on " + b.name(node) + "…", Effect: "Lists the faults of the node, and lets you choose more nodes.", Menu: menu}
+func (b *menuBuilder) allFaults(key, node string, menu *Menu) MenuItem {
+	return MenuItem{Key: key, Label: "all faults on " + b.name(node) + "…", Effect: "Lists the faults of the node, and lets you choose more nodes.", Menu: menu}
 }
 
 // called returns what an operation is called. That names the result of nodeOf, and no other node.
-func (b *builder) called(m replay.MachineView) string {
+func (b *menuBuilder) called(m replay.MachineView) string {
 	node, kind := b.name(b.nodeOf(m)), m.Kind().Model()
 	switch op := sortOfRow(b.View, m); {
 	case op == diskOperation:
@@ -76,11 +76,11 @@ func (b *builder) called(m replay.MachineView) string {
 	case op == answer:
 		return node + "'s response"
 	}
-	return injected.NounOf(grammar.Ops{Kind: kind.Name()}) + " to " + node
+	return injected.NounOf(grammar.OpSelector{Kind: kind.Name()}) + " to " + node
 }
 
 // ends returns the sender and the receiver of a message, or the node of another operation.
-func (b *builder) ends(m replay.MachineView) (from, to string) {
+func (b *menuBuilder) ends(m replay.MachineView) (from, to string) {
 	if from, to, ok := m.Ends(); ok {
 		return b.name(from), b.name(to)
 	}
@@ -89,8 +89,8 @@ func (b *builder) ends(m replay.MachineView) (from, to string) {
 
 // like returns the part of a rule that selects future operations like this one, and says where they
 // happen. ok is false if rules cannot select them.
-func (b *builder) like(m replay.MachineView) (ops grammar.Ops, where string, ok bool) {
-	ops = grammar.Ops{Kind: m.Kind().Name(), Node: m.Node()}
+func (b *menuBuilder) like(m replay.MachineView) (ops grammar.OpSelector, where string, ok bool) {
+	ops = grammar.OpSelector{Kind: m.Kind().Name(), Node: m.Node()}
 	where = "on " + b.name(m.Node())
 	switch op := sortOfRow(b.View, m); op {
 	case apply:
@@ -110,7 +110,7 @@ func (b *builder) like(m replay.MachineView) (ops grammar.Ops, where string, ok 
 }
 
 // onThis returns the faults of one operation.
-func (b *builder) onThis(m replay.MachineView) []Item {
+func (b *menuBuilder) onThis(m replay.MachineView) []MenuItem {
 	op, kind := operationOf(b.View, m), m.Kind().Name()
 	if op == apply {
 		kind = grammar.FSM
@@ -120,7 +120,7 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 	for i := range all {
 		it := &all[i]
 		if op == noOperation && !(it.Key == "H" && m.IsHeld()) {
-			*it = refuse(*it, true, b.whyOver(m))
+			*it = refuseIf(*it, true, b.whyOver(m))
 			it.Command = "" // the cluster would refuse it, so it is nothing to edit
 			continue
 		}
@@ -135,24 +135,24 @@ func (b *builder) onThis(m replay.MachineView) []Item {
 				*it = item("H", "release", grammar.Release{Machine: m.Ref()}, b.released(m))
 			}
 		case "T":
-			*it = refuse(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
-			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be delivered twice.")
+			*it = refuseIf(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
+			*it = refuseIf(*it, op == answer, "It has arrived already. Only a request in flight can be delivered twice.")
 		case "Y":
-			*it = refuse(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
-			*it = refuse(*it, op == answer, "It has arrived already. Only a request in flight can be overtaken.")
+			*it = refuseIf(*it, op == requestCopy, "It was dropped, and only its copy is in flight.")
+			*it = refuseIf(*it, op == answer, "It has arrived already. Only a request in flight can be overtaken.")
 			_, waits := catalog.ParseHolds(m.Text(catalog.AttrHeldBy)).Find(catalog.HoldOvertaking)
-			*it = refuse(*it, m.IsHeld() && waits, "It is already waiting for a later request to overtake it.")
+			*it = refuseIf(*it, m.IsHeld() && waits, "It is already waiting for a later request to overtake it.")
 		case "f", "x":
-			*it = refuse(*it, op == apply && m.Text(catalog.AttrType) == catalog.TypeConfiguration, "It is a configuration, and only the apply of a command has a result.")
+			*it = refuseIf(*it, op == apply && m.Text(catalog.AttrType) == catalog.TypeConfiguration, "It is a configuration, and only the apply of a command has a result.")
 		case "a", "J":
-			*it = refuse(*it, isQueued(b.View, m), "It has not begun, because the disk is still busy with an earlier operation.")
+			*it = refuseIf(*it, isQueued(b.View, m), "It has not begun, because the disk is still busy with an earlier operation.")
 		}
 	}
 	return b.forApp(all)
 }
 
 // whyOver says why no fault can hit a message or a disk operation now.
-func (b *builder) whyOver(m replay.MachineView) string {
+func (b *menuBuilder) whyOver(m replay.MachineView) string {
 	why := "It has ended."
 	if facts.IsMessage(m) {
 		switch trip := facts.TripOf(b.View, m); {
@@ -170,7 +170,7 @@ func (b *builder) whyOver(m replay.MachineView) string {
 }
 
 // onFuture returns the faults of future operations: of the next one, or of all if count is 0.
-func (b *builder) onFuture(ops grammar.Ops, count uint64) (all []Item) {
+func (b *menuBuilder) onFuture(ops grammar.OpSelector, count uint64) (all []MenuItem) {
 	it, from, to := "The next one", b.name(ops.From), b.name(ops.To)
 	if count == 0 {
 		it = "Each one"
@@ -193,7 +193,7 @@ func (b *builder) onFuture(ops grammar.Ops, count uint64) (all []Item) {
 // sentences, and on adds to a command what it acts on.
 //
 //raftscope:covers faultVerb
-func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (all []Item) {
+func faultsOn(kind, it, from, to string, on func(grammar.Fault) grammar.Fault) (all []MenuItem) {
 	add := func(key, label string, f grammar.Fault, effect string) {
 		if f.Verb.Meets(kind) {
 			all = append(all, item(key, label, on(f), effect))

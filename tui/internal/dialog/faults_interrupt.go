@@ -10,23 +10,23 @@ import (
 const interruptEffect = "Hold or fail the next truncation, or crash its node. Then press X."
 
 // interrupt opens the faults of the next truncation on some nodes.
-func (b *builder) interrupt(g group) Item {
-	return Item{Key: "%", Label: "interrupt a truncation…", Effect: interruptEffect, Menu: NewMenu(b.interruptions(g))}
+func (b *menuBuilder) interrupt(g nodeGroup) MenuItem {
+	return MenuItem{Key: "%", Label: "interrupt a truncation…", Effect: interruptEffect, Menu: NewMenu(b.interruptions(g))}
 }
 
 // interruptOnAny is interrupt with a row to choose the nodes. At first, that is the named node, or else the leader.
-func (b *builder) interruptOnAny(name string) Item {
-	return Item{Label: "interrupt it…", Effect: interruptEffect, Menu: b.withNodeBoxes(b.orLeader(name), b.interruptions)}
+func (b *menuBuilder) interruptOnAny(name string) MenuItem {
+	return MenuItem{Label: "interrupt it…", Effect: interruptEffect, Menu: b.withNodeBoxes(b.orLeader(name), b.interruptions)}
 }
 
-func (b *builder) interruptions(g group) Page {
-	choice := func(key, label string, f grammar.Fault, effect string) Item {
-		return b.onEach(g, func(g group) Item {
-			return item(key, label, once(catalog.Truncate.Name(), g, f), g.say(effect, effect))
+func (b *menuBuilder) interruptions(g nodeGroup) MenuPage {
+	choice := func(key, label string, f grammar.Fault, effect string) MenuItem {
+		return b.onEach(g, func(g nodeGroup) MenuItem {
+			return item(key, label, onceRule(catalog.Truncate.Name(), g, f), g.textFor(effect, effect))
 		})
 	}
 
-	return Page{Title: "the next truncation on " + g.name, Columns: []Column{{Items: []Item{
+	return MenuPage{Title: "the next truncation on " + g.name, Columns: []MenuColumn{{Items: []MenuItem{
 		choice("H", "hold it", grammar.Fault{Verb: grammar.Hold},
 			"The old entries stay on NODE until you release it. The new ones wait."),
 		choice("f", "fail it", grammar.Fault{Verb: grammar.Fail, With: "EIO"},

@@ -15,26 +15,26 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Stake is what a truncation would lose, with the machine by which the user has chosen it.
-type Stake struct {
-	facts.Stake
+// LossTarget is what a truncation would lose, with the machine by which the user has chosen it.
+type LossTarget struct {
+	facts.EntryAtRisk
 	named replay.MachineView
 }
 
-// StakeAt returns the write or the entry at the cursor, or else that of the tree. An opened disk write stands for its first entry.
-func StakeAt(s *pane.Scene) (Stake, bool) {
+// LossTargetAt returns the write or the entry at the cursor, or else that of the tree. An opened disk write stands for its first entry.
+func LossTargetAt(s *pane.Scene) (LossTarget, bool) {
 	v := s.View
 	for _, m := range []replay.MachineView{v.Machine(s.Selected), v.Machine(s.Subject), firstEntryOf(v, s.Subject)} {
 		if stake, ok := facts.StakeOf(v, m); ok && stake.InLogs() {
-			return Stake{stake, m}, true
+			return LossTarget{stake, m}, true
 		}
 	}
-	return Stake{}, false
+	return LossTarget{}, false
 }
 
 func firstEntryOf(v replay.View, id sm.ID) replay.MachineView {
 	write := v.Machine(id)
-	if !facts.Is(write, catalog.Append) {
+	if !facts.IsKind(write, catalog.Append) {
 		return replay.MachineView{}
 	}
 
@@ -44,7 +44,7 @@ func firstEntryOf(v replay.View, id sm.ID) replay.MachineView {
 }
 
 // NeedsRewind reports whether its entry exists, but has no plan at a moment. A truncation in progress must finish first instead.
-func (t Stake) NeedsRewind(v replay.View) bool {
+func (t LossTarget) NeedsRewind(v replay.View) bool {
 	if t.Entry == nil {
 		return false
 	}
@@ -53,14 +53,16 @@ func (t Stake) NeedsRewind(v replay.View) bool {
 	return err != nil && (t.IsSafe(v) || !errors.Is(err, truncation.ErrPending))
 }
 
-func (t Stake) goal() grammar.Truncate { return grammar.Truncate{Machine: t.named.Ref(), NoWait: true} }
+func (t LossTarget) goal() grammar.Truncate {
+	return grammar.Truncate{Machine: t.named.Ref(), NoWait: true}
+}
 
 // labelMax leaves room for where the entry is, on a small screen.
 const labelMax = 18
 
 // loss offers to truncate a write or an entry.
-func (b *builder) loss(t Stake, offer Truncations) Item {
-	action := pane.Truncate{Goal: t.goal(), Subject: t.named.ID()}
+func (b *menuBuilder) loss(t LossTarget, offer TruncationOptions) MenuItem {
+	action := pane.InjectTruncation{Goal: t.goal(), Subject: t.named.ID()}
 	if t.Call.Known() {
 		action.Subject = t.Call.ID()
 	}
@@ -87,7 +89,7 @@ func (b *builder) loss(t Stake, offer Truncations) Item {
 	return it
 }
 
-func (b *builder) whyNoPlan(t Stake) string {
+func (b *menuBuilder) whyNoPlan(t LossTarget) string {
 	if t.IsSafe(b.View) || facts.IsCommitted(t.Fate) {
 		return "too late"
 	}
@@ -95,7 +97,7 @@ func (b *builder) whyNoPlan(t Stake) string {
 }
 
 // rewind offers to lose an entry at an earlier moment.
-func (b *builder) rewind(action pane.Truncate, chance truncation.Chance) Item {
+func (b *menuBuilder) rewind(action pane.InjectTruncation, chance truncation.LossChance) MenuItem {
 	action.Goal = chance.Command
 	action.Back = chance.At.Events()
 	plan := chance.Plan.Explain(chance.At, chance.At.Machine(action.Subject))
@@ -103,11 +105,11 @@ func (b *builder) rewind(action pane.Truncate, chance truncation.Chance) Item {
 	if chance.Plan.OnlyCutsLeader() {
 		when = "a partition is enough. "
 	}
-	return Item{Action: action, Effect: "Forks at the last step at which " + when + b.sentences(plan)}
+	return MenuItem{Action: action, Effect: "Forks at the last step at which " + when + b.sentences(plan)}
 }
 
 // whereIs says which disks have an entry, which may be nil.
-func (b *builder) whereIs(entry *replay.Machine) string {
+func (b *menuBuilder) whereIs(entry *replay.Machine) string {
 	if entry == nil {
 		return "it has no entry yet"
 	}

@@ -9,10 +9,10 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// without says whether a majority is left once some nodes no longer take part. If not, it says
+// majorityWithout says whether a majority is left once some nodes no longer take part. If not, it says
 // who else is missing: "So is n3, so no majority is left." also is how the nodes are missing:
 // cut off, down or frozen.
-func (b *builder) without(g group, also missing) string {
+func (b *menuBuilder) majorityWithout(g nodeGroup, also absenceReason) string {
 	_, members := b.leader()
 	voters := members.Voters
 	if len(voters) == 0 {
@@ -21,7 +21,7 @@ func (b *builder) without(g group, also missing) string {
 
 	others := except(voters, g.nodes)
 	if len(others) == len(voters) {
-		return g.say("NODE has no vote, so the others do not need it.", "They have no vote, so the others do not need them.")
+		return g.textFor("NODE has no vote, so the others do not need it.", "They have no vote, so the others do not need them.")
 	}
 
 	leader := b.NewestLeader()
@@ -37,7 +37,7 @@ func (b *builder) without(g group, also missing) string {
 }
 
 // majorityOf says what the nodes that have a majority can do.
-func (b *builder) majorityOf(nodes []string, needsLeader bool) string {
+func (b *menuBuilder) majorityOf(nodes []string, needsLeader bool) string {
 	if needsLeader {
 		return b.names(nodes) + " can elect a new leader."
 	}
@@ -45,15 +45,15 @@ func (b *builder) majorityOf(nodes []string, needsLeader bool) string {
 }
 
 // noMajority says why the other voters are too few.
-func (b *builder) noMajority(others []string, also missing) string {
-	how := map[missing][]string{}
+func (b *menuBuilder) noMajority(others []string, also absenceReason) string {
+	how := map[absenceReason][]string{}
 	for _, n := range others {
 		if why := b.missing(n); why != "" {
 			how[why] = append(how[why], n)
 		}
 	}
 	var why []string
-	for _, m := range [...]missing{cutOff, down, frozen} {
+	for _, m := range [...]absenceReason{cutOff, down, frozen} {
 		all := how[m]
 		switch are := human.Pick(len(all), " is ", " are "); {
 		case len(all) == 0:
@@ -69,17 +69,17 @@ func (b *builder) noMajority(others []string, also missing) string {
 	return human.JoinAnd(why) + ", so no majority is left."
 }
 
-// missing is why a node does not take part.
-type missing string
+// absenceReason is why a node does not take part.
+type absenceReason string
 
 const (
-	cutOff missing = "cut off"
-	down   missing = "not running"
-	frozen missing = "frozen"
+	cutOff absenceReason = "cut off"
+	down   absenceReason = "not running"
+	frozen absenceReason = "frozen"
 )
 
 // missing returns why a node does not take part, or "" if it does.
-func (b *builder) missing(name string) missing {
+func (b *menuBuilder) missing(name string) absenceReason {
 	switch {
 	case !b.up(name):
 		return down
@@ -92,20 +92,20 @@ func (b *builder) missing(name string) missing {
 }
 
 // isolated reports whether no messages pass between a node and any other.
-func (b *builder) isolated(node string) bool {
+func (b *menuBuilder) isolated(node string) bool {
 	others := b.others(node)
 	return len(others) > 0 && !slices.ContainsFunc(others, func(n string) bool { return !b.IsCut(n, node) || !b.IsCut(node, n) })
 }
 
 // others returns all nodes but some.
-func (b *builder) others(nodes ...string) []string { return except(b.Roster(), nodes) }
+func (b *menuBuilder) others(nodes ...string) []string { return except(b.Roster(), nodes) }
 
 func except(all, some []string) []string {
 	return slices.DeleteFunc(slices.Clone(all), func(n string) bool { return slices.Contains(some, n) })
 }
 
 // largestGroup returns the most nodes that one of them can work with, itself included.
-func (b *builder) largestGroup(nodes []string) (best []string) {
+func (b *menuBuilder) largestGroup(nodes []string) (best []string) {
 	for _, a := range nodes {
 		group := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !b.Quorum(a).Reaches(n) })
 		if len(group) > len(best) {
@@ -118,7 +118,7 @@ func (b *builder) largestGroup(nodes []string) (best []string) {
 // elect offers a leadership transfer that does not wait for the node to catch up.
 // It begins with a message from another node: the leader, or else the
 // first that is running.
-func (b *builder) elect(name string, is grammar.Node) Item {
+func (b *menuBuilder) elect(name string, is grammar.NodeStatus) MenuItem {
 	c, n := grammar.Elect{Node: name}, b.name(name)
 	senders := slices.DeleteFunc(b.others(name), func(o string) bool { return !b.up(o) })
 	if leader := b.NewestLeader(); slices.Contains(senders, leader) {
@@ -136,12 +136,12 @@ func (b *builder) elect(name string, is grammar.Node) Item {
 	default:
 		effect = "A leadership transfer: " + n + " asks for votes, and even a healthy leader steps down. " + b.outcome(name)
 	}
-	it := able(item("e", "force a transfer", c, effect), is)
-	return refuse(it, len(senders) == 0, "No other node is running that could tell "+n+" to do it.")
+	it := checkState(item("e", "force a transfer", c, effect), is)
+	return refuseIf(it, len(senders) == 0, "No other node is running that could tell "+n+" to do it.")
 }
 
 // outcome says whether a node can win an election now. A voter refuses if its own log is newer.
-func (b *builder) outcome(name string) string {
+func (b *menuBuilder) outcome(name string) string {
 	_, members := b.leader()
 	q := b.Quorum(name)
 	if !slices.Contains(members.Voters, name) || !q.HasVote() {

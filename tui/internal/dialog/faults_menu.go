@@ -17,7 +17,7 @@ import (
 // has an entry while the FSM applies it. Any other row has the menu of its node. What a row waits for does not count, because that
 // changes with each step, and letters act at once.
 func FaultMenu(s *pane.Scene) *Menu {
-	b := &builder{View: s.View, alias: s.Alias}
+	b := &menuBuilder{View: s.View, alias: s.Alias}
 	m := s.Machine()
 	switch {
 	case s.Node != "" || !m.Known():
@@ -31,7 +31,7 @@ func FaultMenu(s *pane.Scene) *Menu {
 }
 
 // orLeader returns a name unless it is empty. Then it returns the leader, or else the first node.
-func (b *builder) orLeader(name string) string {
+func (b *menuBuilder) orLeader(name string) string {
 	name = cmp.Or(name, b.Leader())
 	if nodes := b.Roster(); name == "" && len(nodes) > 0 {
 		return nodes[0]
@@ -39,18 +39,18 @@ func (b *builder) orLeader(name string) string {
 	return name
 }
 
-// builder makes the items of one moment.
-type builder struct {
+// menuBuilder makes the items of one moment.
+type menuBuilder struct {
 	replay.View
 	alias *pane.Aliases
 
-	cluster *truncation.Cluster // nil until a truncation is planned
+	cluster *truncation.ClusterState // nil until a truncation is planned
 }
 
 // name returns what a node is called on the screen.
-func (b *builder) name(node string) string { return grid.Clean(b.alias.Of(node)) }
+func (b *menuBuilder) name(node string) string { return grid.Clean(b.alias.Of(node)) }
 
-func (b *builder) names(nodes []string) string {
+func (b *menuBuilder) names(nodes []string) string {
 	all := make([]string, len(nodes))
 	for i, n := range nodes {
 		all[i] = b.name(n)
@@ -59,30 +59,30 @@ func (b *builder) names(nodes []string) string {
 }
 
 // item returns a choice that runs a command.
-func item(key, label string, c grammar.Command, effect string) Item {
+func item(key, label string, c grammar.Command, effect string) MenuItem {
 	line := c.String()
-	return Item{Key: key, Label: label, Command: line, does: c, Effect: effect, Action: pane.Command{Line: line, Picked: true}}
+	return MenuItem{Key: key, Label: label, Command: line, does: c, Effect: effect, Action: pane.RunCommand{Line: line, Picked: true}}
 }
 
 // editItem returns a choice that opens the prompt, because the command has a value that people
 // want to choose.
-func editItem(key, label string, c grammar.Command, effect string) Item {
+func editItem(key, label string, c grammar.Command, effect string) MenuItem {
 	it := item(key, label+"…", c, effect)
-	it.Action = pane.Prompt{Text: it.Command}
+	it.Action = pane.OpenPrompt{Text: it.Command}
 	return it
 }
 
-// refuse returns the item, as impossible if holds is set.
-func refuse(it Item, holds bool, why string) Item {
+// refuseIf returns the item, as impossible if holds is set.
+func refuseIf(it MenuItem, holds bool, why string) MenuItem {
 	if holds && it.Refused == "" {
 		it.Refused = why
 	}
 	return it
 }
 
-// able returns the item, as impossible if the engine would refuse its command because of the
+// checkState returns the item, as impossible if the engine would refuse its command because of the
 // node's state.
-func able(it Item, n grammar.Node) Item {
+func checkState(it MenuItem, n grammar.NodeStatus) MenuItem {
 	err := n.Refuses(it.does)
 	if err == nil {
 		return it
@@ -100,15 +100,15 @@ func able(it Item, n grammar.Node) Item {
 }
 
 // forApp returns the items without those whose command a cluster with an app refuses.
-func (b *builder) forApp(all []Item) []Item {
+func (b *menuBuilder) forApp(all []MenuItem) []MenuItem {
 	cluster := grammar.Cluster{App: b.Timeline().App()}
-	return slices.DeleteFunc(all, func(it Item) bool {
+	return slices.DeleteFunc(all, func(it MenuItem) bool {
 		return cluster.App != "" && cluster.Refuses(it.does) != nil
 	})
 }
 
-func (b *builder) state(name string) grammar.Node { return resolve.Node(b.View, name) }
+func (b *menuBuilder) state(name string) grammar.NodeStatus { return resolve.Node(b.View, name) }
 
-func (b *builder) up(name string) bool { return resolve.IsUp(b.View, name) }
+func (b *menuBuilder) up(name string) bool { return resolve.IsUp(b.View, name) }
 
-func (b *builder) leader() (string, replay.Members) { return resolve.Leader(b.View) }
+func (b *menuBuilder) leader() (string, replay.Members) { return resolve.Leader(b.View) }

@@ -10,12 +10,12 @@ import (
 )
 
 // nodeMenu returns the faults of a node, with a row to choose other nodes. entry is as for nodePage.
-func (b *builder) nodeMenu(name string, entry uint64) *Menu {
-	return b.withNodeBoxes(name, func(g group) Page { return b.nodePage(g, entry) })
+func (b *menuBuilder) nodeMenu(name string, entry uint64) *Menu {
+	return b.withNodeBoxes(name, func(g nodeGroup) MenuPage { return b.nodePage(g, entry) })
 }
 
 // withNodeBoxes returns a menu with the page of a node, and a row to choose other nodes.
-func (b *builder) withNodeBoxes(name string, pageOf func(group) Page) *Menu {
+func (b *menuBuilder) withNodeBoxes(name string, pageOf func(nodeGroup) MenuPage) *Menu {
 	roster := b.Roster()
 	first := slices.Index(roster, name)
 	if first < 0 || len(roster) == 1 {
@@ -26,7 +26,7 @@ func (b *builder) withNodeBoxes(name string, pageOf func(group) Page) *Menu {
 	for _, node := range roster {
 		names = append(names, b.name(node))
 	}
-	return newNodeMenu(names, first, func(checked []bool) Page {
+	return newNodeMenu(names, first, func(checked []bool) MenuPage {
 		var chosen []string
 		for i, node := range roster {
 			if checked[i] {
@@ -39,17 +39,17 @@ func (b *builder) withNodeBoxes(name string, pageOf func(group) Page) *Menu {
 
 // nodePage returns the faults of some nodes. entry is the index of the entry that can be made unreadable, 0 for the
 // last one.
-func (b *builder) nodePage(g group, entry uint64) Page {
-	p := b.withActive(Page{Title: "faults on " + g.name, First: "p", Columns: b.faultColumns(g, entry)})
+func (b *menuBuilder) nodePage(g nodeGroup, entry uint64) MenuPage {
+	p := b.withActive(MenuPage{Title: "faults on " + g.name, First: "p", Columns: b.faultColumns(g, entry)})
 	if g.isOne() {
-		p.About = b.about(g.first())
+		p.About = b.nodeActivity(g.first())
 		p.First = b.likeliestKey(p, g.first())
 	}
 	return p
 }
 
-func (b *builder) faultColumns(g group, entry uint64) []Column {
-	return []Column{
+func (b *menuBuilder) faultColumns(g nodeGroup, entry uint64) []MenuColumn {
+	return []MenuColumn{
 		{Name: "node", Items: b.nodeItems(g)},
 		{Name: "network", Items: append(b.networkItems(g), b.addNode()...)},
 		{Name: "disk", Items: append(b.diskItems(g, entry), b.needSnapshot(g), b.interrupt(g))},
@@ -57,7 +57,7 @@ func (b *builder) faultColumns(g group, entry uint64) []Column {
 }
 
 // likeliestKey returns the choice to mark on the page of a node.
-func (b *builder) likeliestKey(p Page, name string) string {
+func (b *menuBuilder) likeliestKey(p MenuPage, name string) string {
 	isLateMessageDue := p.First != "p" && b.Leader() != "" // it was held for the next term
 	if is := b.state(name); !is.Up && !is.Queue && !isLateMessageDue {
 		return "r"
@@ -72,21 +72,21 @@ func (b *builder) likeliestKey(p Page, name string) string {
 	return p.First
 }
 
-// about says what a node is doing.
-func (b *builder) about(name string) string {
-	text := narrate.Doing(b.View, name).Text
+// nodeActivity says what a node is doing.
+func (b *menuBuilder) nodeActivity(name string) string {
+	text := narrate.ActivityOf(b.View, name).Text
 	if is := b.Node(name); is.Up {
 		text = strings.TrimSuffix(strings.ToLower(is.Role)+", "+text, ", ")
 	}
 	return grid.Clean(text)
 }
 
-func (b *builder) nodeItems(g group) []Item {
+func (b *menuBuilder) nodeItems(g nodeGroup) []MenuItem {
 	name := g.first()
-	members := Item{Key: "m", Label: "membership…", Effect: "Add or remove " + g.name + ", change its vote, or make it the leader.", Menu: NewMenu(b.members(name))}
-	more := Item{Key: "M", Label: "more…", Effect: "Timeouts, variables, the FSM, the files of " + g.name + ", and shortcuts for all nodes.", Menu: NewMenu(b.more(g))}
+	members := MenuItem{Key: "m", Label: "membership…", Effect: "Add or remove " + g.name + ", change its vote, or make it the leader.", Menu: NewMenu(b.members(name))}
+	more := MenuItem{Key: "M", Label: "more…", Effect: "Timeouts, variables, the FSM, the files of " + g.name + ", and shortcuts for all nodes.", Menu: NewMenu(b.more(g))}
 
-	all := []Item{b.onEach(g, b.crash)}
+	all := []MenuItem{b.onEach(g, b.crash)}
 	if !g.isOne() || b.skipsSyncs(name) { // people look for a power cut of several nodes before they know that it needs such a disk
 		all = append(all, b.onEach(g, b.cutPower))
 	}
@@ -103,16 +103,16 @@ func (b *builder) nodeItems(g group) []Item {
 	)
 }
 
-func (b *builder) crash(g group) Item {
-	effect := g.say("NODE loses what is not on its disk yet.", "NODE lose what is not on their disks yet.")
+func (b *menuBuilder) crash(g nodeGroup) MenuItem {
+	effect := g.textFor("NODE loses what is not on its disk yet.", "NODE lose what is not on their disks yet.")
 	if g.has(b.skipsSyncs) {
-		effect = g.say("The process of NODE ends, but its disk's cache survives.", "The processes of NODE end, but their disks' caches survive.")
+		effect = g.textFor("The process of NODE ends, but its disk's cache survives.", "The processes of NODE end, but their disks' caches survive.")
 	}
-	return item("c", "crash", grammar.Crash{Node: g.word()}, effect+" "+b.without(g, down))
+	return item("c", "crash", grammar.Crash{Node: g.word()}, effect+" "+b.majorityWithout(g, down))
 }
 
 // restart offers to start the nodes of a group that are not running.
-func (b *builder) restart(g group) Item {
+func (b *menuBuilder) restart(g nodeGroup) MenuItem {
 	it := b.onEach(g, b.start)
 
 	// start all skips the running nodes by itself, but it fails on an open queue.
@@ -123,30 +123,30 @@ func (b *builder) restart(g group) Item {
 }
 
 // start uses the command start for several nodes, because that takes a list, and also nodes that have never run.
-func (b *builder) start(g group) Item {
+func (b *menuBuilder) start(g nodeGroup) MenuItem {
 	hasRun := func(node string) bool { return b.Node(node).Life > 0 }
 	var c grammar.Command = grammar.Start{Nodes: g.nodes}
 	if !g.has(hasRun) {
-		return item("r", "start", c, g.say("NODE starts", "NODE start")+" for the first time.")
+		return item("r", "start", c, g.textFor("NODE starts", "NODE start")+" for the first time.")
 	}
 
 	if g.isOne() {
 		c = grammar.Restart{Node: g.first()}
 	}
-	return item("r", "restart", c, g.say("NODE starts again, with what is on its disk.", "NODE start, with what is on their disks."))
+	return item("r", "restart", c, g.textFor("NODE starts again, with what is on its disk.", "NODE start, with what is on their disks."))
 }
 
-func (b *builder) shutDown(g group) Item {
-	effect := g.say("NODE stops cleanly. ", "NODE stop cleanly. ")
-	return item("s", "shut down", grammar.Stop{Node: g.word()}, effect+b.without(g, down))
+func (b *menuBuilder) shutDown(g nodeGroup) MenuItem {
+	effect := g.textFor("NODE stops cleanly. ", "NODE stop cleanly. ")
+	return item("s", "shut down", grammar.Stop{Node: g.word()}, effect+b.majorityWithout(g, down))
 }
 
-func (b *builder) freeze(g group) Item {
-	effect := g.say("NODE writes, sends and receives nothing. ", "NODE write, send and receive nothing. ")
-	return item("z", "freeze", grammar.Freeze{Node: g.word()}, effect+b.without(g, frozen))
+func (b *menuBuilder) freeze(g nodeGroup) MenuItem {
+	effect := g.textFor("NODE writes, sends and receives nothing. ", "NODE write, send and receive nothing. ")
+	return item("z", "freeze", grammar.Freeze{Node: g.word()}, effect+b.majorityWithout(g, frozen))
 }
 
-func takeSnapshot(g group) Item {
-	effect := g.say("NODE writes the contents of its FSM to disk.", "NODE write the contents of their FSMs to disk.")
+func takeSnapshot(g nodeGroup) MenuItem {
+	effect := g.textFor("NODE writes the contents of its FSM to disk.", "NODE write the contents of their FSMs to disk.")
 	return item("C", "take a snapshot", grammar.Snapshot{Node: g.word()}, effect)
 }

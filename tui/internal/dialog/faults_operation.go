@@ -9,11 +9,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// operation is a sort of pending operation. Each sort has its own faults.
-type operation uint8
+// operationClass is a sort of pending operation. Each sort has its own faults.
+type operationClass uint8
 
 const (
-	noOperation operation = iota
+	noOperation operationClass = iota
 	diskOperation
 	request
 	requestCopy // the second copy of a duplicated request whose first copy was lost
@@ -22,7 +22,7 @@ const (
 )
 
 // operationOf returns the pending operation of a machine.
-func operationOf(v replay.View, m replay.MachineView) operation {
+func operationOf(v replay.View, m replay.MachineView) operationClass {
 	if !m.Known() {
 		return noOperation
 	}
@@ -52,7 +52,7 @@ func operationOf(v replay.View, m replay.MachineView) operation {
 }
 
 // sortOfRow is operationOf, but a message and a disk operation keep their sort when nothing is pending.
-func sortOfRow(v replay.View, m replay.MachineView) operation {
+func sortOfRow(v replay.View, m replay.MachineView) operationClass {
 	switch op := operationOf(v, m); {
 	case op != noOperation:
 		return op

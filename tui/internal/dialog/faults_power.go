@@ -15,28 +15,28 @@ const (
 	powerCutKey = "!"
 )
 
-func (b *builder) skipsSyncs(node string) bool { return b.state(node).NoSync }
+func (b *menuBuilder) skipsSyncs(node string) bool { return b.state(node).NoSync }
 
 // stopSyncing offers to let disks skip their syncs.
-func (b *builder) stopSyncing(g group) Item {
+func (b *menuBuilder) stopSyncing(g nodeGroup) MenuItem {
 	effect := fmt.Sprintf("Writes on %s get fast, but stay in a cache for up to %.0f s. Then this menu can cut %s power.",
-		g.name, grammar.DefaultFlush.Seconds(), g.say("its", "their"))
+		g.name, grammar.DefaultFlush.Seconds(), g.textFor("its", "their"))
 	it := item(noSyncKey, "stop syncing", grammar.Disk{Node: g.word(), State: grammar.DiskNoSync}, effect)
-	it = refuse(it, b.skipsSyncs(g.first()), "The disk of "+g.name+" has already stopped syncing.")
-	return refuse(it, b.Timeline().WallClock(), "On the wall clock, the disks are real, and always sync.")
+	it = refuseIf(it, b.skipsSyncs(g.first()), "The disk of "+g.name+" has already stopped syncing.")
+	return refuseIf(it, b.Timeline().WallClock(), "On the wall clock, the disks are real, and always sync.")
 }
 
 // cutPower offers a power cut.
-func (b *builder) cutPower(g group) Item {
-	return item(powerCutKey, g.say("cut its power", "cut their power"), grammar.PowerCut(g.word(), b.Roster()), b.powerCutEffect(g))
+func (b *menuBuilder) cutPower(g nodeGroup) MenuItem {
+	return item(powerCutKey, g.textFor("cut its power", "cut their power"), grammar.PowerCut(g.word(), b.Roster()), b.powerCutEffect(g))
 }
 
-func (b *builder) powerCutEffect(g group) string {
+func (b *menuBuilder) powerCutEffect(g nodeGroup) string {
 	if !g.has(b.skipsSyncs) {
-		return g.say("The disk of NODE syncs", "The disks of NODE sync") + ", so this is only a crash. To lose writes, first press " + noSyncKey + "."
+		return g.textFor("The disk of NODE syncs", "The disks of NODE sync") + ", so this is only a crash. To lose writes, first press " + noSyncKey + "."
 	}
 	if !g.isOne() {
-		return g.say("NODE loses power. ", "NODE lose power. ") + b.lossesOf(g)
+		return g.textFor("NODE loses power. ", "NODE lose power. ") + b.lossesOf(g)
 	}
 
 	if is := b.state(g.first()); !is.Up && !is.Queue {
@@ -46,7 +46,7 @@ func (b *builder) powerCutEffect(g group) string {
 }
 
 // lossesOf says what a power cut takes from several nodes. Those that lose the same share a sentence.
-func (b *builder) lossesOf(g group) string {
+func (b *menuBuilder) lossesOf(g nodeGroup) string {
 	var losses []string
 	losers := map[string][]string{}
 	for _, node := range g.nodes {
@@ -62,13 +62,13 @@ func (b *builder) lossesOf(g group) string {
 
 	var all []string
 	for _, loss := range losses {
-		all = append(all, b.group(losers[loss]...).say("NODE loses ", "Each of NODE loses ")+loss)
+		all = append(all, b.group(losers[loss]...).textFor("NODE loses ", "Each of NODE loses ")+loss)
 	}
 	return strings.Join(all, " ")
 }
 
 // powerLoss ends a sentence that says what a node loses in a power cut.
-func (b *builder) powerLoss(node string) string {
+func (b *menuBuilder) powerLoss(node string) string {
 	if !b.skipsSyncs(node) {
 		return "nothing that it has stored: its disk syncs."
 	}

@@ -12,12 +12,12 @@ import (
 )
 
 // choice returns the item with a key in a node's menu, or the zero Item.
-func choice(v replay.View, node, key string) Item {
-	menu := (&builder{View: v}).nodeMenu(node, 0)
+func choice(v replay.View, node, key string) MenuItem {
+	menu := (&menuBuilder{View: v}).nodeMenu(node, 0)
 	if i := menu.find(key); i >= 0 {
 		return menu.items()[i]
 	}
-	return Item{}
+	return MenuItem{}
 }
 
 func TestMenuSaysWhatAPowerCutLoses(t *testing.T) {
@@ -67,14 +67,14 @@ func TestTruncationPointsToThePowerCut(t *testing.T) {
 	carryOut(t, s, "run until leader ; run until logs equal and idle ; disk n2 nosync ; cut n3 | n1 n2 ; write n1 set x 1")
 
 	const hint = "only a power cut can take entry 3 now, and no plan cuts the power"
-	var stake facts.Stake
+	var stake facts.EntryAtRisk
 	for _, line := range []string{"run until entry n2:2/3 stored", "run until answered"} {
 		carryOut(t, s, line)
 		v := s.Timeline().View()
 		write := v.Newest(catalog.Exec, "n1")
 		stake, _ = facts.StakeOf(v, write)
 
-		if it := (&builder{View: v}).loss(Stake{stake, write}, Truncations{}); !strings.Contains(strings.ToLower(it.Refused), strings.ToLower(hint)) {
+		if it := (&menuBuilder{View: v}).loss(LossTarget{stake, write}, TruncationOptions{}); !strings.Contains(strings.ToLower(it.Refused), strings.ToLower(hint)) {
 			t.Errorf("after %s, the menu says %q", line, it.Refused+it.Effect)
 		}
 		if err := s.Do(parsed(t, "truncate exec@1")[0]); err == nil || !strings.Contains(err.Error(), hint) {

@@ -53,9 +53,9 @@ func carryOut(tb testing.TB, s *engine.Session, lines ...string) {
 }
 
 // everything returns all items of all menus at a moment.
-func everything(v replay.View) (all []Item) {
-	b := &builder{View: v}
-	add := func(pages ...Page) {
+func everything(v replay.View) (all []MenuItem) {
+	b := &menuBuilder{View: v}
+	add := func(pages ...MenuPage) {
 		for _, p := range pages {
 			for _, c := range p.Columns {
 				all = append(all, c.Items...)
@@ -74,7 +74,7 @@ func everything(v replay.View) (all []Item) {
 		}
 		add(b.nodePage(b.group(n), entry), b.members(n), b.more(b.group(n)), b.variables(n))
 	}
-	return slices.DeleteFunc(all, func(it Item) bool {
+	return slices.DeleteFunc(all, func(it MenuItem) bool {
 		isPlan := strings.HasPrefix(it.Command, "truncate") || it.Key == needSnapshotKey || it.Key == addBySnapshotKey
 		return it.Menu != nil || isPlan // other faults can stop a plan
 	})
@@ -103,8 +103,8 @@ func TestMenusTellTheTruth(t *testing.T) {
 				checkRefused(t, s, items)
 				items = everything(s.Timeline().View())
 			}
-			offered := slices.DeleteFunc(items, func(it Item) bool { return it.Refused != "" })
-			it := slices.MinFunc(offered, func(a, b Item) int { return done[sortOf(a)] - done[sortOf(b)] })
+			offered := slices.DeleteFunc(items, func(it MenuItem) bool { return it.Refused != "" })
+			it := slices.MinFunc(offered, func(a, b MenuItem) int { return done[sortOf(a)] - done[sortOf(b)] })
 			done[sortOf(it)]++
 			began := s.Now()
 			var err error
@@ -137,7 +137,7 @@ func TestMenusTellTheTruth(t *testing.T) {
 }
 
 // checkItems checks that all commands print as they are shown, and that nothing is left unsaid.
-func checkItems(t *testing.T, items []Item) {
+func checkItems(t *testing.T, items []MenuItem) {
 	t.Helper()
 	for _, it := range items {
 		var lines []string
@@ -151,7 +151,7 @@ func checkItems(t *testing.T, items []Item) {
 }
 
 // checkRefused checks that the cluster refuses what the menus show as impossible.
-func checkRefused(t *testing.T, s *engine.Session, items []Item) {
+func checkRefused(t *testing.T, s *engine.Session, items []MenuItem) {
 	t.Helper()
 	began := s.Now()
 	for _, it := range items {
@@ -176,7 +176,7 @@ func checkRefused(t *testing.T, s *engine.Session, items []Item) {
 }
 
 // sortOf returns the key of an item, with a # if it is about one operation.
-func sortOf(it Item) string {
+func sortOf(it MenuItem) string {
 	if it.Key >= "1" && it.Key <= "9" {
 		return "1"
 	}
@@ -204,7 +204,7 @@ func TestAnswerIsNoRequest(t *testing.T) {
 	request := calls[slices.IndexFunc(calls, func(m *replay.Machine) bool { return m.Subject() == "n3>n1" && v.Of(m).IsHeld() })]
 	offered := func() (keys string) {
 		v := s.Timeline().View()
-		for _, it := range (&builder{View: v}).onThis(v.Of(request)) {
+		for _, it := range (&menuBuilder{View: v}).onThis(v.Of(request)) {
 			if it.Refused == "" {
 				keys += it.Key
 			}
@@ -251,7 +251,7 @@ func TestElections(t *testing.T) {
 		for _, node := range []string{"n1", "n2", "n3"} {
 			s := startCluster(t, "cluster seed=7")
 			carryOut(t, s, "run until leader", lines)
-			b := &builder{View: s.Timeline().View()}
+			b := &menuBuilder{View: s.Timeline().View()}
 			it := b.elect(node, b.state(node))
 			if it.Refused != "" {
 				continue

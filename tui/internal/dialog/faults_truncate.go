@@ -13,29 +13,29 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Truncations is what the menu of truncations needs besides the scene.
-type Truncations struct {
+// TruncationOptions is what the menu of truncations needs besides the scene.
+type TruncationOptions struct {
 	Running bool // time passes while the user chooses
 
 	// If the write at the cursor has no plan, and no time passes: the result of truncation.LastChance.
-	Chance   truncation.Chance
+	Chance   truncation.LossChance
 	NoChance error
 
-	Sent Sending // of the write at the cursor, if that is acknowledged, and no time passes
+	Sent SentWrite // of the write at the cursor, if that is acknowledged, and no time passes
 }
 
 // TruncationMenu returns the menu that asks what to truncate: the write or the entry at the cursor, or new entries on a node.
-func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
-	b := &builder{View: s.View, alias: s.Alias}
+func TruncationMenu(s *pane.Scene, offer TruncationOptions) *Menu {
+	b := &menuBuilder{View: s.View, alias: s.Alias}
 
 	// In real time, a write only stays at risk if it is stuck.
-	stake, hasStake := StakeAt(s)
+	stake, hasStake := LossTargetAt(s)
 	isLive := s.Traffic != nil
 	if hasStake && offer.Running {
 		hasStake = !isLive && stake.Entry != nil && !stake.IsSafe(s.View)
 	}
 
-	var items []Item
+	var items []MenuItem
 	if s.Node == "" && (!hasStake || isLive) { // the cursor of the live view is on any write
 		items = append(items, b.newEntries(""))
 	}
@@ -54,7 +54,7 @@ func TruncationMenu(s *pane.Scene, offer Truncations) *Menu {
 	items = append(items, b.nodeChoice(), b.wayChoice(), b.interruptOnAny(s.Node))
 
 	alignRemarks(items)
-	menu := NewMenu(Page{Title: "truncate what?", Columns: []Column{{Items: items}}})
+	menu := NewMenu(MenuPage{Title: "truncate what?", Columns: []MenuColumn{{Items: items}}})
 	menu.at = marked
 	menu.ForOneMoment = !offer.Running
 	return menu
@@ -67,34 +67,34 @@ func CanLoseNewEntries(v replay.View) bool {
 }
 
 // newEntriesNear offers new entries on a node. If only other nodes can lose any, that choice comes first.
-func (b *builder) newEntriesNear(name string) []Item {
+func (b *menuBuilder) newEntriesNear(name string) []MenuItem {
 	own := b.newEntries(name)
 	if own.Refused == "" {
-		return []Item{own}
+		return []MenuItem{own}
 	}
 	if other := b.newEntries(""); other.Refused == "" {
-		return []Item{other, own}
+		return []MenuItem{other, own}
 	}
-	return []Item{own}
+	return []MenuItem{own}
 }
 
 // nodeChoice opens a menu that has new entries on each node.
-func (b *builder) nodeChoice() Item {
-	var items []Item
+func (b *menuBuilder) nodeChoice() MenuItem {
+	var items []MenuItem
 	for _, name := range b.Roster() {
 		items = append(items, b.newEntries(name))
 	}
 	alignRemarks(items)
 
-	return Item{
+	return MenuItem{
 		Label:  "new entries on…",
 		Effect: "Choose the node that loses them.",
-		Menu:   NewMenu(Page{Title: "truncate on which node?", Columns: []Column{{Items: items}}}),
-		times:  func(n int) Item { return b.truncation("", n) },
+		Menu:   NewMenu(MenuPage{Title: "truncate on which node?", Columns: []MenuColumn{{Items: items}}}),
+		times:  func(n int) MenuItem { return b.truncation("", n) },
 	}
 }
 
-func (b *builder) planFor(goal grammar.Truncate) (truncation.Plan, error) {
+func (b *menuBuilder) planFor(goal grammar.Truncate) (truncation.Plan, error) {
 	if b.cluster == nil {
 		b.cluster = new(truncation.ClusterAt(b.View))
 	}
@@ -102,8 +102,8 @@ func (b *builder) planFor(goal grammar.Truncate) (truncation.Plan, error) {
 }
 
 // planned returns an item with the planner's answer to a truncation. own is the request that it is about, or the zero view.
-func (b *builder) planned(action pane.Truncate, own replay.MachineView) (Item, truncation.Plan) {
-	it := Item{Command: action.Goal.String(), Action: action}
+func (b *menuBuilder) planned(action pane.InjectTruncation, own replay.MachineView) (MenuItem, truncation.Plan) {
+	it := MenuItem{Command: action.Goal.String(), Action: action}
 	plan, err := b.planFor(action.Goal)
 	if err != nil {
 		it.Refused = "Not possible: " + b.sentences(err.Error())
@@ -113,10 +113,12 @@ func (b *builder) planned(action pane.Truncate, own replay.MachineView) (Item, t
 	return it, plan
 }
 
-func (b *builder) sentences(text string) string { return b.alias.In(human.Sentence(grid.Clean(text))) }
+func (b *menuBuilder) sentences(text string) string {
+	return b.alias.In(human.Sentence(grid.Clean(text)))
+}
 
 // alignRemarks moves the remarks of some items into a column after their labels.
-func alignRemarks(items []Item) {
+func alignRemarks(items []MenuItem) {
 	width := 0
 	for _, it := range items {
 		width = max(width, grid.Width(it.Label))
@@ -128,11 +130,11 @@ func alignRemarks(items []Item) {
 }
 
 // newEntries offers to make a node lose one new entry, or as many as a digit says. Without a name, the cluster chooses the node.
-func (b *builder) newEntries(name string) Item {
+func (b *menuBuilder) newEntries(name string) MenuItem {
 	it := b.truncation(name, 1)
 	it.Key = ""
 	it.Label = "new entries on " + b.name(name)
-	it.times = func(n int) Item { return b.truncation(name, n) }
+	it.times = func(n int) MenuItem { return b.truncation(name, n) }
 
 	switch leader, _ := b.leader(); name {
 	case "":
@@ -145,16 +147,16 @@ func (b *builder) newEntries(name string) Item {
 }
 
 // truncate offers to make a node truncate its log.
-func (b *builder) truncate(name string) Item {
+func (b *menuBuilder) truncate(name string) MenuItem {
 	it := b.truncation(name, 1)
 	it.Key, it.Label, it.Command = "X", "truncate its log…", grammar.Truncate{Node: name, NoWait: true}.String()
 	it.Action, it.Menu = nil, NewMenu(b.truncations(name))
 	return it
 }
 
-func (b *builder) truncations(name string) Page {
-	p := Page{Title: "truncate the log of " + b.name(name), About: "how many entries?"}
-	p.Columns = make([]Column, 3)
+func (b *menuBuilder) truncations(name string) MenuPage {
+	p := MenuPage{Title: "truncate the log of " + b.name(name), About: "how many entries?"}
+	p.Columns = make([]MenuColumn, 3)
 	for i := range 9 {
 		c := &p.Columns[i/3]
 		c.Items = append(c.Items, b.truncation(name, i+1))
@@ -163,8 +165,8 @@ func (b *builder) truncations(name string) Page {
 }
 
 // truncation offers to make a node lose n entries.
-func (b *builder) truncation(name string, n int) Item {
-	it, plan := b.planned(pane.Truncate{Goal: grammar.Truncate{Node: name, Entries: n, NoWait: true}}, replay.MachineView{})
+func (b *menuBuilder) truncation(name string, n int) MenuItem {
+	it, plan := b.planned(pane.InjectTruncation{Goal: grammar.Truncate{Node: name, Entries: n, NoWait: true}}, replay.MachineView{})
 	it.Key = strconv.Itoa(n)
 	it.Label = human.Plural(n, "entry")
 	if plan.MustLead() {

@@ -17,15 +17,15 @@ import (
 
 // VariableMenu returns the menu that sets one of raft's variables on a node.
 func VariableMenu(s *pane.Scene, node string) *Menu {
-	b := &builder{View: s.View, alias: s.Alias}
+	b := &menuBuilder{View: s.View, alias: s.Alias}
 	return NewMenu(b.variables(node))
 }
 
 // variables has a choice for each variable. It opens the prompt, where the user can change the value and the peer.
-func (b *builder) variables(name string) Page {
+func (b *menuBuilder) variables(name string) MenuPage {
 	peers := slices.DeleteFunc(slices.Clone(b.Voters(name)), func(voter string) bool { return voter == name })
 
-	var all []Item
+	var all []MenuItem
 	for i, v := range raftvar.All() {
 		c := grammar.CorruptRaft{Node: name, Variable: v}
 		c.Value = min(max(wrongValue(v, b.Node(name)), v.Spec().Min), raftvar.Max)
@@ -39,7 +39,7 @@ func (b *builder) variables(name string) Page {
 		it := editItem(strconv.Itoa(i+1), grid.Clean(c.Field().String()), c, narrate.GuardedRule(v)+".")
 		all = append(all, b.ableToSet(it, b.state(name)))
 	}
-	return Page{Title: "set a variable of raft on " + b.name(name), About: b.about(name), Columns: []Column{{Items: all}}}
+	return MenuPage{Title: "set a variable of raft on " + b.name(name), About: b.nodeActivity(name), Columns: []MenuColumn{{Items: all}}}
 }
 
 // wrongValue proposes a value that puts a variable's rule to the test.
@@ -58,7 +58,7 @@ func wrongValue(v raftvar.Variable, n replay.NodeState) uint64 {
 }
 
 // expireTimers is timeout for any number of nodes.
-func (b *builder) expireTimers(g group) Item {
+func (b *menuBuilder) expireTimers(g nodeGroup) MenuItem {
 	is := b.state(g.first())
 	if g.isOne() {
 		return b.timeout(g.first(), is)
@@ -69,7 +69,7 @@ func (b *builder) expireTimers(g group) Item {
 }
 
 // timeout offers to make the timer of a follower or a candidate expire.
-func (b *builder) timeout(name string, is grammar.Node) Item {
+func (b *menuBuilder) timeout(name string, is grammar.NodeStatus) MenuItem {
 	n := b.name(name)
 	effect := n + " starts an election, as if it had heard from no leader. Voters that still have a leader refuse."
 	if facts.OptionsOf(b.View).PreVoteDisabled {
@@ -84,18 +84,18 @@ func (b *builder) timeout(name string, is grammar.Node) Item {
 	}
 	it := b.ableToSet(item("t", "expire its timer", grammar.Timeout{Node: name, Election: isCandidate}, effect), is)
 
-	staysBusy := hasStalledDisk(is) && facts.BlockerOf(b.View, name).Main.Known()
-	return refuse(it, staysBusy, n+" is waiting for a disk that is held or frozen, so it does not check its timer.")
+	staysBusy := hasStalledDisk(is) && facts.MainBlockerOf(b.View, name).Main.Known()
+	return refuseIf(it, staysBusy, n+" is waiting for a disk that is held or frozen, so it does not check its timer.")
 }
 
-// ableToSet is able for an item that writes to raft's memory.
-func (b *builder) ableToSet(it Item, is grammar.Node) Item {
-	it = refuse(able(it, is), b.Timeline().WallClock(), "On the wall clock, raft never pauses, so its variables cannot be set.")
-	return refuse(it, hasStalledDisk(is) && b.isStarting(is.Name), b.name(is.Name)+" cannot finish its start while its disk is held or frozen.")
+// ableToSet is checkState for an item that writes to raft's memory.
+func (b *menuBuilder) ableToSet(it MenuItem, is grammar.NodeStatus) MenuItem {
+	it = refuseIf(checkState(it, is), b.Timeline().WallClock(), "On the wall clock, raft never pauses, so its variables cannot be set.")
+	return refuseIf(it, hasStalledDisk(is) && b.isStarting(is.Name), b.name(is.Name)+" cannot finish its start while its disk is held or frozen.")
 }
 
 // isStarting reports whether a node is still in NewRaft, which first writes the term again, and then restores a snapshot.
-func (b *builder) isStarting(name string) bool {
+func (b *menuBuilder) isStarting(name string) bool {
 	if restore := b.Restoring(name); restore.Known() && restore.Text(catalog.AttrWhy) == catalog.WhyStart {
 		return true
 	}
@@ -107,4 +107,4 @@ func (b *builder) isStarting(name string) bool {
 	return true
 }
 
-func hasStalledDisk(n grammar.Node) bool { return n.Frozen || n.Held != "" }
+func hasStalledDisk(n grammar.NodeStatus) bool { return n.Frozen || n.Held != "" }

@@ -9,7 +9,7 @@ import (
 func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
 	s := startCluster(t, "cluster")
 	carryOut(t, s, "run until leader ; run until idle ; write leader set x 1 ; run until kind:append-rpc state:sent")
-	b, seen := &builder{View: s.Timeline().View()}, map[string]bool{}
+	b, seen := &menuBuilder{View: s.Timeline().View()}, map[string]bool{}
 	for _, it := range append(everything(b.View), b.nodeItems(b.group("n1"))...) { // everything leaves out the plans
 		seen[grammar.VerbIn(it.Command).Name] = true
 	}
@@ -17,7 +17,7 @@ func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
 		switch excused := v.NotInMenu != ""; {
 		case v.Class != grammar.FaultClass:
 		case !seen[v.Name] && !excused:
-			t.Errorf("no menu offers %s. Add it to builder.more in tui/internal/dialog/faults_more.go, or say why not: NotInMenu in its row", v.Name)
+			t.Errorf("no menu offers %s. Add it to menuBuilder.more in tui/internal/dialog/faults_more.go, or say why not: NotInMenu in its row", v.Name)
 		case seen[v.Name] && excused:
 			t.Errorf("a menu offers %s. Delete NotInMenu from its row", v.Name)
 		}
@@ -27,7 +27,7 @@ func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
 func TestMenuEndsAThinLink(t *testing.T) {
 	s := startCluster(t, "cluster")
 	carryOut(t, s, "run until leader ; bandwidth n1 > n2 1Mbit")
-	columns := (&builder{View: s.Timeline().View()}).nodeMenu("n1", 0).pages[0].Columns
+	columns := (&menuBuilder{View: s.Timeline().View()}).nodeMenu("n1", 0).pages[0].Columns
 	if got := columns[len(columns)-1].Items[0].Command; got != "bandwidth n1 > n2 none" {
 		t.Errorf("the first active fault ends with %q", got)
 	}

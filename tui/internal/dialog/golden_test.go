@@ -15,20 +15,20 @@ import (
 
 // someMenu returns a menu with two pages. tab switches between them.
 func someMenu() *Menu {
-	do := func(key, label, line string) Item {
-		return Item{Key: key, Label: label, Command: line, Effect: "What it does, in a sentence that is longer than a small screen is wide.", Action: pane.Command{Line: line}}
+	do := func(key, label, line string) MenuItem {
+		return MenuItem{Key: key, Label: label, Command: line, Effect: "What it does, in a sentence that is longer than a small screen is wide.", Action: pane.RunCommand{Line: line}}
 	}
 	crash, restart, more := do("c", "crash", "crash n2"), do("r", "restart", "restart n2"), do("m", "more…", "")
 	restart.Refused = "n2 is already running."
-	more.Menu = NewMenu(Page{Title: "more", Columns: []Column{{Items: []Item{do("g", "take a snapshot", "snapshot n2")}}}})
-	columns := []Column{
-		{Name: "node", Items: []Item{crash, restart, more}},
-		{Name: "network", Items: []Item{do("p", "partition it", "cut n2 | n1 n3"), do("o", "block what it sends", "cut n2 > n1 n3")}},
-		{Name: "active", Row: true, Items: []Item{do("1", "n3 cut off", "heal n3 | n1 n2"), do("0", "clear all faults", "heal")}},
+	more.Menu = NewMenu(MenuPage{Title: "more", Columns: []MenuColumn{{Items: []MenuItem{do("g", "take a snapshot", "snapshot n2")}}}})
+	columns := []MenuColumn{
+		{Name: "node", Items: []MenuItem{crash, restart, more}},
+		{Name: "network", Items: []MenuItem{do("p", "partition it", "cut n2 | n1 n3"), do("o", "block what it sends", "cut n2 > n1 n3")}},
+		{Name: "active", Row: true, Items: []MenuItem{do("1", "n3 cut off", "heal n3 | n1 n2"), do("0", "clear all faults", "heal")}},
 	}
 	return NewMenu(
-		Page{Title: "faults on n2", About: "follower", Scope: "this one", First: "p", Columns: columns},
-		Page{Title: "faults on n2", About: "follower", Scope: "every one", Columns: []Column{{Items: []Item{do("h", "hold", "hold append n2"), do("p", "partition it", "cut n2 | n1 n3")}}}},
+		MenuPage{Title: "faults on n2", About: "follower", Scope: "this one", First: "p", Columns: columns},
+		MenuPage{Title: "faults on n2", About: "follower", Scope: "every one", Columns: []MenuColumn{{Items: []MenuItem{do("h", "hold", "hold append n2"), do("p", "partition it", "cut n2 | n1 n3")}}}},
 	)
 }
 
@@ -49,16 +49,20 @@ const stack = "panic: raft: the log has a gap\n\ngoroutine 17 [running]:\n\tgith
 func TestGoldens(t *testing.T) {
 	for name, make := range map[string]func() Dialog{
 		"menu":      func() Dialog { return someMenu() },
-		"menu-none": func() Dialog { return NewMenu(Page{Title: "faults", About: "there are no nodes"}) },
-		"quit":      func() Dialog { return NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved.") },
+		"menu-none": func() Dialog { return NewMenu(MenuPage{Title: "faults", About: "there are no nodes"}) },
+		"quit": func() Dialog {
+			return NewQuitQuestion(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved.")
+		},
 		"quit-fail": func() Dialog {
-			d := NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved.")
+			d := NewQuitQuestion(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved.")
 			d.CannotKeep(errors.New("no space left on device: " + strings.Repeat("/a-long-path", 14)))
 			return d
 		},
-		"text":      func() Dialog { return NewText("raft has crashed", stack+strings.Repeat("\tat another place\n", 40)) },
-		"breaks":    func() Dialog { return NewBreaks(someBreaks(t)) },
-		"breaks-no": func() Dialog { return NewBreaks(nil) },
+		"text": func() Dialog {
+			return NewTextViewer("raft has crashed", stack+strings.Repeat("\tat another place\n", 40))
+		},
+		"breaks":    func() Dialog { return NewBreakpointList(someBreaks(t)) },
+		"breaks-no": func() Dialog { return NewBreakpointList(nil) },
 		"help-keys": func() Dialog { return NewHelp(prompt.KeysTopic, someVerbs, someMaps()) },
 		"help-word": func() Dialog { return NewHelp("hold", someVerbs, someMaps()) },
 		"help-way":  func() Dialog { d := NewHelp("", someVerbs, someMaps()); press(t, d, "tab", "tab"); return d },
@@ -93,8 +97,8 @@ func TestHelpOfRealServersHasTheirClient(t *testing.T) {
 func TestASCII(t *testing.T) {
 	var b strings.Builder
 	for _, d := range []Dialog{
-		promptOf(loadRecording(t, "truncation"), "run until ", nil), someMenu(), NewQuit(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved."), NewText("a text", stack),
-		NewBreaks(someBreaks(t)), NewHelp("", someVerbs, someMaps()),
+		promptOf(loadRecording(t, "truncation"), "run until ", nil), someMenu(), NewQuitQuestion(debugger.SaveRequest{File: "run-7.rsc"}, "This run is not saved."), NewTextViewer("a text", stack),
+		NewBreakpointList(someBreaks(t)), NewHelp("", someVerbs, someMaps()),
 	} {
 		d.Draw(newScreen(80, 24))
 		press(t, d, "tab")

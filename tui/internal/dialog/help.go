@@ -15,27 +15,27 @@ import (
 // Help explains keys, commands, terms and signs, with a page for each. You can filter the
 // lines of a page.
 type Help struct {
-	scroll
+	scrollWindow
 	pages  []helpPage
 	page   int
 	filter prompt.Line
 	typing bool // keys go into the filter
 
 	// From the last drawing, because they depend on the size.
-	laid helpLaid
+	laid helpLayout
 	tabs []grid.Rect // where the names of the pages are
 }
 
-// helpLaid is a page after it was broken into lines.
-type helpLaid struct {
-	from    helpLaidFrom
+// helpLayout is a page after it was broken into lines.
+type helpLayout struct {
+	from    helpLayoutKey
 	columns [][]helpRow
 	lines   int // of the longest column
 	found   int // entries that match the filter
 }
 
-// helpLaidFrom is everything that the lines depend on.
-type helpLaidFrom struct {
+// helpLayoutKey is everything that the lines depend on.
+type helpLayoutKey struct {
 	page, w, h int
 	filter     string
 }
@@ -88,7 +88,7 @@ func (d *Help) Key(key, text string) Result {
 	case "filter":
 		d.typing = true
 	case "copy":
-		return Result{Action: pane.Copy{Text: d.pages[d.page].text()}}
+		return Result{Action: pane.CopyText{Text: d.pages[d.page].text()}}
 	case "close":
 		if d.filter.Empty() {
 			return Result{Close: true}
@@ -165,7 +165,7 @@ const helpWidest = 100
 // when you turn its pages.
 func (d *Help) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	_, sh := c.Size()
-	in, area := band(c, helpKeys.Name, "", sh)
+	in, area := drawEmptyBand(c, helpKeys.Name, "", sh)
 	d.drawTabs(in, area)
 	const head = 2
 	body := grid.Rect{X: indent, Y: head, W: area.W - indent, H: area.H - head}
@@ -176,7 +176,7 @@ func (d *Help) Draw(c grid.Canvas) (x, y int, cursor bool) {
 		body.H--
 	}
 	d.drawRows(in.Sub(body))
-	hidden(c, area, d.top, d.shown, d.laid.lines)
+	drawHiddenCount(c, area, d.top, d.shown, d.laid.lines)
 	if !d.typing && d.filter.Empty() {
 		return 0, 0, false
 	}
@@ -238,11 +238,11 @@ func columnWidth(w, columns int) int {
 // lay breaks the page into lines, unless nothing has changed. It uses the smallest number
 // of columns that shows everything, or the largest that fits.
 func (d *Help) lay(w, h int) {
-	from := helpLaidFrom{page: d.page, w: w, h: h, filter: d.filter.Text()}
+	from := helpLayoutKey{page: d.page, w: w, h: h, filter: d.filter.Text()}
 	if d.laid.from == from {
 		return
 	}
-	d.laid = helpLaid{from: from}
+	d.laid = helpLayout{from: from}
 	p := &d.pages[d.page]
 	most := max(1, min(columnsMax, w/columnNarrow))
 	if p.narrow {

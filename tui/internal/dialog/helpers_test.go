@@ -48,8 +48,8 @@ var withSave = grammar.Parser{More: []grammar.Verb{{Name: "save", Read: func(r *
 func promptOf(t *replay.Timeline, text string, h *prompt.History) *Prompt {
 	return promptWith(text, PromptOptions{
 		Parser: prompt.ParserOf(t, someVerbs...), History: h,
-		Scope: func() prompt.Scope {
-			return prompt.Scope{Parser: prompt.ParserOf(t, someVerbs...), View: t.View()}
+		Scope: func() prompt.CompletionScope {
+			return prompt.CompletionScope{Parser: prompt.ParserOf(t, someVerbs...), View: t.View()}
 		},
 	})
 }
@@ -150,7 +150,7 @@ func someMaps() []keys.Map {
 func promptWith(text string, o PromptOptions) *Prompt {
 	o.History, o.Notice = cmp.Or(o.History, &prompt.History{}), func(string) string { return "" }
 	if o.Scope == nil {
-		o.Scope = func() prompt.Scope { return prompt.Scope{Parser: o.Parser} }
+		o.Scope = func() prompt.CompletionScope { return prompt.CompletionScope{Parser: o.Parser} }
 	}
 	return NewPrompt(text, o)
 }

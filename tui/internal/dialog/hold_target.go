@@ -76,7 +76,7 @@ func removalInFlight(v replay.View, m replay.MachineView) replay.MachineView {
 			if !removal.Open() {
 				continue
 			}
-			if facts.Is(m, catalog.Entry) && node.Node == m.Node() {
+			if facts.IsKind(m, catalog.Entry) && node.Node == m.Node() {
 				return removal
 			}
 			all = append(all, removal)

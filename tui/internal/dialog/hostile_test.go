@@ -23,17 +23,17 @@ var hostile = []string{
 
 func hostileDialogs(text string) []Dialog {
 	clean := grid.Clean(text)
-	items := []Item{{Key: "x", Label: clean, Command: clean, Effect: clean}, {Key: "y", Label: "x", Command: clean, Refused: clean}}
-	m := NewMenu(Page{Title: clean, About: clean, Columns: []Column{{Name: clean, Items: items}, {Name: clean, Items: items, Row: true}}})
+	items := []MenuItem{{Key: "x", Label: clean, Command: clean, Effect: clean}, {Key: "y", Label: "x", Command: clean, Refused: clean}}
+	m := NewMenu(MenuPage{Title: clean, About: clean, Columns: []MenuColumn{{Name: clean, Items: items}, {Name: clean, Items: items, Row: true}}})
 	b := breaks.Break{N: 1 << 40, Cond: cond.Says{Text: text[:min(len(text), breaks.CondBytesMax)]}, Ignore: 1 << 40, Stops: 1 << 40}
 	p := promptWith(text, PromptOptions{})
 	p.Paste(text)
 	bad := promptWith("step "+text, PromptOptions{})
 	bad.Key("enter", "")
-	search := NewSearch("", func() string { return text })
+	search := NewSearchLine("", func() string { return text })
 	search.Paste(text)
 	return []Dialog{
-		search, m, NewQuit(debugger.SaveRequest{File: text}, "This run is not saved."), NewText(text, text+"\n"+text), NewBreaks([]breaks.Break{b, b}), p, bad,
+		search, m, NewQuitQuestion(debugger.SaveRequest{File: text}, "This run is not saved."), NewTextViewer(text, text+"\n"+text), NewBreakpointList([]breaks.Break{b, b}), p, bad,
 		NewHelp(text, someVerbs, []keys.Map{{Name: text, Bindings: []keys.Binding{{Keys: []string{text}, Help: text}}}}),
 	}
 }
@@ -83,7 +83,7 @@ func BenchmarkDraw(b *testing.B) {
 	long := promptWith("note "+strings.Repeat("日 ", 15000), PromptOptions{})
 	for name, d := range map[string]Dialog{
 		"prompt": promptWith("run until ", PromptOptions{}), "prompt of 60 KB": long, "help": NewHelp("", someVerbs, someMaps()),
-		"menu": someMenu(), "text of 1 MB": NewText("t", strings.Repeat("x", 1<<20)+strings.Repeat("\nline", 100000)),
+		"menu": someMenu(), "text of 1 MB": NewTextViewer("t", strings.Repeat("x", 1<<20)+strings.Repeat("\nline", 100000)),
 	} {
 		b.Run(name, func(b *testing.B) {
 			g := grid.New(200, 60)

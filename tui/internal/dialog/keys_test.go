@@ -20,56 +20,56 @@ func drawnAt(d Dialog, w, h int) Dialog {
 
 func TestKeys(t *testing.T) {
 	closes := Result{Close: true}
-	do := func(line string) Result { return Result{Action: pane.Command{Line: line}} }
-	ask := func(text string) Result { return Result{Close: true, Action: pane.Prompt{Text: text}} }
+	do := func(line string) Result { return Result{Action: pane.RunCommand{Line: line}} }
+	ask := func(text string) Result { return Result{Close: true, Action: pane.OpenPrompt{Text: text}} }
 	for _, c := range []struct {
 		name string
 		d    Dialog
 		keys string
 		want Result
 	}{
-		{"menu: the marked one", someMenu(), "enter", Result{Close: true, Action: pane.Command{Line: "cut n2 | n1 n3"}}},
-		{"menu: the next one", someMenu(), "down enter", Result{Close: true, Action: pane.Command{Line: "cut n2 > n1 n3"}}},
-		{"menu: the next column", someMenu(), "right enter", Result{Close: true, Action: pane.Command{Line: "heal n3 | n1 n2"}}},
-		{"menu: beyond the end", someMenu(), "down down down down right right enter", Result{Close: true, Action: pane.Command{Line: "heal"}}},
+		{"menu: the marked one", someMenu(), "enter", Result{Close: true, Action: pane.RunCommand{Line: "cut n2 | n1 n3"}}},
+		{"menu: the next one", someMenu(), "down enter", Result{Close: true, Action: pane.RunCommand{Line: "cut n2 > n1 n3"}}},
+		{"menu: the next column", someMenu(), "right enter", Result{Close: true, Action: pane.RunCommand{Line: "heal n3 | n1 n2"}}},
+		{"menu: beyond the end", someMenu(), "down down down down right right enter", Result{Close: true, Action: pane.RunCommand{Line: "heal"}}},
 		{"menu: another column", someMenu(), "left down enter", Result{}},
-		{"menu: by letter", someMenu(), "o", Result{Close: true, Action: pane.Command{Line: "cut n2 > n1 n3"}}},
+		{"menu: by letter", someMenu(), "o", Result{Close: true, Action: pane.RunCommand{Line: "cut n2 > n1 n3"}}},
 		{"menu: no such letter", someMenu(), "x", Result{}},
 		{"menu: impossible", someMenu(), "r enter", Result{}},
-		{"menu: a letter", someMenu(), "c", Result{Close: true, Action: pane.Command{Line: "crash n2"}}},
+		{"menu: a letter", someMenu(), "c", Result{Close: true, Action: pane.RunCommand{Line: "crash n2"}}},
 		{"menu: edit", someMenu(), ":", ask("cut n2 | n1 n3")},
-		{"menu: another menu", someMenu(), "m g", Result{Close: true, Action: pane.Command{Line: "snapshot n2"}}},
+		{"menu: another menu", someMenu(), "m g", Result{Close: true, Action: pane.RunCommand{Line: "snapshot n2"}}},
 		{"menu: and back", someMenu(), "m esc", Result{}},
 		{"menu: and closed", someMenu(), "m esc esc", closes},
-		{"menu: another page", someMenu(), "tab h", Result{Close: true, Action: pane.Command{Line: "hold append n2"}}},
-		{"menu: another page keeps the mark", someMenu(), "tab enter", Result{Close: true, Action: pane.Command{Line: "cut n2 | n1 n3"}}},
-		{"menu: and back to the first", someMenu(), "tab tab m g", Result{Close: true, Action: pane.Command{Line: "snapshot n2"}}},
-		{"menu: nothing to choose", NewMenu(Page{}), "down enter :", Result{}},
-		{"menu: nothing to choose, close", NewMenu(Page{}), "q", closes},
+		{"menu: another page", someMenu(), "tab h", Result{Close: true, Action: pane.RunCommand{Line: "hold append n2"}}},
+		{"menu: another page keeps the mark", someMenu(), "tab enter", Result{Close: true, Action: pane.RunCommand{Line: "cut n2 | n1 n3"}}},
+		{"menu: and back to the first", someMenu(), "tab tab m g", Result{Close: true, Action: pane.RunCommand{Line: "snapshot n2"}}},
+		{"menu: nothing to choose", NewMenu(MenuPage{}), "down enter :", Result{}},
+		{"menu: nothing to choose, close", NewMenu(MenuPage{}), "q", closes},
 
-		{"quit: save", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{Close: true, Action: pane.Quit{Save: "a b.rsc"}}},
-		{"quit: another name", NewQuit(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", Result{Close: true, Action: pane.SaveAndQuit{Text: `save "a b.rsc"`}}},
-		{"quit: keep", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c", Result{Action: pane.Quit{Keep: true}}},
-		{"quit: keep, or else lose", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c ctrl+c", Result{Close: true, Action: pane.Quit{Keep: true, Anyway: true}}},
-		{"quit: discard", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "d", Result{Close: true, Action: pane.Quit{}}},
-		{"quit: stay", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "esc", closes},
-		{"quit: another key", NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
+		{"quit: save", NewQuitQuestion(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "s", Result{Close: true, Action: pane.Quit{Save: "a b.rsc"}}},
+		{"quit: another name", NewQuitQuestion(debugger.SaveRequest{File: "a b.rsc"}, "This run is not saved."), "n", Result{Close: true, Action: pane.SaveAndQuit{Text: `save "a b.rsc"`}}},
+		{"quit: keep", NewQuitQuestion(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c", Result{Action: pane.Quit{Keep: true}}},
+		{"quit: keep, or else lose", NewQuitQuestion(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "ctrl+c ctrl+c", Result{Close: true, Action: pane.Quit{Keep: true, Anyway: true}}},
+		{"quit: discard", NewQuitQuestion(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "d", Result{Close: true, Action: pane.Quit{}}},
+		{"quit: stay", NewQuitQuestion(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "esc", closes},
+		{"quit: another key", NewQuitQuestion(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved."), "x", Result{}},
 
-		{"prompt: enter alone", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{Close: true, Action: pane.Command{Line: "write leader set x 1"}}},
-		{"prompt: quit after a comment", promptWith("save ä.rsc # mine", PromptOptions{Parser: withSave, QuitsAfterSave: true}), "enter", Result{Close: true, Action: pane.Command{Line: "save ä.rsc ; quit"}}},
+		{"prompt: enter alone", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "enter", Result{Close: true, Action: pane.RunCommand{Line: "write leader set x 1"}}},
+		{"prompt: quit after a comment", promptWith("save ä.rsc # mine", PromptOptions{Parser: withSave, QuitsAfterSave: true}), "enter", Result{Close: true, Action: pane.RunCommand{Line: "save ä.rsc ; quit"}}},
 		{"prompt: the line was changed", promptWith("write leader ", PromptOptions{Rest: "set x 1"}), "backspace enter", Result{}},
-		{"text: copy", NewText("t", "a\tb\r\nc\x1b[m"), "y", Result{Action: pane.Copy{Text: "a    b\n\"c\\x1b[m\""}}},
-		{"text: close", NewText("t", ""), "q", closes},
+		{"text: copy", NewTextViewer("t", "a\tb\r\nc\x1b[m"), "y", Result{Action: pane.CopyText{Text: "a    b\n\"c\\x1b[m\""}}},
+		{"text: close", NewTextViewer("t", ""), "q", closes},
 
-		{"breaks: switch off", NewBreaks(someBreaks(t)), "space", do("disable 1")},
-		{"breaks: switch on", NewBreaks(someBreaks(t)), "j space", do("enable 2")},
-		{"breaks: delete", NewBreaks(someBreaks(t)), "G d", do("delete 12")},
-		{"breaks: delete all", NewBreaks(someBreaks(t)), "D", do("delete all")},
-		{"breaks: add", NewBreaks(someBreaks(t)), "a", ask("break ")},
-		{"breaks: add to none", NewBreaks(nil), "enter", ask("break ")},
-		{"breaks: one like it", NewBreaks(someBreaks(t)), "j e", ask("break commit n2 >= 5 once")},
-		{"breaks: none to delete", NewBreaks(nil), "d", Result{}},
-		{"breaks: close", NewBreaks(nil), "B", closes},
+		{"breaks: switch off", NewBreakpointList(someBreaks(t)), "space", do("disable 1")},
+		{"breaks: switch on", NewBreakpointList(someBreaks(t)), "j space", do("enable 2")},
+		{"breaks: delete", NewBreakpointList(someBreaks(t)), "G d", do("delete 12")},
+		{"breaks: delete all", NewBreakpointList(someBreaks(t)), "D", do("delete all")},
+		{"breaks: add", NewBreakpointList(someBreaks(t)), "a", ask("break ")},
+		{"breaks: add to none", NewBreakpointList(nil), "enter", ask("break ")},
+		{"breaks: one like it", NewBreakpointList(someBreaks(t)), "j e", ask("break commit n2 >= 5 once")},
+		{"breaks: none to delete", NewBreakpointList(nil), "d", Result{}},
+		{"breaks: close", NewBreakpointList(nil), "B", closes},
 
 		{"help: close", NewHelp("", someVerbs, someMaps()), "?", closes},
 		{"help: a filter takes letters", NewHelp("", someVerbs, someMaps()), "/ q", Result{}},
@@ -88,7 +88,7 @@ func TestKeys(t *testing.T) {
 // The cursor stays at its breakpoint when the list changes.
 func TestBreaksSet(t *testing.T) {
 	all := someBreaks(t)
-	d := NewBreaks(all)
+	d := NewBreakpointList(all)
 	press(t, drawnAt(d, 80, 24), "j")
 	for _, c := range []struct {
 		then []int // the remaining breakpoints
@@ -100,7 +100,7 @@ func TestBreaksSet(t *testing.T) {
 		}
 		d.Set(now)
 		drawnAt(d, 80, 24)
-		line, _ := d.Key("d", "d").Action.(pane.Command)
+		line, _ := d.Key("d", "d").Action.(pane.RunCommand)
 		if line.Line != c.want {
 			t.Errorf("with %v left d is %q, expected %q", c.then, line.Line, c.want)
 		}
@@ -110,7 +110,7 @@ func TestBreaksSet(t *testing.T) {
 // Clicks reach what is on the screen.
 func TestClicks(t *testing.T) {
 	screen := grid.New(80, 24)
-	for text, want := range map[string]Result{"block what it sends": {Close: true, Action: pane.Command{Line: "cut n2 > n1 n3"}}, "clear all": {Close: true, Action: pane.Command{Line: "heal"}}, "network": {}, "faults on n2": {}} {
+	for text, want := range map[string]Result{"block what it sends": {Close: true, Action: pane.RunCommand{Line: "cut n2 > n1 n3"}}, "clear all": {Close: true, Action: pane.RunCommand{Line: "heal"}}, "network": {}, "faults on n2": {}} {
 		m := someMenu()
 		m.Draw(screen.All())
 		for y, line := range strings.Split(screen.Plain(), "\n") {
@@ -131,7 +131,7 @@ func TestClicks(t *testing.T) {
 	if got := h.pages[h.page].name; got != "symbols" {
 		t.Errorf("a click on symbols shows %s", got)
 	}
-	q := NewQuit(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved.")
+	q := NewQuitQuestion(debugger.SaveRequest{File: "a.rsc"}, "This run is not saved.")
 	q.Draw(screen.All())
 	for y, line := range strings.Split(screen.Plain(), "\n") {
 		if strings.Contains(line, "quit without saving") {
@@ -140,16 +140,16 @@ func TestClicks(t *testing.T) {
 			}
 		}
 	}
-	b := NewBreaks(someBreaks(t))
+	b := NewBreakpointList(someBreaks(t))
 	b.Draw(screen.All())
 	b.Click(b.area.X+3, b.area.Y+2)
-	if r := b.Click(b.area.X+3, b.area.Y+2); r.Action != (pane.Command{Line: "disable 12"}) {
+	if r := b.Click(b.area.X+3, b.area.Y+2); r.Action != (pane.RunCommand{Line: "disable 12"}) {
 		t.Errorf("two clicks on the third breakpoint: %+v", r)
 	}
 }
 
 func TestKeyMaps(t *testing.T) {
-	for _, d := range []Dialog{NewMenu(Page{}), NewQuit(debugger.SaveRequest{File: ""}, "This run is not saved."), NewText("", ""), NewBreaks(nil), NewHelp("", someVerbs, nil), promptWith("", PromptOptions{})} {
+	for _, d := range []Dialog{NewMenu(MenuPage{}), NewQuitQuestion(debugger.SaveRequest{File: ""}, "This run is not saved."), NewTextViewer("", ""), NewBreakpointList(nil), NewHelp("", someVerbs, nil), promptWith("", PromptOptions{})} {
 		for _, b := range d.Keys().Bindings {
 			if len(b.Keys) == 0 || b.Verb == "" {
 				t.Errorf("%s: %+v", d.Keys().Name, b)

@@ -16,50 +16,50 @@ var listKeys = append([]keys.Binding{
 	bind(pane.Up, "", "shift+tab"),
 }, motionKeys...)
 
-// list is the dialog for branches, breakpoints and notes: a table with a cursor. Each of them adds its rows and its keys.
-type list struct {
+// listDialog is the dialog for branches, breakpoints and notes: a table with a cursor. Each of them adds its rows and its keys.
+type listDialog struct {
 	keysOnly
-	columns []column
+	columns []listColumn
 	wide    int           // the column that gives way first if there is no room
 	gap     int           // between columns
 	margin  int           // kept free after the last column
 	below   int           // rows kept free below the table
 	open    func() Result // for a click on the marked row
 
-	rows   [][]cell
-	cursor pane.List
+	rows   [][]listCell
+	cursor pane.ListCursor
 	asked  bool      // the last key would have deleted the marked row, and must be pressed again
 	area   grid.Rect // of the rows when they were last drawn
 }
 
-// column is a column of a list. If the wide one has no head, the list has no row of heads.
-type column struct {
+// listColumn is a column of a list. If the wide one has no head, the list has no row of heads.
+type listColumn struct {
 	head     string
 	right    bool // aligned to the right
 	x, width int  // on the screen, when it was last drawn
 }
 
-// cell is clean text in a row of a list.
-type cell struct {
+// listCell is clean text in a row of a list.
+type listCell struct {
 	text  string
 	style grid.Style
 }
 
 // set replaces the rows.
-func (l *list) set(rows [][]cell) {
+func (l *listDialog) set(rows [][]listCell) {
 	l.rows, l.asked = rows, false
 	l.cursor.At = max(0, min(l.cursor.At, len(rows)-1))
 }
 
 // press moves the cursor if the verb is a motion. It reports whether the previous key has asked for a second press.
-func (l *list) press(v keys.Verb) (asked bool) {
+func (l *listDialog) press(v keys.Verb) (asked bool) {
 	l.cursor.Do(v, len(l.rows), max(1, l.area.H))
 	asked, l.asked = l.asked, false
 	return asked
 }
 
 // Click implements Dialog. It marks a row, or opens the marked one.
-func (l *list) Click(x, y int) Result {
+func (l *listDialog) Click(x, y int) Result {
 	switch i := l.cursor.Top + y - l.area.Y; {
 	case !l.area.Contains(x, y) || i >= len(l.rows):
 	case i == l.cursor.At:
@@ -73,26 +73,26 @@ func (l *list) Click(x, y int) Result {
 }
 
 // Open implements Opener.
-func (l *list) Open() Result { return l.open() }
+func (l *listDialog) Open() Result { return l.open() }
 
 // Wheel implements Dialog.
-func (l *list) Wheel(lines int) {
+func (l *listDialog) Wheel(lines int) {
 	l.cursor.Wheel(lines, len(l.rows), max(1, l.area.H))
 	l.asked = false
 }
 
 // draw draws the list as a band. If more is not nil, it can add to row i, which is at y on the screen.
-func (l *list) draw(c grid.Canvas, title string, more func(i, y int)) {
+func (l *listDialog) draw(c grid.Canvas, title string, more func(i, y int)) {
 	heads := 0
 	if l.columns[l.wide].head != "" {
 		heads = 1
 	}
-	_, area := band(c, title, "", heads+len(l.rows)+l.below)
+	_, area := drawEmptyBand(c, title, "", heads+len(l.rows)+l.below)
 	l.area = grid.Rect{X: area.X, Y: area.Y + heads, W: area.W, H: max(0, area.H-heads-l.below)}
 	l.cursor.Fit(len(l.rows), l.area.H)
 	l.fit()
 	for _, col := range l.columns {
-		col.draw(c, area.Y, cell{col.head, theme.Soft})
+		col.draw(c, area.Y, listCell{col.head, theme.Soft})
 	}
 	for row := range min(l.area.H, len(l.rows)-l.cursor.Top) {
 		i, y := l.cursor.Top+row, l.area.Y+row
@@ -106,11 +106,11 @@ func (l *list) draw(c grid.Canvas, title string, more func(i, y int)) {
 			pane.MarkChoice(c, area.X, y, area.W)
 		}
 	}
-	hidden(c, area, l.cursor.Top, l.area.H, len(l.rows))
+	drawHiddenCount(c, area, l.cursor.Top, l.area.H, len(l.rows))
 }
 
 // fit places the columns. Without room, the wide one gives way first, and then the widest ones do.
-func (l *list) fit() {
+func (l *listDialog) fit() {
 	const wideMin = 12
 	widths := make([]int, len(l.columns))
 	spare := l.area.W - indent - l.margin + l.gap
@@ -134,7 +134,7 @@ func (l *list) fit() {
 	}
 }
 
-func (col column) draw(c grid.Canvas, y int, what cell) {
+func (col listColumn) draw(c grid.Canvas, y int, what listCell) {
 	if col.right {
 		c.Right(col.x+col.width, y, what.style, what.text)
 	} else {
@@ -142,7 +142,7 @@ func (col column) draw(c grid.Canvas, y int, what cell) {
 	}
 }
 
-// runs returns the action that runs a line.
-func runs(format string, args ...any) pane.Action {
-	return pane.Command{Line: fmt.Sprintf(format, args...)}
+// commandAction returns the action that runs a line.
+func commandAction(format string, args ...any) pane.Action {
+	return pane.RunCommand{Line: fmt.Sprintf(format, args...)}
 }

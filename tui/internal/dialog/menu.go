@@ -11,9 +11,9 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Item is a choice in a menu. It shows its command, so that you learn the commands while
+// MenuItem is a choice in a menu. It shows its command, so that you learn the commands while
 // you use the menu. All texts must be clean.
-type Item struct {
+type MenuItem struct {
 	Key     string // one character, which means the same in every menu, and is not in pane.Motion
 	Label   string
 	Command string      // a line of the grammar
@@ -22,27 +22,27 @@ type Item struct {
 	Action  pane.Action // or
 	Menu    *Menu       // a menu that it opens
 
-	breaks string           // the assumption of raft that it breaks; may be empty. It precedes Effect, and takes none of its rows
-	remark string           // see alignRemarks
-	times  func(n int) Item // what the digits choose while it is marked; may be nil
-	does   grammar.Command  // what Command says, if that is a single fault; else nil. Its node may be a list: see group.word
+	breaks string               // the assumption of raft that it breaks; may be empty. It precedes Effect, and takes none of its rows
+	remark string               // see alignRemarks
+	times  func(n int) MenuItem // what the digits choose while it is marked; may be nil
+	does   grammar.Command      // what Command says, if that is a single fault; else nil. Its node may be a list: see nodeGroup.word
 }
 
-// Column is a group of choices under a heading.
-type Column struct {
+// MenuColumn is a group of choices under a heading.
+type MenuColumn struct {
 	Name  string
-	Items []Item
+	Items []MenuItem
 	Row   bool // its choices are in one row if there is no room next to the other columns
 }
 
-// Page is the content of a menu.
-type Page struct {
+// MenuPage is the content of a menu.
+type MenuPage struct {
 	Title string
 	About string // follows the title; may be empty
 	Scope string // what the choices act on, if there are several pages: "this one"
 	First string // the key of the choice that is marked at first; empty: the first possible one
 
-	Columns []Column
+	Columns []MenuColumn
 }
 
 // Menu has choices with their keys. If it has several pages, tab switches between them.
@@ -52,15 +52,15 @@ type Menu struct {
 
 	ForOneMoment bool // its choices are only valid while the clock is paused
 
-	pages []Page
+	pages []MenuPage
 	page  int
 	at    int   // the marked item
 	from  *Menu // the menu that opened this one
 	boxes nodeBoxes
 
 	top   int // first visible row of the choices
-	laid  menuLaid
-	drawn menuDrawn
+	laid  menuLayout
+	drawn menuPosition
 }
 
 // menuKeys are the keys of Menu, besides pane.Motion. Its items have their own.
@@ -77,7 +77,7 @@ var menuKeys = keyMap("menu", nil,
 const widthAtFirst = 78
 
 // NewMenu returns a menu of one or more pages.
-func NewMenu(pages ...Page) *Menu {
+func NewMenu(pages ...MenuPage) *Menu {
 	d := &Menu{pages: pages}
 	d.show(0, pages[0].First)
 	return d
@@ -100,13 +100,13 @@ func (d *Menu) markedKey() string {
 func (d *Menu) show(page int, key string) {
 	d.page, d.top = page, 0
 	if d.at = d.find(key); d.at < 0 {
-		d.at = max(0, slices.IndexFunc(d.items(), func(it Item) bool { return it.Refused == "" }))
+		d.at = max(0, slices.IndexFunc(d.items(), func(it MenuItem) bool { return it.Refused == "" }))
 	}
 	d.laid = layMenu(&d.pages[d.page], cmp.Or(d.laid.w, widthAtFirst)) // keys may come before it is drawn
 }
 
 // items returns all choices of the page.
-func (d *Menu) items() (all []Item) {
+func (d *Menu) items() (all []MenuItem) {
 	for _, c := range d.pages[d.page].Columns {
 		all = append(all, c.Items...)
 	}
@@ -115,7 +115,7 @@ func (d *Menu) items() (all []Item) {
 
 // find returns the item with this key, or -1.
 func (d *Menu) find(key string) int {
-	return slices.IndexFunc(d.items(), func(it Item) bool { return key != "" && it.Key == key })
+	return slices.IndexFunc(d.items(), func(it MenuItem) bool { return key != "" && it.Key == key })
 }
 
 // Key implements Dialog.
@@ -137,7 +137,7 @@ func (d *Menu) Key(key, _ string) Result {
 		}
 	case "edit":
 		if len(d.items()) > 0 && d.items()[d.at].Command != "" {
-			return Result{Close: true, Action: pane.Prompt{Text: d.items()[d.at].Command}}
+			return Result{Close: true, Action: pane.OpenPrompt{Text: d.items()[d.at].Command}}
 		}
 	case "close":
 		if d.from == nil {
@@ -228,7 +228,7 @@ func (d *Menu) Keys() *keys.Map {
 		return &refusedKeys
 	case d.takesCount():
 		return &countKeys
-	case slices.ContainsFunc(d.items(), func(it Item) bool { return it.Key < "0" || it.Key > "9" }):
+	case slices.ContainsFunc(d.items(), func(it MenuItem) bool { return it.Key < "0" || it.Key > "9" }):
 		return &onePageKeys
 	}
 	return &digitKeys
@@ -251,8 +251,8 @@ var countKeys = keys.Map{Name: menuKeys.Name, Bindings: slices.Concat([]keys.Bin
 // refusedKeys are countKeys for a truncation that is not possible.
 var refusedKeys = keys.Map{Name: menuKeys.Name, Bindings: onePageKeys.Bindings[2:]}
 
-// menuDrawn is where a menu was last drawn.
-type menuDrawn struct {
+// menuPosition is where a menu was last drawn.
+type menuPosition struct {
 	top    int         // row of the title
 	items  grid.Rect   // the choices
 	scopes []grid.Rect // of the pages after the current one

@@ -9,8 +9,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// menuLaid is a page of a menu, laid out for a width.
-type menuLaid struct {
+// menuLayout is a page of a menu, laid out for a width.
+type menuLayout struct {
 	w, rows int
 	foot    int // rows that the longest command with its effect needs
 	cells   []menuCell
@@ -33,7 +33,7 @@ const (
 	footUsual = 3          // the rows that most commands need with their effect
 )
 
-func (c *Column) width() int {
+func (c *MenuColumn) width() int {
 	w := indent + grid.Width(c.Name)
 	for _, it := range c.Items {
 		w = max(w, itemText+grid.Width(it.Label))
@@ -42,8 +42,8 @@ func (c *Column) width() int {
 }
 
 // layMenu lays out a page. Columns that do not fit next to each other continue below.
-func layMenu(p *Page, w int) menuLaid {
-	l := menuLaid{w: w}
+func layMenu(p *MenuPage, w int) menuLayout {
+	l := menuLayout{w: w}
 	all, n := 0, 0 // the columns that fit next to each other share the rest
 	for ; n < len(p.Columns) && all+p.Columns[n].width() <= w; n++ {
 		all += p.Columns[n].width()
@@ -84,7 +84,7 @@ func layMenu(p *Page, w int) menuLaid {
 
 // row lays out the choices of a column in a row, or in several if they need more room. It returns
 // the number of rows.
-func (l *menuLaid) row(c *Column, y, block, item int) int {
+func (l *menuLayout) row(c *MenuColumn, y, block, item int) int {
 	top, x := y, indent+grid.Width(c.Name)+1 // a blank before the mark
 	l.cells = append(l.cells, menuCell{indent, y, x - indent, block, -1, c.Name})
 	left := x
@@ -100,7 +100,7 @@ func (l *menuLaid) row(c *Column, y, block, item int) int {
 }
 
 // move returns the next item in a direction. Up and down stay in the column, until its end.
-func (l *menuLaid) move(at int, v keys.Verb) int {
+func (l *menuLayout) move(at int, v keys.Verb) int {
 	var from menuCell
 	for _, c := range l.cells {
 		if c.item == at {
@@ -138,7 +138,7 @@ type footLine struct {
 
 // foot returns what a menu says about an item: its command and what that does, in one line if
 // there is room.
-func (it *Item) foot(w int) (lines []footLine) {
+func (it *MenuItem) foot(w int) (lines []footLine) {
 	command, says := it.Command, cmp.Or(it.Refused, it.Effect)
 	if it.breaks == "" && grid.Fits(says, w) && grid.Fits(command, w-footGap-grid.Width(says)) {
 		return []footLine{{command, says}}
@@ -174,8 +174,8 @@ func (d *Menu) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	if d.boxes.exist() && d.drawn.size == size { // the boxes must not move away from the mouse
 		rows = max(d.drawn.rows, body+min(d.laid.foot, footUsual))
 	}
-	in, area := band(c, p.Title, cmp.Or(d.Notice, p.About), rows)
-	d.drawn = menuDrawn{top: area.Y - 1, size: size, rows: rows}
+	in, area := drawEmptyBand(c, p.Title, cmp.Or(d.Notice, p.About), rows)
+	d.drawn = menuPosition{top: area.Y - 1, size: size, rows: rows}
 
 	if d.boxes.exist() {
 		d.boxes.draw(c, grid.Rect{X: area.X, Y: area.Y, W: area.W, H: min(head, area.H)})
@@ -188,7 +188,7 @@ func (d *Menu) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	d.drawn.items = grid.Rect{X: area.X, Y: area.Y + above, W: area.W, H: room}
 	d.drawItems(in.Rows(above, room))
 	d.drawFoot(in.Sub(grid.Rect{X: indent, Y: area.H - foot, W: area.W - indent, H: foot}))
-	hidden(c, area, d.top, room, d.laid.rows)
+	drawHiddenCount(c, area, d.top, room, d.laid.rows)
 	return 0, 0, false
 }
 

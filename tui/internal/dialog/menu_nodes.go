@@ -17,7 +17,7 @@ type nodeBoxes struct {
 	at      int      // the box at the cursor
 	isKept  bool     // until then, the check mark follows the cursor, and checked has only first
 
-	pageFor func(checked []bool) Page
+	pageFor func(checked []bool) MenuPage
 	drawn   []grid.Rect // each box on the screen; empty if it is hidden
 }
 
@@ -51,7 +51,7 @@ const (
 )
 
 // newNodeMenu returns a menu whose page depends on the nodes that the user checks. At first, that is one of them.
-func newNodeMenu(names []string, first int, pageFor func(checked []bool) Page) *Menu {
+func newNodeMenu(names []string, first int, pageFor func(checked []bool) MenuPage) *Menu {
 	boxes := nodeBoxes{names: names, first: first, at: first, pageFor: pageFor}
 	boxes.checkOnly(first)
 
@@ -161,7 +161,7 @@ func (d *Menu) onBoxKey(v keys.Verb) {
 // showChosenNodes shows the page for other nodes. The cursor stays on the same action.
 func (d *Menu) showChosenNodes() {
 	key := d.markedKey()
-	d.pages = []Page{d.boxes.pageFor(d.boxes.chosen())}
+	d.pages = []MenuPage{d.boxes.pageFor(d.boxes.chosen())}
 	d.show(0, key)
 }
 

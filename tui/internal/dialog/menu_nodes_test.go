@@ -45,7 +45,7 @@ func TestKeysChooseNodes(t *testing.T) {
 		"space space shift+tab c":    "crash all",
 		"tab tab tab tab tab tab c":  "crash n1",
 	} {
-		got, _ := press(t, FaultMenu(&scene), strings.Fields(keys)...).Action.(pane.Command)
+		got, _ := press(t, FaultMenu(&scene), strings.Fields(keys)...).Action.(pane.RunCommand)
 		if got.Line != want {
 			t.Errorf("%s runs %q, want %q", keys, got.Line, want)
 		}
@@ -59,7 +59,7 @@ func TestOperationLeadsToTheNodes(t *testing.T) {
 
 	for keys, want := range map[string]string{"N * c": "crash all", "N * esc c": "crash n1", "N * esc N c": "crash n1"} {
 		menu := FaultMenu(&pane.Scene{View: v, Selected: v.Newest(catalog.Append, "n1").ID()})
-		if got, _ := press(t, menu, strings.Fields(keys)...).Action.(pane.Command); got.Line != want {
+		if got, _ := press(t, menu, strings.Fields(keys)...).Action.(pane.RunCommand); got.Line != want {
 			t.Errorf("%s runs %q, want %q", keys, got.Line, want)
 		}
 	}
@@ -81,7 +81,7 @@ func clickOn(d Dialog, size [2]int, text string) bool {
 }
 
 func TestMouseReachesEveryBox(t *testing.T) {
-	pageFor := func([]bool) Page { return someMenu().pages[0] }
+	pageFor := func([]bool) MenuPage { return someMenu().pages[0] }
 	for _, format := range []string{"n%d", "consul-server-%d"} {
 		var names []string
 		for len(names) < 9 {

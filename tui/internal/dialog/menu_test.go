@@ -75,20 +75,20 @@ func TestMotionKeysOnlyMove(t *testing.T) {
 	eachRow(t, func(s *pane.Scene) {
 		eachPage(*FaultMenu(s), check)
 		if s.Node != "" {
-			eachPage(*TruncationMenu(s, Truncations{}), check)
+			eachPage(*TruncationMenu(s, TruncationOptions{}), check)
 		}
 	})
 }
 
 // meaningOf returns what an item does, whatever it acts on.
-func meaningOf(it Item) string {
+func meaningOf(it MenuItem) string {
 	switch c := it.does.(type) {
 	case nil:
 		return strings.Fields(it.Label)[0]
 	case grammar.Fault:
 		return fmt.Sprint(c.Verb, c.After, c.With)
 	case grammar.Release: // the same key holds and releases
-		return meaningOf(Item{does: grammar.Fault{Verb: grammar.Hold}})
+		return meaningOf(MenuItem{does: grammar.Fault{Verb: grammar.Hold}})
 	}
 	return strings.Fields(it.Command)[0]
 }
@@ -125,7 +125,7 @@ func TestCrashHitsTheNodeOfTheRow(t *testing.T) {
 		if m := s.Machine(); facts.IsMessage(m) {
 			_, node, _ = m.Ends()
 		}
-		want := Result{Close: true, Action: pane.Command{Line: "crash " + node, Picked: true}}
+		want := Result{Close: true, Action: pane.RunCommand{Line: "crash " + node, Picked: true}}
 		if got := FaultMenu(s).Key("c", "c"); s.View.Node(node).Up && got != want {
 			t.Fatalf("c on machine %d of %s: %+v", s.Selected, node, got)
 		}

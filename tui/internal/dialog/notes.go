@@ -11,13 +11,13 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Note is a row of Notes. Where is its time, and its branch if that is another one.
-type Note struct{ Where, Text string }
+// NoteRow is a row of a NoteList. Where is its time, and its branch if that is another one.
+type NoteRow struct{ Where, Text string }
 
-// Notes is the list of notes. It stays open while you edit and delete them, and Set updates it.
-type Notes struct {
-	list
-	all    []Note
+// NoteList is the list of notes. It stays open while you edit and delete them, and Set updates it.
+type NoteList struct {
+	listDialog
+	all    []NoteRow
 	edited *prompt.Line // the text of the marked note while it is edited, else nil
 }
 
@@ -30,11 +30,11 @@ var notesKeys = keyMap("notes", listKeys,
 
 var editNoteKeys = lineKeys("edit the note", "done", "cancel")
 
-// NewNotes returns the list, with the cursor on a row.
-func NewNotes(all []Note, at int) *Notes {
-	d := &Notes{}
-	d.list = list{
-		columns: []column{{right: true}, {}, {}},
+// NewNoteList returns the list, with the cursor on a row.
+func NewNoteList(all []NoteRow, at int) *NoteList {
+	d := &NoteList{}
+	d.listDialog = listDialog{
+		columns: []listColumn{{right: true}, {}, {}},
 		wide:    2,
 		gap:     2,
 		open:    func() Result { return d.Key("enter", "") },
@@ -45,17 +45,17 @@ func NewNotes(all []Note, at int) *Notes {
 }
 
 // Set updates the notes.
-func (d *Notes) Set(all []Note) {
+func (d *NoteList) Set(all []NoteRow) {
 	d.all = all
-	var rows [][]cell
+	var rows [][]listCell
 	for i, n := range all {
-		rows = append(rows, []cell{{strconv.Itoa(i + 1), theme.Strong}, {n.Where, theme.Soft}, {grid.Clean(n.Text), theme.Ink}})
+		rows = append(rows, []listCell{{strconv.Itoa(i + 1), theme.Strong}, {n.Where, theme.Soft}, {grid.Clean(n.Text), theme.Ink}})
 	}
 	d.set(rows)
 }
 
 // Key implements Dialog.
-func (d *Notes) Key(key, text string) Result {
+func (d *NoteList) Key(key, text string) Result {
 	if d.edited != nil {
 		return d.edit(key, text)
 	}
@@ -64,11 +64,11 @@ func (d *Notes) Key(key, text string) Result {
 	case v == "close" || len(d.all) == 0:
 		return Result{Close: true}
 	case v == "go":
-		return Result{Close: true, Action: runs("notes %d", d.cursor.At+1)}
+		return Result{Close: true, Action: commandAction("notes %d", d.cursor.At+1)}
 	case v == "delete" && !asked: // undo is for the cluster, and cannot bring a note back
 		d.asked = true
 	case v == "delete":
-		return Result{Close: len(d.all) == 1, Action: runs("notes %d delete", d.cursor.At+1)}
+		return Result{Close: len(d.all) == 1, Action: commandAction("notes %d delete", d.cursor.At+1)}
 	case v == "edit":
 		d.edited = &prompt.Line{}
 		d.edited.Set(d.all[d.cursor.At].Text)
@@ -76,13 +76,13 @@ func (d *Notes) Key(key, text string) Result {
 	return Result{}
 }
 
-func (d *Notes) edit(key, text string) Result {
+func (d *NoteList) edit(key, text string) Result {
 	switch v, typed := editNoteKeys.Verb(key), strings.TrimSpace(d.edited.Text()); {
 	case text != "":
 		d.edited.Insert(text)
 	case v == lineKeep && typed != "":
 		d.edited = nil
-		return Result{Action: runs("notes %d edit %s", d.cursor.At+1, words.Quote(typed))}
+		return Result{Action: commandAction("notes %d edit %s", d.cursor.At+1, words.Quote(typed))}
 	case v == lineKeep, v == lineCancel:
 		d.edited = nil
 	default:
@@ -92,7 +92,7 @@ func (d *Notes) edit(key, text string) Result {
 }
 
 // Paste implements Dialog.
-func (d *Notes) Paste(text string) Result {
+func (d *NoteList) Paste(text string) Result {
 	if d.edited != nil {
 		d.edited.Insert(text)
 	}
@@ -100,22 +100,22 @@ func (d *Notes) Paste(text string) Result {
 }
 
 // Click implements Dialog.
-func (d *Notes) Click(x, y int) Result {
+func (d *NoteList) Click(x, y int) Result {
 	if d.edited == nil {
-		return d.list.Click(x, y)
+		return d.listDialog.Click(x, y)
 	}
 	return Result{}
 }
 
 // Wheel implements Dialog.
-func (d *Notes) Wheel(lines int) {
+func (d *NoteList) Wheel(lines int) {
 	if d.edited == nil {
-		d.list.Wheel(lines)
+		d.listDialog.Wheel(lines)
 	}
 }
 
 // Keys implements Dialog.
-func (d *Notes) Keys() *keys.Map {
+func (d *NoteList) Keys() *keys.Map {
 	if d.edited != nil {
 		return &editNoteKeys
 	}
@@ -123,7 +123,7 @@ func (d *Notes) Keys() *keys.Map {
 }
 
 // Draw implements Dialog.
-func (d *Notes) Draw(c grid.Canvas) (x, y int, cursor bool) {
+func (d *NoteList) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	d.draw(c, d.Keys().Name, func(i, row int) {
 		left := d.columns[d.wide].x
 		room := d.area.X + d.area.W - left

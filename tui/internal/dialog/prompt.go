@@ -16,8 +16,8 @@ import (
 
 // PromptOptions configure a prompt. All but Rest and QuitsAfterSave are required.
 type PromptOptions struct {
-	Parser  grammar.Parser      // checks lines before they are accepted
-	Scope   func() prompt.Scope // what completion can offer
+	Parser  grammar.Parser                // checks lines before they are accepted
+	Scope   func() prompt.CompletionScope // what completion can offer
 	History *prompt.History
 
 	// Notice returns what follows the title, for the line so far.
@@ -35,23 +35,23 @@ type Prompt struct {
 	o    PromptOptions
 	line prompt.Line
 
-	failed *problem // why the line was not accepted, until it changes
-	says   string   // message about pasted text, until the next key
+	failed *lineError // why the line was not accepted, until it changes
+	says   string     // message about pasted text, until the next key
 
 	found prompt.Completions
-	wrong *problem  // the error in found
-	fresh bool      // found and wrong are up to date
-	list  pane.List // the candidates
-	rows  int       // how many of them show at most
-	taken *taken    // the candidate that tab has put into the line
+	wrong *lineError         // the error in found
+	fresh bool               // found and wrong are up to date
+	list  pane.ListCursor    // the candidates
+	rows  int                // how many of them show at most
+	taken *insertedCandidate // the candidate that tab has put into the line
 
 	past bool // the line is from the history
 
-	drawn promptDrawn
+	drawn promptPosition
 }
 
-// taken is a candidate that the next tab replaces.
-type taken struct {
+// insertedCandidate is a candidate that the next tab replaces.
+type insertedCandidate struct {
 	typed string // the text that it replaced
 	from  int    // its position
 	to    int
@@ -169,7 +169,7 @@ func (p *Prompt) recall(older bool) {
 // changed is called when the user has changed the line or moved in it.
 func (p *Prompt) changed() {
 	p.fresh, p.failed, p.taken, p.past, p.o.Rest = false, nil, nil, false, ""
-	p.list = pane.List{}
+	p.list = pane.ListCursor{}
 }
 
 // complete updates the candidates, unless they are up to date.
@@ -189,13 +189,13 @@ func (p *Prompt) complete() {
 
 	p.wrong = nil
 	if line := p.line.Text(); p.found.Err != nil && prompt.WithoutNumberSign(line) == line {
-		p.wrong = newProblem(p.line.Text(), p.found.Err)
+		p.wrong = newLineError(p.line.Text(), p.found.Err)
 	}
 	p.fresh = true
 }
 
 // examples returns those of the first commands that work in a scope.
-func examples(s prompt.Scope) prompt.Completions {
+func examples(s prompt.CompletionScope) prompt.Completions {
 	found := prompt.Completions{Hint: "type a letter for more commands, or help for all"}
 	for _, c := range firstCommands {
 		verb, _, _ := strings.Cut(c.word, " ")
@@ -208,7 +208,7 @@ func examples(s prompt.Scope) prompt.Completions {
 }
 
 // problem returns the error that the prompt shows, or nil.
-func (p *Prompt) problem() *problem {
+func (p *Prompt) problem() *lineError {
 	if p.failed == nil && p.taken == nil {
 		return p.wrong
 	}
@@ -244,7 +244,7 @@ func (p *Prompt) choose(by int) {
 	case p.taken == nil:
 		line := []rune(p.line.Text())
 		from, to := p.found.From, min(p.found.To, len(line))
-		p.taken = &taken{typed: string(line[from:to]), from: from, to: to}
+		p.taken = &insertedCandidate{typed: string(line[from:to]), from: from, to: to}
 		p.list.At = -1
 		if by < 0 {
 			p.list.At = n
@@ -255,7 +255,7 @@ func (p *Prompt) choose(by int) {
 		t := *p.taken
 		p.line.Replace(t.from, t.to, t.typed)
 		p.taken = nil
-		p.list = pane.List{}
+		p.list = pane.ListCursor{}
 		return
 	}
 	p.list.At = at
@@ -293,7 +293,7 @@ func (p *Prompt) accept() Result {
 	line := prompt.EscapeFileNames(text)
 	all, err := line.Parse(p.o.Parser)
 	if err != nil {
-		p.failed = newProblem(p.line.Text(), err)
+		p.failed = newLineError(p.line.Text(), err)
 		p.taken = nil
 		return Result{}
 	}
@@ -306,7 +306,7 @@ func (p *Prompt) accept() Result {
 	if p.o.QuitsAfterSave && endsWithSave(command) {
 		command = withoutComment(command) + " ; quit"
 	}
-	return Result{Close: true, Action: pane.Command{Line: command}}
+	return Result{Close: true, Action: pane.RunCommand{Line: command}}
 }
 
 func withoutComment(line string) string {
@@ -357,22 +357,22 @@ func (p *Prompt) inText() bool {
 // Keys implements Dialog.
 func (p *Prompt) Keys() *keys.Map { return &promptKeys }
 
-// problem is an error in a line, and the position of the wrong word: the characters
+// lineError is an error in a line, and the position of the wrong word: the characters
 // from..to-1. If something is missing before from, the word is empty.
-type problem struct {
+type lineError struct {
 	text     string
 	from, to int
 	meant    string // the word that text suggests; may be empty
 }
 
-// newProblem finds the word at the column of an error (see words.Error).
-func newProblem(line string, err error) *problem {
+// newLineError finds the word at the column of an error (see words.Error).
+func newLineError(line string, err error) *lineError {
 	var e *words.Error
 	if !errors.As(err, &e) {
-		return &problem{text: err.Error()}
+		return &lineError{text: err.Error()}
 	}
 	from := max(0, min(e.Column-1, utf8.RuneCountInString(line)))
-	b := &problem{e.Message(), from, from, e.Suggestion()}
+	b := &lineError{e.Message(), from, from, e.Suggestion()}
 	for _, s := range prompt.SplitLine(line) {
 		for _, word := range s.Words {
 			if from < word.From || from >= word.To {

@@ -7,8 +7,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// promptDrawn is the position of a prompt when it was last drawn.
-type promptDrawn struct {
+// promptPosition is the position of a prompt when it was last drawn.
+type promptPosition struct {
 	list grid.Rect // the visible candidates
 	line grid.Rect // the text
 }
@@ -30,10 +30,10 @@ func (p *Prompt) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	n := p.note(line, width)
 	rows := len(line.Rows) + len(n.lines)
 	shown := max(0, min(len(p.found.Candidates), p.rows, bandMax(sh)-rows))
-	in, area := band(c, "command", p.o.Notice(p.line.Text()), shown+rows)
+	in, area := drawEmptyBand(c, "command", p.o.Notice(p.line.Text()), shown+rows)
 	p.drawn.list = grid.Rect{X: area.X, Y: area.Y, W: area.W, H: shown}
 	p.drawCandidates(in.Rows(0, shown))
-	hidden(c, area, p.list.Top, shown, len(p.found.Candidates))
+	drawHiddenCount(c, area, p.list.Top, shown, len(p.found.Candidates))
 
 	p.drawn.line = grid.Rect{X: area.X + indent, Y: area.Y + shown, W: width, H: len(line.Rows)}
 	in = in.Rows(shown, rows)
@@ -77,7 +77,7 @@ func (p *Prompt) Click(x, y int) Result {
 				from, to = p.taken.from, p.taken.to
 			}
 			p.line.Replace(from, to, p.found.Candidates[i].Text)
-			p.taken = &taken{}
+			p.taken = &insertedCandidate{}
 			p.take()
 		}
 	case p.drawn.line.Contains(x, y):
@@ -115,8 +115,8 @@ func (p *Prompt) drawCandidates(c grid.Canvas) {
 	}
 }
 
-// note is the text below a row of the line: an error below the wrong word, or a hint.
-type note struct {
+// lineNote is the text below a row of the line: an error below the wrong word, or a hint.
+type lineNote struct {
 	style    grid.Style // Ink for an error
 	row      int        // the row of the line
 	at       int        // column of the first line
@@ -125,8 +125,8 @@ type note struct {
 }
 
 // note returns the text below a line that is w columns wide.
-func (p *Prompt) note(line prompt.Layout, w int) note {
-	n := note{style: theme.Soft, row: len(line.Rows) - 1}
+func (p *Prompt) note(line prompt.LineLayout, w int) lineNote {
+	n := lineNote{style: theme.Soft, row: len(line.Rows) - 1}
 	wrong := p.problem()
 	switch {
 	case p.says != "":

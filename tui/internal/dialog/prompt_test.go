@@ -67,7 +67,7 @@ func TestPromptEscapesAPath(t *testing.T) {
 	var h prompt.History
 	tl := replay.NewTimeline()
 
-	if got := promptOf(tl, typed, &h).Key("enter", "").Action; got != (pane.Command{Line: want}) {
+	if got := promptOf(tl, typed, &h).Key("enter", "").Action; got != (pane.RunCommand{Line: want}) {
 		t.Errorf("got %+v, want %s", got, want)
 	}
 
@@ -134,7 +134,7 @@ func TestPromptKeys(t *testing.T) {
 			got := p.line.Text()
 			if r.Close {
 				got = "-"
-				if line, ok := r.Action.(pane.Command); ok {
+				if line, ok := r.Action.(pane.RunCommand); ok {
 					got = "=" + line.Line
 					if last, _ := h.Prev(""); last != line.Line {
 						t.Errorf("the history's newest line is %q", last)
@@ -208,7 +208,7 @@ func TestPromptClick(t *testing.T) {
 // The prompt only accepts lines that the parser accepts.
 func TestPromptOfNothing(t *testing.T) {
 	p := promptWith("", PromptOptions{})
-	if r := press(t, p, "'step", "enter"); r.Action != (pane.Command{Line: "step"}) {
+	if r := press(t, p, "'step", "enter"); r.Action != (pane.RunCommand{Line: "step"}) {
 		t.Errorf("%v", r)
 	}
 	p = promptWith("x", PromptOptions{Parser: prompt.ParserOf(replay.NewTimeline())})

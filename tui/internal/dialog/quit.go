@@ -10,8 +10,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Quit asks whether to save the run before quitting.
-type Quit struct {
+// QuitQuestion asks whether to save the run before quitting.
+type QuitQuestion struct {
 	keysOnly
 	Returns bool // to the files, instead of quitting
 
@@ -23,7 +23,7 @@ type Quit struct {
 	failure     string // why the run cannot be kept, or ""
 }
 
-// The keys of Quit.
+// The keys of a QuitQuestion.
 var (
 	quitKeys   = keysToLeave("quit", "quit")
 	returnKeys = keysToLeave("return to the files", "return")
@@ -39,11 +39,13 @@ func keysToLeave(name, leave string) keys.Map {
 	}}
 }
 
-// NewQuit returns the question. c is what it suggests, and about says why.
-func NewQuit(c debugger.SaveRequest, about string) *Quit { return &Quit{about: about, save: c} }
+// NewQuitQuestion returns the question. c is what it suggests, and about says why.
+func NewQuitQuestion(c debugger.SaveRequest, about string) *QuitQuestion {
+	return &QuitQuestion{about: about, save: c}
+}
 
 // Key implements Dialog.
-func (d *Quit) Key(key, _ string) Result {
+func (d *QuitQuestion) Key(key, _ string) Result {
 	switch quitKeys.Verb(key) {
 	case "save":
 		return Result{Close: true, Action: pane.Quit{Save: d.save.File, All: d.save.All}}
@@ -60,7 +62,7 @@ func (d *Quit) Key(key, _ string) Result {
 }
 
 // keep leaves the question open while the cockpit writes the copy, because that can fail.
-func (d *Quit) keep() Result {
+func (d *QuitQuestion) keep() Result {
 	if d.triedToKeep {
 		return Result{Close: true, Action: pane.Quit{Keep: true, Anyway: true}}
 	}
@@ -71,13 +73,13 @@ func (d *Quit) keep() Result {
 }
 
 // CannotKeep shows why the copy could not be written.
-func (d *Quit) CannotKeep(err error) {
+func (d *QuitQuestion) CannotKeep(err error) {
 	d.about = "The run cannot be kept."
 	d.failure = grid.Clean(human.OneLine(err))
 }
 
 // Click implements Dialog.
-func (d *Quit) Click(x, y int) Result {
+func (d *QuitQuestion) Click(x, y int) Result {
 	if !d.area.Contains(x, y) {
 		return Result{}
 	}
@@ -85,7 +87,7 @@ func (d *Quit) Click(x, y int) Result {
 }
 
 // Keys implements Dialog.
-func (d *Quit) Keys() *keys.Map {
+func (d *QuitQuestion) Keys() *keys.Map {
 	if !d.Returns {
 		return &quitKeys
 	}
@@ -93,7 +95,7 @@ func (d *Quit) Keys() *keys.Map {
 }
 
 // leave returns the verb for what happens after the dialog.
-func (d *Quit) leave() string {
+func (d *QuitQuestion) leave() string {
 	if d.Returns {
 		return "return"
 	}
@@ -101,7 +103,7 @@ func (d *Quit) leave() string {
 }
 
 // Draw implements Dialog.
-func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
+func (d *QuitQuestion) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	const textX = indent + len("ctrl+c  ")
 
 	in, area := d.drawBand(c)
@@ -127,8 +129,8 @@ func (d *Quit) Draw(c grid.Canvas) (x, y int, cursor bool) {
 // failureRowsMax is how many rows the reason of a failure can take.
 const failureRowsMax = 3
 
-// drawBand draws the band, with the reason of a failure at its top. It returns the rows for the choices, like band.
-func (d *Quit) drawBand(c grid.Canvas) (grid.Canvas, grid.Rect) {
+// drawBand draws the band, with the reason of a failure at its top. It returns the rows for the choices, like drawEmptyBand.
+func (d *QuitQuestion) drawBand(c grid.Canvas) (grid.Canvas, grid.Rect) {
 	const textX = indent + 2 // after the sign
 
 	sw, sh := c.Size()
@@ -139,7 +141,7 @@ func (d *Quit) drawBand(c grid.Canvas) (grid.Canvas, grid.Rect) {
 		reason = grid.Wrap(d.failure, width, room)
 	}
 
-	in, area := band(c, d.Keys().Name, d.about, len(reason)+choices)
+	in, area := drawEmptyBand(c, d.Keys().Name, d.about, len(reason)+choices)
 	for y, line := range reason {
 		if y == 0 {
 			in.Rune(indent, y, theme.Bad, theme.Failed)

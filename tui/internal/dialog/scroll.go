@@ -18,25 +18,25 @@ var motionKeys = []keys.Binding{
 // scrollKeys move through the lines of a dialog that has no cursor.
 var scrollKeys = append([]keys.Binding{bind(pane.PageDown, "", "space")}, motionKeys...)
 
-// scroll is the visible part of such lines.
-type scroll struct {
+// scrollWindow is the visible part of the lines of a dialog.
+type scrollWindow struct {
 	keysOnly
 	top   int // it can be out of range until the next fit
 	shown int // lines that had room at the last fit
 }
 
 // move scrolls if the verb is one of scrollKeys.
-func (s *scroll) move(v keys.Verb) {
+func (s *scrollWindow) move(v keys.Verb) {
 	s.top = max(0, min(s.top+pane.Distance(v, s.shown-1), pane.Far))
 }
 
 // Wheel implements Dialog.
-func (s *scroll) Wheel(lines int) {
+func (s *scrollWindow) Wheel(lines int) {
 	s.top += lines
 }
 
 // fit is called before drawing, with the number of lines and how many of them have room.
-func (s *scroll) fit(length, shown int) {
+func (s *scrollWindow) fit(length, shown int) {
 	s.shown = shown
 	s.top = max(0, min(s.top, length-shown))
 }

@@ -13,9 +13,9 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Text shows a long text. You can scroll, filter and copy it.
-type Text struct {
-	scroll
+// TextViewer shows a long text. You can scroll, filter and copy it.
+type TextViewer struct {
+	scrollWindow
 	title string
 	about string // follows the title
 	line  string // a text of one line that is broken to fit the screen; may be empty
@@ -29,7 +29,7 @@ type Text struct {
 	typing bool // keys go to the filter
 }
 
-// textKeys are the keys of Text.
+// textKeys are the keys of a TextViewer.
 var textKeys = keyMap("text", scrollKeys,
 	bind(pane.Unfold, "", "l", "right"),
 	bind(pane.Fold, "", "h", "left"),
@@ -38,13 +38,13 @@ var textKeys = keyMap("text", scrollKeys,
 	bind("close", "close", "esc", "q", "enter", "ctrl+c"),
 )
 
-// longTextKeys are the keys of a Text that does not fit.
+// longTextKeys are the keys of a TextViewer that does not fit.
 var longTextKeys = keys.Map{Name: textKeys.Name, Bindings: slices.Concat(
 	[]keys.Binding{bind("scroll", "scroll", "arrows")}, textKeys.Bindings)}
 
-// NewText returns a dialog that shows a text.
-func NewText(title, text string) *Text {
-	d := &Text{title: grid.Clean(title)}
+// NewTextViewer returns a dialog that shows a text.
+func NewTextViewer(title, text string) *TextViewer {
+	d := &TextViewer{title: grid.Clean(title)}
 	for line := range strings.SplitSeq(text, "\n") {
 		line = grid.Clean(strings.ReplaceAll(strings.TrimRight(line, "\r"), "\t", "    "))
 		d.lines = append(d.lines, line)
@@ -55,8 +55,8 @@ func NewText(title, text string) *Text {
 }
 
 // NewLine returns a dialog that shows one long line, such as a command to copy. about follows the title.
-func NewLine(title, about, line string) *Text {
-	d := NewText(title, line)
+func NewLine(title, about, line string) *TextViewer {
+	d := NewTextViewer(title, line)
 	d.about, d.line = about, d.lines[0]
 	return d
 }
@@ -65,7 +65,7 @@ func NewLine(title, about, line string) *Text {
 const sideways = 8
 
 // Key implements Dialog.
-func (d *Text) Key(key, text string) Result {
+func (d *TextViewer) Key(key, text string) Result {
 	if d.typing {
 		d.editFilter(key, text)
 		return Result{}
@@ -85,7 +85,7 @@ func (d *Text) Key(key, text string) Result {
 	case "filter":
 		d.typing = d.line == ""
 	case "copy":
-		return Result{Action: pane.Copy{Text: cmp.Or(d.line, strings.Join(d.lines, "\n"))}}
+		return Result{Action: pane.CopyText{Text: cmp.Or(d.line, strings.Join(d.lines, "\n"))}}
 	case "close":
 		return Result{Close: true}
 	}
@@ -93,18 +93,18 @@ func (d *Text) Key(key, text string) Result {
 }
 
 // Paste implements Dialog.
-func (d *Text) Paste(text string) Result {
+func (d *TextViewer) Paste(text string) Result {
 	if d.typing {
 		d.editFilter("", text)
 	}
 	return Result{}
 }
 
-// filterKeys are the keys of a Text while the user types its filter.
+// filterKeys are the keys of a TextViewer while the user types its filter.
 var filterKeys = lineKeys(textKeys.Name, "keep the filter", "all lines")
 
 // editFilter handles a key or a text for the filter. The first line always stays, because it names the columns.
-func (d *Text) editFilter(key, text string) {
+func (d *TextViewer) editFilter(key, text string) {
 	switch verb := filterKeys.Verb(key); {
 	case verb == lineKeep:
 		d.typing = false
@@ -125,7 +125,7 @@ func (d *Text) editFilter(key, text string) {
 }
 
 // Keys implements Dialog.
-func (d *Text) Keys() *keys.Map {
+func (d *TextViewer) Keys() *keys.Map {
 	if d.typing {
 		return &filterKeys
 	}
@@ -136,7 +136,7 @@ func (d *Text) Keys() *keys.Map {
 }
 
 // Draw implements Dialog.
-func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
+func (d *TextViewer) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	if sw, _ := c.Size(); d.line != "" {
 		d.lines, d.width = nil, 0
 		for part := range slices.Chunk([]rune(d.line), max(1, sw-2-2*indent)) {
@@ -147,7 +147,7 @@ func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	if d.typing || d.filter.Text() != "" {
 		about = "/" + grid.Clean(d.filter.Text()) + "  " + human.Count(len(d.lines)-1, "line")
 	}
-	in, area := band(c, d.title, about, max(len(d.lines), len(d.all)))
+	in, area := drawEmptyBand(c, d.title, about, max(len(d.lines), len(d.all)))
 	w := area.W - indent
 	d.cut = len(d.lines) > area.H || d.width > w
 	d.fit(len(d.lines), area.H)
@@ -155,7 +155,7 @@ func (d *Text) Draw(c grid.Canvas) (x, y int, cursor bool) {
 	for i := range min(area.H, len(d.lines)-d.top) {
 		in.Cut(indent, i, w, theme.Ink, skip(d.lines[d.top+i], d.left))
 	}
-	hidden(c, area, d.top, area.H, len(d.lines))
+	drawHiddenCount(c, area, d.top, area.H, len(d.lines))
 	return 0, 0, false
 }
 

@@ -34,7 +34,7 @@ func headline(p searchstate.Progress) string {
 }
 
 // drawBugs draws the headline, the list, and the selected bug below it.
-func (m *model) drawBugs(c grid.Canvas, gap int) {
+func (m *searchModel) drawBugs(c grid.Canvas, gap int) {
 	w, h := c.Size()
 	found := m.now.Found
 	c.Line(1, 0, theme.Strong, headline(m.now))
@@ -49,7 +49,7 @@ func (m *model) drawBugs(c grid.Canvas, gap int) {
 	if m.listRows < len(found) {
 		nameTitle += fmt.Sprintf(" (%d–%d of %d)", m.list.Top+1, m.list.Top+m.listRows, len(found))
 	}
-	t := newTable(found, nameTitle, w)
+	t := newBugColumns(found, nameTitle, w)
 	t.drawTitles(c, top-1, nameTitle)
 	for i, f := range found[m.list.Top:][:m.listRows] {
 		t.drawRow(c, top+i, f)
@@ -60,8 +60,8 @@ func (m *model) drawBugs(c grid.Canvas, gap int) {
 	m.drawSelected(c.Rows(y, h-y), found[m.list.At], gap)
 }
 
-// table has the columns of the list. Each field is the position of one, or 0 if there is no room for it.
-type table struct {
+// bugColumns has the columns of the list. Each field is the position of one, or 0 if there is no room for it.
+type bugColumns struct {
 	w, count, commands, file, what int
 }
 
@@ -75,13 +75,13 @@ const (
 
 const fileTitle = "scenario"
 
-// newTable makes each column as wide as its title and its rows. nameTitle is the title of the names.
-func newTable(found []searchstate.Found, nameTitle string, w int) table {
+// newBugColumns makes each column as wide as its title and its rows. nameTitle is the title of the names.
+func newBugColumns(found []searchstate.Found, nameTitle string, w int) bugColumns {
 	names, files := grid.Width(nameTitle), len(fileTitle)
 	for _, f := range found {
 		names, files = max(names, grid.Width(grid.CleanFor(f.Name, w))), max(files, grid.Width(grid.CleanFor(f.File, w)))
 	}
-	t := table{w: w, count: min(nameColumn+names+2, w-countWidth-commandsWidth+1)}
+	t := bugColumns{w: w, count: min(nameColumn+names+2, w-countWidth-commandsWidth+1)}
 	t.commands = t.count + countWidth
 	x := t.commands + commandsWidth
 	if x+files < w {
@@ -93,7 +93,7 @@ func newTable(found []searchstate.Found, nameTitle string, w int) table {
 	return t
 }
 
-func (t table) drawTitles(c grid.Canvas, y int, nameTitle string) {
+func (t bugColumns) drawTitles(c grid.Canvas, y int, nameTitle string) {
 	c.Cut(nameColumn, y, t.count-nameColumn-2, theme.Soft, nameTitle)
 	c.Text(t.count, y, theme.Soft, "clusters")
 	c.Text(t.commands, y, theme.Soft, "commands")
@@ -105,7 +105,7 @@ func (t table) drawTitles(c grid.Canvas, y int, nameTitle string) {
 	}
 }
 
-func (t table) drawRow(c grid.Canvas, y int, f searchstate.Found) {
+func (t bugColumns) drawRow(c grid.Canvas, y int, f searchstate.Found) {
 	name, rest := theme.Soft, theme.Soft
 	if f.New {
 		name, rest = theme.Strong, theme.Ink
@@ -150,7 +150,7 @@ func commands(f searchstate.Found) string {
 const sentenceRows = 3
 
 // drawSelected draws what went wrong, the scenario, and how to open it.
-func (m *model) drawSelected(c grid.Canvas, f searchstate.Found, gap int) {
+func (m *searchModel) drawSelected(c grid.Canvas, f searchstate.Found, gap int) {
 	w, h := c.Size()
 	c.Fill(0, 0, w, theme.Line, theme.Shaft)
 	end := w - 2

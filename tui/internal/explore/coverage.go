@@ -65,14 +65,14 @@ func newHeatMap(p searchstate.Progress) heatMap {
 	return m
 }
 
-// group is a part of the catalogue. There is no room for the names of its kinds.
-type group struct {
+// kindGroup is a part of the catalogue. There is no room for the names of its kinds.
+type kindGroup struct {
 	title string
 	style grid.Style
 }
 
 // groupFrom has the group that begins with a kind.
-var groupFrom = map[*sm.Kind]group{
+var groupFrom = map[*sm.Kind]kindGroup{
 	catalog.Exec:        {"calls", theme.CPU},
 	catalog.Entry:       {"storage", theme.Disk},
 	catalog.AppendRPC:   {"messages", theme.Net},

@@ -70,14 +70,14 @@ var keyMap = keys.Map{Name: "raftscope explore", Bindings: []keys.Binding{
 	{Verb: verbSuspend, Keys: []string{"ctrl+z"}},
 }}
 
-// model is the screen as a Bubble Tea model.
-type model struct {
+// searchModel is the screen as a Bubble Tea model.
+type searchModel struct {
 	progress func() searchstate.Progress
 	now      searchstate.Progress
 
 	selected string // the name of a bug, which stays while others are added above it
 	chosen   bool   // by the user; otherwise the selection follows the shrinking
-	list     pane.List
+	list     pane.ListCursor
 	listRows int
 	part     int  // of a scenario that needs several screens, from 0
 	parts    int  // how many it needed when it was last drawn
@@ -92,9 +92,9 @@ type model struct {
 
 type pollMsg struct{}
 
-func newModel(progress func() searchstate.Progress, opt Options) *model {
+func newModel(progress func() searchstate.Progress, opt Options) *searchModel {
 	name := cmp.Or(opt.Theme, theme.Auto)
-	m := &model{progress: progress, theme: theme.New(name), auto: name == theme.Auto}
+	m := &searchModel{progress: progress, theme: theme.New(name), auto: name == theme.Auto}
 	if opt.ASCII {
 		m.screen.ASCII = ascii()
 	}
@@ -102,10 +102,10 @@ func newModel(progress func() searchstate.Progress, opt Options) *model {
 }
 
 // Init implements tea.Model.
-func (m *model) Init() tea.Cmd { return tea.Batch(m.poll(), tea.RequestBackgroundColor) }
+func (m *searchModel) Init() tea.Cmd { return tea.Batch(m.poll(), tea.RequestBackgroundColor) }
 
 // Update implements tea.Model.
-func (m *model) Update(msg tea.Msg) (_ tea.Model, cmd tea.Cmd) {
+func (m *searchModel) Update(msg tea.Msg) (_ tea.Model, cmd tea.Cmd) {
 	switch msg := msg.(type) {
 	case pollMsg:
 		cmd = m.poll()
@@ -129,7 +129,7 @@ func (m *model) Update(msg tea.Msg) (_ tea.Model, cmd tea.Cmd) {
 }
 
 // View implements tea.Model.
-func (m *model) View() tea.View {
+func (m *searchModel) View() tea.View {
 	m.screen.Clear()
 	m.draw(m.screen.All())
 	v := tea.NewView(m.screen.String(&m.theme.Palette))
@@ -137,13 +137,13 @@ func (m *model) View() tea.View {
 	return v
 }
 
-func (m *model) poll() tea.Cmd {
+func (m *searchModel) poll() tea.Cmd {
 	m.now = m.progress()
 	m.follow()
 	return tea.Tick(pollEvery, func(time.Time) tea.Msg { return pollMsg{} })
 }
 
-func (m *model) onKey(key string) tea.Cmd {
+func (m *searchModel) onKey(key string) tea.Cmd {
 	m.refusal = nil
 
 	switch keyMap.Verb(key) {
@@ -171,7 +171,7 @@ func (m *model) onKey(key string) tea.Cmd {
 
 // follow keeps the cursor on its bug. Unless the user has chosen one, that is a scenario while it
 // shrinks, and otherwise a new bug.
-func (m *model) follow() {
+func (m *searchModel) follow() {
 	found := m.now.Found
 	if len(found) == 0 {
 		return
@@ -188,7 +188,7 @@ func (m *model) follow() {
 	m.selectAt(at)
 }
 
-func (m *model) selectAt(at int) {
+func (m *searchModel) selectAt(at int) {
 	if name := m.now.Found[at].Name; name != m.selected {
 		m.selected, m.part = name, 0
 	}

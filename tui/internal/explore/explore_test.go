@@ -36,14 +36,14 @@ func recorded(t testing.TB) *searchstate.Progress {
 }
 
 // watch returns the screen of a search. A test can change *p, and poll again.
-func watch(p *searchstate.Progress, opt Options, w, h int) *model {
+func watch(p *searchstate.Progress, opt Options, w, h int) *searchModel {
 	m := newModel(func() searchstate.Progress { return *p }, opt)
 	m.Init()
 	m.Update(tea.WindowSizeMsg{Width: w, Height: h})
 	return m
 }
 
-func (m *model) press(keys ...string) *model {
+func (m *searchModel) press(keys ...string) *searchModel {
 	for _, key := range keys {
 		m.View()
 		m.onKey(key)
@@ -51,7 +51,7 @@ func (m *model) press(keys ...string) *model {
 	return m
 }
 
-func (m *model) text() string {
+func (m *searchModel) text() string {
 	m.View()
 	return m.screen.Plain()
 }
@@ -62,7 +62,7 @@ func TestScreens(t *testing.T) {
 	fresh := recorded(t) // as if nobody knew the first bug, and the search had been stopped while it shrank
 	f := &fresh.Found[0]
 	f.Name, f.File, f.New, f.Stage, f.Classes[0].Findings = "new-example", "found/new-example.txt", true, searchstate.Waiting, nil
-	for name, m := range map[string]*model{
+	for name, m := range map[string]*searchModel{
 		"new":      watch(fresh, Options{}, 80, 24).press("up"),
 		"80x24":    watch(p, Options{}, 80, 24),
 		"120x36":   watch(p, Options{}, 120, 36),

@@ -20,7 +20,7 @@ const (
 )
 
 // draw draws the time, then the bugs with the coverage next to them or below, and the keys.
-func (m *model) draw(c grid.Canvas) {
+func (m *searchModel) draw(c grid.Canvas) {
 	w, h := c.Size()
 	if w < widthMin || h < heightMin {
 		text := fmt.Sprintf("%s The search continues, but this terminal is smaller than %dx%d. Press q to stop.", headline(m.now), widthMin, heightMin)
@@ -106,7 +106,7 @@ func drawBar(c grid.Canvas, x, y, w int, s grid.Style, share float64) {
 }
 
 // drawKeys draws the keys that do something now.
-func (m *model) drawKeys(c grid.Canvas, beside bool) {
+func (m *searchModel) drawKeys(c grid.Canvas, beside bool) {
 	w, _ := c.Size()
 	if m.refusal != nil {
 		c.Cut(1, 0, w-2, theme.Strong, m.refusal.Error())

@@ -50,14 +50,14 @@ func drawScenario(c grid.Canvas, scenario string, part int) (parts int) {
 
 func isComment(line string) bool { return strings.HasPrefix(line, "#") }
 
-// row is a line of a scenario, or a part of a long one.
-type row struct {
+// scenarioRow is a line of a scenario, or a part of a long one.
+type scenarioRow struct {
 	text  string
 	style grid.Style
 }
 
 // wrapLines breaks untrusted lines into rows of w columns.
-func wrapLines(lines []string, w int) (rows []row) {
+func wrapLines(lines []string, w int) (rows []scenarioRow) {
 	const rowsMax = 6 // for one line
 	for _, line := range lines {
 		style, indent := theme.Ink, ""
@@ -65,14 +65,14 @@ func wrapLines(lines []string, w int) (rows []row) {
 			style = theme.Soft
 		}
 		for _, text := range grid.Wrap(grid.CleanFor(line, rowsMax*w), w-2, rowsMax) {
-			rows, indent = append(rows, row{indent + text, style}), "  "
+			rows, indent = append(rows, scenarioRow{indent + text, style}), "  "
 		}
 	}
 	return rows
 }
 
 // drawColumns fills one column after the other.
-func drawColumns(c grid.Canvas, rows []row, columns int) {
+func drawColumns(c grid.Canvas, rows []scenarioRow, columns int) {
 	w, h := c.Size()
 	width := (w + 2) / columns
 	for i, r := range rows {

@@ -21,18 +21,18 @@ type (
 		Machine sm.ID
 		Node    string
 	}
-	// Subject makes a machine the subject and selects it. The cockpit shows the tree.
-	Subject struct{ Machine sm.ID }
-	// Visit is Subject, and also moves to the moment at which the machine ended, or its fate was
+	// OpenSubject makes a machine the subject and selects it. The cockpit shows the tree.
+	OpenSubject struct{ Machine sm.ID }
+	// VisitSubject is OpenSubject, and also moves to the moment at which the machine ended, or its fate was
 	// decided.
-	Visit struct {
+	VisitSubject struct {
 		Machine sm.ID
 		Event   int // at which it ended, for one that may not be loaded; else 0
 	}
 	// ListFailed shows the list of all failed writes, with the cursor on one.
 	ListFailed struct{ Machine sm.ID }
-	// Blame shows the line at fault in the source view, until the next Select.
-	Blame struct{}
+	// ShowCulprit shows the line at fault in the source view, until the next Select.
+	ShowCulprit struct{}
 	// GoTo moves to the moment after a number of events.
 	GoTo struct{ Events int }
 
@@ -43,34 +43,34 @@ type (
 	GoToTime struct{ At sm.Time }
 
 	// GoToPlace moves to where a row of the outcome leads.
-	GoToPlace struct{ debugger.Place }
+	GoToPlace struct{ debugger.SummaryPlace }
 
 	// GoToIncident moves to the end of an incident's instant, and makes what it is about the subject.
 	GoToIncident struct{ overview.Incident }
 
-	// Find goes to the next event after a position that matches a filter, or before it if Dir is negative.
-	Find struct {
+	// FindEvent goes to the next event after a position that matches a filter, or before it if Dir is negative.
+	FindEvent struct {
 		Filter    replay.Filter
 		From, Dir int
 		Stops     bool // at the end of the run, instead of continuing at the other one
 	}
-	// Command runs a line of the prompt, as if the user had typed it.
-	Command struct {
+	// RunCommand runs a line of the prompt, as if the user had typed it.
+	RunCommand struct {
 		Line   string
 		Picked bool // from the menu of faults
 		Chosen int  // up to this column, the user has said what commands with two meanings mean
 	}
-	// Prompt opens the prompt with the beginning of a command.
-	Prompt struct{ Text string }
+	// OpenPrompt opens the prompt with the beginning of a command.
+	OpenPrompt struct{ Text string }
 	// SaveAndQuit opens the prompt with a save command, and quits once that has succeeded.
 	SaveAndQuit struct{ Text string }
-	// Say replaces the message. Without a text, it only removes it.
-	Say struct{ Text string }
-	// Search goes to the first hit of a text. Without a text, it ends the search and goes
+	// ShowMessage replaces the message. Without a text, it only removes it.
+	ShowMessage struct{ Text string }
+	// SearchText goes to the first hit of a text. Without a text, it ends the search and goes
 	// back to where it began.
-	Search struct{ Text string }
-	// Copy copies a text to the terminal's clipboard.
-	Copy struct{ Text string }
+	SearchText struct{ Text string }
+	// CopyText copies a text to the terminal's clipboard.
+	CopyText struct{ Text string }
 	// Quit ends the cockpit, after saving the current branch or all of them if Save is a file.
 	Quit struct {
 		Save   string
@@ -78,10 +78,10 @@ type (
 		Keep   bool // without Save: keep the automatic copy, instead of discarding it
 		Anyway bool // with Keep: quit even if the copy cannot be written
 	}
-	// Load replaces the clients in the background with a new one, and runs in real time. If Client is nil, it only stops them.
-	Load struct{ Client *grammar.Client }
-	// Truncate injects a truncation.
-	Truncate struct {
+	// SetLoad replaces the clients in the background with a new one, and runs in real time. If Client is nil, it only stops them.
+	SetLoad struct{ Client *grammar.Client }
+	// InjectTruncation injects a truncation.
+	InjectTruncation struct {
 		Goal    grammar.Truncate
 		Subject sm.ID // the request or the entry to follow; may be 0
 		Back    int   // if it is too late now: the number of events at the moment for it
@@ -91,26 +91,26 @@ type (
 )
 
 func (Select) action()       {}
-func (Subject) action()      {}
-func (Visit) action()        {}
+func (OpenSubject) action()  {}
+func (VisitSubject) action() {}
 func (ListFailed) action()   {}
-func (Blame) action()        {}
+func (ShowCulprit) action()  {}
 func (GoTo) action()         {}
 func (GoToRow) action()      {}
 func (GoToTime) action()     {}
 func (GoToPlace) action()    {}
 func (GoToIncident) action() {}
-func (Find) action()         {}
-func (Command) action()      {}
-func (Prompt) action()       {}
+func (FindEvent) action()    {}
+func (RunCommand) action()   {}
+func (OpenPrompt) action()   {}
 func (SaveAndQuit) action()  {}
-func (Say) action()          {}
-func (Search) action()       {}
-func (Copy) action()         {}
-func (Load) action()         {}
+func (ShowMessage) action()  {}
+func (SearchText) action()   {}
+func (CopyText) action()     {}
+func (SetLoad) action()      {}
 func (Quit) action()         {}
 
-func (Truncate) action() {}
+func (InjectTruncation) action() {}
 
 // SelectNode returns the action that selects a node.
 func SelectNode(v replay.View, node string) Select {

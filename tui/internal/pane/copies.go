@@ -10,26 +10,26 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Copies says where each node's copy of the subject stands. It has no rows unless the subject is a request.
-type Copies struct {
+// SubjectCopies says where each node's copy of the subject stands. It has no rows unless the subject is a request.
+type SubjectCopies struct {
 	copies.Table
-	Account facts.Account
+	Account facts.EntryAccount
 
-	of       pathOf
+	of       pathKey
 	selected sm.ID
 }
 
 // Copies returns those of the subject. For a call with retries, they belong to the attempt at the cursor, or else the furthest.
-func (s *Scene) Copies() *Copies {
+func (s *Scene) Copies() *SubjectCopies {
 	v := s.View
 	subject := v.Machine(s.Subject)
-	of := pathOf{subject.Machine, v.Events(), v.Now()}
+	of := pathKey{subject.Machine, v.Events(), v.Now()}
 	if c := &s.copies; c.of == of && (c.Number == 0 || c.selected == s.Selected) {
 		return c
 	}
 
-	s.copies = Copies{of: of, selected: s.Selected}
-	if !IsWrite(subject) && !facts.Is(subject, catalog.ConfigChange) {
+	s.copies = SubjectCopies{of: of, selected: s.Selected}
+	if !IsWrite(subject) && !facts.IsKind(subject, catalog.ConfigChange) {
 		return &s.copies
 	}
 
@@ -42,8 +42,8 @@ func (s *Scene) Copies() *Copies {
 }
 
 // AccountOf is facts.AccountOf. The reason, the board and the tree share that of the subject.
-func (s *Scene) AccountOf(entry *replay.Machine) facts.Account {
-	switch now := (pathOf{s.View.Machine(s.Subject).Machine, s.View.Events(), s.View.Now()}); {
+func (s *Scene) AccountOf(entry *replay.Machine) facts.EntryAccount {
+	switch now := (pathKey{s.View.Machine(s.Subject).Machine, s.View.Events(), s.View.Now()}); {
 	case s.reason.of == now && s.reason.Entry == entry:
 		return s.reason.Nodes
 	case s.copies.of == now && s.copies.Entry == entry:
@@ -52,7 +52,7 @@ func (s *Scene) AccountOf(entry *replay.Machine) facts.Account {
 	return facts.AccountOf(s.View, entry)
 }
 
-func (s *Scene) attemptOf(call facts.Call) replay.MachineView {
+func (s *Scene) attemptOf(call facts.ClientCall) replay.MachineView {
 	if len(call.Attempts) == 1 {
 		return call.Last()
 	}
@@ -75,7 +75,7 @@ func isPartOf(v replay.View, m, attempt replay.MachineView) bool {
 	}
 
 	// On a follower, the request has both the entries and their disk write.
-	if handler := facts.CauseAs(v, m, catalog.StoresBy); facts.Is(m, catalog.Append) && handler.Known() {
+	if handler := facts.CauseAs(v, m, catalog.StoresBy); facts.IsKind(m, catalog.Append) && handler.Known() {
 		m = handler
 	}
 	isEntry := func(l replay.Link) bool { return replay.SameEntry(l.Machine, entry) }

@@ -5,20 +5,10 @@
 // it is scrolled. A key or a click gives an [Action], which the cockpit carries out. A pane only
 // looks at what is visible, so it is fast in long runs too.
 //
-// A long run replaces the timeline of the scene. So a pane that keeps machines or views must be a [Mover]. If it needs more than
+// A long run replaces the timeline of the scene. So a pane that keeps machines or views must be a [TimelineMover]. If it needs more than
 // is loaded, it is a [Scanner].
 //
-// # Files
-//
-//   - pane.go, scene.go and action.go are the contract between the cockpit and a pane.
-//   - scene_key.go says when a pane must be drawn again: [SceneKey].
-//   - entries*.go read and draw the log entries that are on the screen.
-//   - find_index.go filters the loaded events for a list, in short slices, so that the screen never waits: [MatchIndex].
-//   - peek*.go collect what the screen says about the source. [Peek] is slow, so the cockpit calls it in the background. Its
-//     [Answer] never changes, and drawing it needs no I/O.
-//   - scan.go and range.go add up a run or its [Range] in the background.
-//   - timeline*.go draw the run in the second row of the screen.
-//   - program.go starts Bubble Tea in the same way for every screen.
+// [Peek] is slow, so the cockpit calls it in the background. Its [SourceAnswer] never changes, and drawing it needs no I/O.
 //
 // # Add a view
 //

@@ -11,8 +11,8 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// Logs are the logs of all nodes at the moment of a scene.
-type Logs struct {
+// NodeLogs are the logs of all nodes at the moment of a scene.
+type NodeLogs struct {
 	logdiff.Logs
 	TermW int // columns that the number of a term needs
 
@@ -25,7 +25,7 @@ type Logs struct {
 }
 
 // Read reads how far the logs reach, and all active faults. It keeps the memory of the last call.
-func (l *Logs) Read(s *Scene) {
+func (l *NodeLogs) Read(s *Scene) {
 	l.Logs.Read(s.View, func(node string) string { return s.NodeName(node, NameMax) })
 	l.cleanFaults()
 	for i := range l.Nodes {
@@ -40,7 +40,7 @@ func (l *Logs) Read(s *Scene) {
 }
 
 // cleanFaults makes the words for the faults of all nodes fit for the grid.
-func (l *Logs) cleanFaults() {
+func (l *NodeLogs) cleanFaults() {
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
 		n.Fault = grid.Clean(n.Fault)
@@ -53,7 +53,7 @@ func (l *Logs) cleanFaults() {
 // TruncationsOf returns the finished truncations that the subject is, has caused, or has lost its copies to. A node has at most one.
 func TruncationsOf(s *Scene) (all []replay.MachineView) {
 	isTruncation := func(m replay.MachineView, _ string) bool {
-		return facts.Is(m, catalog.Truncate) && m.StateName() == catalog.Done
+		return facts.IsKind(m, catalog.Truncate) && m.StateName() == catalog.Done
 	}
 	add := func(m replay.MachineView) {
 		if isTruncation(m, "") {
@@ -62,9 +62,9 @@ func TruncationsOf(s *Scene) (all []replay.MachineView) {
 	}
 
 	switch subject := s.View.Machine(s.Subject); {
-	case facts.Is(subject, catalog.AppendFollower):
+	case facts.IsKind(subject, catalog.AppendFollower):
 		add(facts.Effect(s.View, subject, isTruncation))
-	case facts.Is(subject, catalog.Truncate):
+	case facts.IsKind(subject, catalog.Truncate):
 		add(subject)
 	case !s.Loaded:
 		for _, c := range s.Copies().Account {
@@ -87,7 +87,7 @@ func IndexOfSubject(s *Scene) (index uint64) {
 }
 
 // HeadlineIn returns the headline of the logs. A forecast would answer an open question.
-func (l *Logs) HeadlineIn(s *Scene) narrate.Headline {
+func (l *NodeLogs) HeadlineIn(s *Scene) narrate.Headline {
 	if s.Asks {
 		return l.HeadlineWithoutForecast()
 	}
@@ -95,11 +95,11 @@ func (l *Logs) HeadlineIn(s *Scene) narrate.Headline {
 }
 
 // KeepsApart reports whether the entries that a node has removed belong in a row of their own, and not in its log's cells.
-func (l *Logs) KeepsApart(n *logdiff.Node) bool { return l.Apart && n.Recalled != nil }
+func (l *NodeLogs) KeepsApart(n *logdiff.NodeLog) bool { return l.Apart && n.Recalled != nil }
 
 // Select returns the action that selects the entry in a node's cell, which may be a removed one. If there is none at the index, it
 // selects the node.
-func (l *Logs) Select(node string, index uint64) Select {
+func (l *NodeLogs) Select(node string, index uint64) Select {
 	for _, e := range l.View.LogBetween(node, index, index) {
 		return Select{Machine: e.ID()}
 	}
@@ -110,7 +110,7 @@ func (l *Logs) Select(node string, index uint64) Select {
 }
 
 // SelectRemoved is Select for the entry that a node has removed at an index.
-func (l *Logs) SelectRemoved(n *logdiff.Node, index uint64) Select {
+func (l *NodeLogs) SelectRemoved(n *logdiff.NodeLog, index uint64) Select {
 	if e := l.RemovedAt(n, index); e != nil {
 		return Select{Machine: e.ID()}
 	}
@@ -118,17 +118,17 @@ func (l *Logs) SelectRemoved(n *logdiff.Node, index uint64) Select {
 }
 
 // OpenForgotten returns the action that loads an old entry of a long run, and makes it the subject. It is nil for all others.
-func (l *Logs) OpenForgotten(node string, index uint64) Action {
+func (l *NodeLogs) OpenForgotten(node string, index uint64) Action {
 	if n := l.Find(node); n != nil && n.Forgotten(index) > 0 {
 		entry := cond.Ref{Form: cond.EntryAt, Kind: catalog.Entry.Name(), Node: node, Term: n.Forgotten(index), Index: index}
-		return Command{Line: "root " + entry.String()}
+		return RunCommand{Line: "root " + entry.String()}
 	}
 	return nil
 }
 
 // Next returns the node that comes a number of nodes after another one, or before it if by is
 // negative. It stops at the first and the last node.
-func (l *Logs) Next(node string, by int) string {
+func (l *NodeLogs) Next(node string, by int) string {
 	for i := range l.Nodes {
 		if l.Nodes[i].Name == node {
 			return l.Nodes[max(0, min(i+by, len(l.Nodes)-1))].Name
@@ -152,7 +152,7 @@ const NotLoaded = "?"
 // such client. brief says it in a word or two. If the nodes of a test have different answers, it returns those instead.
 func ToldOfEntry(v replay.View, e replay.MachineView) (told, brief string) {
 	if all := facts.DifferentAnswers(v, e.Machine); all != nil {
-		return grid.Clean(narrate.Contrast(all)), "answers differ"
+		return grid.Clean(narrate.DifferentAnswersWords(all)), "answers differ"
 	}
 
 	exec := v.Writer(e.Machine)

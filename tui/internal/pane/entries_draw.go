@@ -19,14 +19,14 @@ type EntrySigns struct {
 
 // CellW returns the width of a cell for contents of w columns. It includes the column between two
 // cells, which can also hold theme.Committed.
-func (l *Logs) CellW(w int) int { return 2 + l.TermW + 1 + w + 1 }
+func (l *NodeLogs) CellW(w int) int { return 2 + l.TermW + 1 + w + 1 }
 
 // removedMax limits how many removed entries ContentsW looks at.
 const removedMax = 16
 
 // ContentsW returns the width for the contents of the n entries up to an index, from least to most. It grows in steps, so
 // that the cells rarely move.
-func (l *Logs) ContentsW(to, n uint64, least, most int) int {
+func (l *NodeLogs) ContentsW(to, n uint64, least, most int) int {
 	const step = 2
 	w := 0
 	for i := range l.Nodes {
@@ -50,13 +50,13 @@ func (l *Logs) ContentsW(to, n uint64, least, most int) int {
 }
 
 // old returns the contents of a forgotten entry, if they have been read.
-func (l *Logs) old(n *logdiff.Node, index uint64) string {
+func (l *NodeLogs) old(n *logdiff.NodeLog, index uint64) string {
 	return l.Old[catalog.Position{Term: n.Forgotten(index), Index: index}]
 }
 
 // Draw draws what a node has at a loaded index in w columns: "~t3 x=20", with ! at the end if the
 // entry conflicts with the leader's. If picked is set, the entry is selected.
-func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, picked bool, signs *EntrySigns) {
+func (l *NodeLogs) Draw(c grid.Canvas, x, y, w int, n *logdiff.NodeLog, index uint64, picked bool, signs *EntrySigns) {
 	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
 	e, removed := l.At(n, index)
 	sign, end, term := ' ', w-1, max(n.Forged.At(index), n.Forgotten(index))
@@ -68,13 +68,13 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	case removed.Known() && !l.KeepsApart(n):
 		e, sign, signs.Removed = removed, theme.Removed, true
 	case n.Span.Untracked.Has(index):
-		drawWord(c, 0, 0, end, look(theme.Same, picked), logdiff.Untracked)
+		drawWord(c, 0, 0, end, selectedStyle(theme.Same, picked), logdiff.Untracked)
 		return
 	case index <= n.Span.Covered():
-		drawWord(c, 0, 0, end, look(theme.Same, picked), logdiff.Snapshot)
+		drawWord(c, 0, 0, end, selectedStyle(theme.Same, picked), logdiff.Snapshot)
 		return
 	default:
-		c.Fill(0, 0, end, look(theme.Ink, picked), ' ')
+		c.Fill(0, 0, end, selectedStyle(theme.Ink, picked), ' ')
 		return
 	}
 	if e.Known() {
@@ -92,10 +92,10 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	if IsDown(n.State) && !picked {
 		style, bold = theme.Down, 0
 	}
-	style = look(style, picked)
+	style = selectedStyle(style, picked)
 	c.Fill(0, 0, end, style, ' ')
 	if at := c.Rune(0, 0, style, sign); sign == theme.Removed {
-		c.Mark(at-1, 0, 1, look(theme.Bad, picked))
+		c.Mark(at-1, 0, 1, selectedStyle(theme.Bad, picked))
 	}
 	if at := c.Rune(1+l.TermW-grid.Digits(term), 0, style, 't'); term > 0 {
 		c.Number(at, 0, style|bold, term)
@@ -111,22 +111,22 @@ func (l *Logs) Draw(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, p
 	}
 	if conflict {
 		signs.Conflict = true
-		c.Rune(at, 0, look(theme.Bad, picked), theme.Conflict)
+		c.Rune(at, 0, selectedStyle(theme.Bad, picked), theme.Conflict)
 	}
 }
 
 // DrawRemoved draws the entry that a node has removed at a loaded index in w columns, struck out: "×t2 x=1". If picked is
 // set, the entry is selected.
-func (l *Logs) DrawRemoved(c grid.Canvas, x, y, w int, n *logdiff.Node, index uint64, picked bool) {
+func (l *NodeLogs) DrawRemoved(c grid.Canvas, x, y, w int, n *logdiff.NodeLog, index uint64, picked bool) {
 	_, e := l.At(n, index)
 	if !e.Known() {
 		return
 	}
 	c = c.Sub(grid.Rect{X: x, Y: y, W: w, H: 1})
 	term, _, _ := e.Position()
-	style := look(theme.Term(term)|grid.Struck, picked)
+	style := selectedStyle(theme.Term(term)|grid.Struck, picked)
 
-	c.Rune(0, 0, look(theme.Bad, picked), theme.Removed)
+	c.Rune(0, 0, selectedStyle(theme.Bad, picked), theme.Removed)
 	at := c.Rune(1+l.TermW-grid.Digits(term), 0, style, 't')
 	at = c.Text(at, 0, style, replay.TermText(term))
 	if room := w - at - 2; room >= ContentsMin {
@@ -139,8 +139,8 @@ func IsDown(n replay.NodeState) bool {
 	return !n.Unseen && (n.Role == catalog.Crashed || n.Role == catalog.Stopped)
 }
 
-// look adds the marks of the selected cell. Without colors, selected text is only bold, and so is every term.
-func look(s grid.Style, picked bool) grid.Style {
+// selectedStyle adds the marks of the selected cell. Without colors, selected text is only bold, and so is every term.
+func selectedStyle(s grid.Style, picked bool) grid.Style {
 	if picked {
 		return s | grid.Selected | grid.Underline
 	}
@@ -151,8 +151,8 @@ func look(s grid.Style, picked bool) grid.Style {
 func EntryContents(e *replay.Machine, w int) string { return grid.CleanFor(logdiff.Contents(e), w) }
 
 // DrawBefore draws one cell for all entries of a node up to an index. It says how they compare with
-// the best log, see logdiff.Node.Before.
-func (l *Logs) DrawBefore(c grid.Canvas, x, y, w int, n *logdiff.Node, to uint64) {
+// the best log, see logdiff.NodeLog.Before.
+func (l *NodeLogs) DrawBefore(c grid.Canvas, x, y, w int, n *logdiff.NodeLog, to uint64) {
 	text, short := n.Before(to)
 	if text == "" {
 		return

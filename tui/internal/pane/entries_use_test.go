@@ -59,7 +59,7 @@ func TestKeys(t *testing.T) {
 		if got != test.want {
 			t.Errorf("%s %q selects %q, want %q", test.pane, test.verbs, got, test.want)
 		}
-		if open := p.Do(pane.Open, s); open != (pane.Subject{Machine: s.Selected}) {
+		if open := p.Do(pane.Open, s); open != (pane.OpenSubject{Machine: s.Selected}) {
 			t.Errorf("%s %q: enter returns %v", test.pane, test.verbs, open)
 		}
 	}

@@ -16,52 +16,52 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Failure is a failed write as a list shows it.
-type Failure struct {
-	Visit
+// FailedWrite is a failed write as a list shows it.
+type FailedWrite struct {
+	VisitSubject
 	Born              sm.Time
 	Node, Label, Told string
 }
 
-func failureOf(v replay.View, write *replay.Machine) Failure {
+func failureOf(v replay.View, write *replay.Machine) FailedWrite {
 	m := v.Of(write)
 	ended, _, _ := m.Entered(m.State())
 	label, told := strings.Clone(cmp.Or(m.Command(), m.Name())), strings.Clone(latency.ErrorOf(m))
-	return Failure{Visit{m.ID(), ended}, m.Born(), m.Node(), label, told}
+	return FailedWrite{VisitSubject{m.ID(), ended}, m.Born(), m.Node(), label, told}
 }
 
-// Failures are the failed writes up to a moment, by fate. The zero value has none.
-type Failures struct {
+// FailedWrites are the failed writes up to a moment, by fate. The zero value has none.
+type FailedWrites struct {
 	Counts latency.FateCounts
 
-	newest [len(facts.FailedWrites{})][]Failure
-	fates  facts.Fates[Failure]
+	newest [len(facts.FailedWrites{})][]FailedWrite
+	fates  facts.FateTracker[FailedWrite]
 }
 
 // ListedMax is how many writes of each fate a Scan keeps.
 const ListedMax = 10_000
 
 // FailuresIn counts the failed writes that a view has, and only lists the newest of each fate.
-func FailuresIn(v replay.View, all facts.FailedWrites) (f Failures) {
+func FailuresIn(v replay.View, all facts.FailedWrites) (f FailedWrites) {
 	for fate, writes := range all {
 		if n := len(writes); n > 0 {
-			f.Counts[fate], f.newest[fate] = n, []Failure{failureOf(v, writes[n-1].Machine)}
+			f.Counts[fate], f.newest[fate] = n, []FailedWrite{failureOf(v, writes[n-1].Machine)}
 		}
 	}
 	return f
 }
 
-// With implements Sum.
-func (f Failures) With(ctx context.Context, p window.Part) (Failures, error) {
+// With implements ScanSum.
+func (f FailedWrites) With(ctx context.Context, p window.Part) (FailedWrites, error) {
 	for _, m := range facts.FailedIn(p) {
 		f.fates.Add(m, failureOf(p.View, m))
 	}
-	var decided [len(f.newest)][]Failure
-	err := f.fates.Settle(ctx, p, func(w Failure, fate facts.Fate) { decided[fate] = append(decided[fate], w) })
+	var decided [len(f.newest)][]FailedWrite
+	err := f.fates.Settle(ctx, p, func(w FailedWrite, fate facts.WriteFate) { decided[fate] = append(decided[fate], w) })
 	for fate, more := range decided {
 		if len(more) > 0 {
 			all := slices.Concat(f.newest[fate], more)
-			slices.SortFunc(all, func(a, b Failure) int { return cmp.Compare(a.Event, b.Event) })
+			slices.SortFunc(all, func(a, b FailedWrite) int { return cmp.Compare(a.Event, b.Event) })
 			f.Counts[fate], f.newest[fate] = f.Counts[fate]+len(more), slices.Clone(all[max(0, len(all)-ListedMax):])
 		}
 	}
@@ -69,7 +69,7 @@ func (f Failures) With(ctx context.Context, p window.Part) (Failures, error) {
 }
 
 // Listed returns how many writes At has.
-func (f *Failures) Listed() (n int) {
+func (f *FailedWrites) Listed() (n int) {
 	for _, writes := range f.newest {
 		n += len(writes)
 	}
@@ -78,22 +78,22 @@ func (f *Failures) Listed() (n int) {
 
 // At returns the write at a place, and the name of its fate. The order is by fate, and then the newest first.
 // Both are zero after the last place.
-func (f *Failures) At(k int) (Failure, string) {
+func (f *FailedWrites) At(k int) (FailedWrite, string) {
 	for fate, writes := range f.newest {
 		if k < len(writes) {
 			return writes[len(writes)-1-k], latency.FateNames[fate]
 		}
 		k -= len(writes)
 	}
-	return Failure{}, ""
+	return FailedWrite{}, ""
 }
 
 // Find returns the place of a write, or -1.
-func (f *Failures) Find(id sm.ID) int {
+func (f *FailedWrites) Find(id sm.ID) int {
 	end := 0
 	for _, writes := range f.newest {
 		end += len(writes)
-		if i := slices.IndexFunc(writes, func(w Failure) bool { return w.Machine == id }); i >= 0 {
+		if i := slices.IndexFunc(writes, func(w FailedWrite) bool { return w.Machine == id }); i >= 0 {
 			return end - 1 - i
 		}
 	}
@@ -101,7 +101,7 @@ func (f *Failures) Find(id sm.ID) int {
 }
 
 // Len returns the number of all failed writes.
-func (f *Failures) Len() (n int) {
+func (f *FailedWrites) Len() (n int) {
 	for _, count := range f.Counts {
 		n += count
 	}
@@ -110,8 +110,8 @@ func (f *Failures) Len() (n int) {
 
 // FateRow counts the failed writes of one fate, and shows the newest of them.
 type FateRow struct {
-	Newest Visit
-	Fate   facts.Fate // of that write
+	Newest VisitSubject
+	Fate   facts.WriteFate // of that write
 
 	Name, Count  string
 	Command, Why string // of that write; Why is its error
@@ -120,7 +120,7 @@ type FateRow struct {
 }
 
 // FateRows returns at most n rows. If there are more fates, the last row stands for the rest.
-func FateRows(all *Failures, n int, alias *Aliases) (rows []FateRow) {
+func FateRows(all *FailedWrites, n int, alias *Aliases) (rows []FateRow) {
 	const commandMax, errorMax = 24, 200
 	for fate, writes := range all.Counts {
 		if writes == 0 || n <= 0 {
@@ -129,7 +129,7 @@ func FateRows(all *Failures, n int, alias *Aliases) (rows []FateRow) {
 		if len(rows) < n {
 			w := all.newest[fate][len(all.newest[fate])-1]
 			rows = append(rows, FateRow{
-				Newest: w.Visit, Fate: facts.Fate(fate), Name: latency.FateNames[fate],
+				Newest: w.VisitSubject, Fate: facts.WriteFate(fate), Name: latency.FateNames[fate],
 				Command: grid.Clean(human.Clip(w.Label, commandMax)), Why: grid.CleanFor(alias.In(w.Told), errorMax),
 			})
 		} else {

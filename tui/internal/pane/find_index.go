@@ -15,15 +15,15 @@ type MatchIndex struct {
 	t      *replay.Timeline
 	f      replay.Filter
 	first  int // position at which the first piece begins
-	pieces []piece
+	pieces []indexChunk
 	looked int // number of checked events
 	found  int // number of matches
 	near   int // the last requested piece, where Work starts
 }
 
-// A piece covers pieceEvents events. The first ones are checked. It is small
+// A indexChunk covers pieceEvents events. The first ones are checked. It is small
 // enough to end a slice in time, and large enough that a long run has few pieces.
-type piece struct {
+type indexChunk struct {
 	looked uint16
 	wanted []uint16 // offsets of the matches
 }
@@ -140,7 +140,7 @@ func (x *MatchIndex) Work(until Deadline) (more bool) {
 // grow adds pieces for new events.
 func (x *MatchIndex) grow() {
 	for len(x.pieces)*pieceEvents < x.events() {
-		x.pieces = append(x.pieces, piece{})
+		x.pieces = append(x.pieces, indexChunk{})
 	}
 }
 

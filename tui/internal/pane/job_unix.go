@@ -18,12 +18,12 @@ import (
 // the process ends, and stops it with SIGSTOP.
 var (
 	handlerStarted sync.Once
-	shownJob       atomic.Pointer[job] // nil between programs
-	stoppedItself  atomic.Bool         // the next SIGCONT ends a stop for which the terminal was restored
+	shownJob       atomic.Pointer[shellJob] // nil between programs
+	stoppedItself  atomic.Bool              // the next SIGCONT ends a stop for which the terminal was restored
 )
 
-// job is a program on the terminal of a shell with job control.
-type job struct {
+// shellJob is a program on the terminal of a shell with job control.
+type shellJob struct {
 	*tea.Program
 	terminal int // its descriptor
 }
@@ -32,7 +32,7 @@ type job struct {
 // up the terminal again.
 func RunAsJob(p *tea.Program, out io.Writer) error {
 	if file, ok := out.(term.File); ok && term.IsTerminal(file.Fd()) && hasJobControl() {
-		shownJob.Store(&job{p, int(file.Fd())})
+		shownJob.Store(&shellJob{p, int(file.Fd())})
 		defer shownJob.Store(nil)
 		handlerStarted.Do(handleJobControl)
 	}
@@ -73,7 +73,7 @@ func onContinued() {
 }
 
 // ownsTerminal is false for nil, in the background, during Exec and after a hang-up.
-func (j *job) ownsTerminal() bool {
+func (j *shellJob) ownsTerminal() bool {
 	if j == nil || terminalIsLent.Load() {
 		return false
 	}

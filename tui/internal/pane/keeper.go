@@ -2,8 +2,8 @@ package pane
 
 import "raftscope/replay/grammar"
 
-// Keeper is a view whose picture depends on more than the moment and the selection. Notes and slides keep the rest in their place.
-type Keeper interface {
+// PlaceKeeper is a view whose picture depends on more than the moment and the selection. Notes and slides keep the rest in their place.
+type PlaceKeeper interface {
 	// Keep adds the cursor, the folds and the scrolling to a place.
 	Keep(s *Scene, p *grammar.Place)
 	// Resume is the reverse, for a view that is new. The scene has the subject and the selection. The numbers of the place can be

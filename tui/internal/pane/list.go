@@ -7,22 +7,22 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// List is the cursor of a list that scrolls. The cursor is always visible.
-type List struct {
+// ListCursor is the cursor of a list that scrolls. The cursor is always visible.
+type ListCursor struct {
 	At  int // the line of the cursor
 	Top int // the first line in the window
 }
 
 // Fit is called before drawing, with the length of the list and the height of the
 // window.
-func (l *List) Fit(length, height int) {
+func (l *ListCursor) Fit(length, height int) {
 	l.At = max(0, min(l.At, length-1))
 	l.Top = max(min(l.Top, l.At), l.At-height+1)
 	l.Top = max(0, min(l.Top, length-height))
 }
 
 // Do moves the cursor. It reports false if the verb is not a motion.
-func (l *List) Do(v keys.Verb, length, height int) bool {
+func (l *ListCursor) Do(v keys.Verb, length, height int) bool {
 	by := Distance(v, height-1)
 	if by != 0 {
 		l.At = max(0, min(l.At+by, length-1))
@@ -31,7 +31,7 @@ func (l *List) Do(v keys.Verb, length, height int) bool {
 }
 
 // Wheel scrolls. The cursor only moves if it would leave the window.
-func (l *List) Wheel(lines, length, height int) {
+func (l *ListCursor) Wheel(lines, length, height int) {
 	l.Top = max(0, min(l.Top+lines, length-height))
 	l.At = max(l.Top, min(l.At, l.Top+height-1))
 }

@@ -9,35 +9,35 @@ import (
 	"raftscope/sm"
 )
 
-// Pages finds the transaction of an opened store call in the background.
-type Pages struct {
+// TransactionFinder finds the transaction of an opened store call in the background.
+type TransactionFinder struct {
 	pages.Repeater
 
-	of     pagesOf
+	of     transactionKey
 	result pages.Result // for that, final or not
 }
 
-// pagesOf is what a result depends on.
-type pagesOf struct {
+// transactionKey is what a result depends on.
+type transactionKey struct {
 	run    *window.Run
 	op     sm.ID
 	events int // of the moment, while the operation is in flight
 }
 
-func pagesAt(v replay.View, op replay.MachineView) pagesOf {
-	of := pagesOf{run: window.RunOf(v.Timeline()), op: op.ID()}
+func pagesAt(v replay.View, op replay.MachineView) transactionKey {
+	of := transactionKey{run: window.RunOf(v.Timeline()), op: op.ID()}
 	if op.Open() {
 		of.events = v.Events()
 	}
 	return of
 }
 
-func (of pagesOf) isSameOperation(other pagesOf) bool {
+func (of transactionKey) isSameOperation(other transactionKey) bool {
 	return of.run == other.run && of.op == other.op
 }
 
 // Known returns what is known about a store call so far. It never waits.
-func (p *Pages) Known(v replay.View, op replay.MachineView) pages.Result {
+func (p *TransactionFinder) Known(v replay.View, op replay.MachineView) pages.Result {
 	if obstacle := p.Obstacle(v, op); obstacle != 0 {
 		return pages.Result{Obstacle: obstacle}
 	}
@@ -51,14 +51,14 @@ func (p *Pages) Known(v replay.View, op replay.MachineView) pages.Result {
 }
 
 // Toward returns the next step to the transaction of a store call.
-func (p *Pages) Toward(v replay.View, op replay.MachineView) Step {
+func (p *TransactionFinder) Toward(v replay.View, op replay.MachineView) ScanStep {
 	of := pagesAt(v, op)
 	if of == p.of && p.result.IsFinal() {
-		return Step{}
+		return ScanStep{}
 	}
 
 	isFar := !of.isSameOperation(p.of) || !p.result.IsFinal()
-	return Step{Of: p, Loads: isFar, Run: func(ctx context.Context) func() error {
+	return ScanStep{Of: p, Loads: isFar, Run: func(ctx context.Context) func() error {
 		result, err := p.Advance(ctx, v, op)
 		return func() error {
 			p.of = of

@@ -93,9 +93,9 @@ var Motion = keys.Map{Name: "move", Bindings: []keys.Binding{
 	{Verb: Open, Keys: []string{"enter"}, Short: "open", Help: "open what is selected"},
 }}
 
-// Cells is a pane that shows logs. Its cursor can be on an index that has no entry, which the
+// LogPane is a pane that shows logs. Its cursor can be on an index that has no entry, which the
 // selection in the Scene cannot express.
-type Cells interface {
+type LogPane interface {
 	// Cell returns the node and the index that the cursor is on. The index is 0 on the node itself.
 	Cell(s *Scene) (node string, index uint64)
 }
@@ -110,15 +110,15 @@ type Worker interface {
 	Work(s *Scene, budget time.Duration) Action
 }
 
-// Mover is a pane that keeps machines or views. In a long run, these belong to a timeline that is replaced from time to time.
-type Mover interface {
+// TimelineMover is a pane that keeps machines or views. In a long run, these belong to a timeline that is replaced from time to time.
+type TimelineMover interface {
 	// Move lets go of all earlier timelines, or they would stay in memory. It keeps what the user has chosen.
 	Move(to *replay.Timeline)
 }
 
-// Move is that of a Mover, for what the scene remembers.
+// Move moves what the scene remembers to another timeline, as a TimelineMover does.
 func (s *Scene) Move() {
-	s.paths, s.described = [2]Path{}, description{}
+	s.paths, s.described = [2]CriticalPath{}, cachedDescription{}
 	s.reason = Reason{}
 	s.verdict = Verdict{}
 	clear(s.disks[:])
@@ -138,20 +138,20 @@ func Loaded(v replay.View) string {
 	return "from " + human.Rounded(t.At(t.FirstEvent()).Now(), 1) + " to " + human.Rounded(v.Now(), 1)
 }
 
-// Missing is a view that says why there is nothing to see. It implements View.
-type Missing struct {
+// EmptyView is a view that says why there is nothing to see. It implements View.
+type EmptyView struct {
 	Base
 	Why string
 }
 
 // Headline implements View.
-func (m Missing) Headline(*Scene) narrate.Headline { return narrate.Headline{Text: m.Why} }
+func (m EmptyView) Headline(*Scene) narrate.Headline { return narrate.Headline{Text: m.Why} }
 
 // Draw implements Pane.
-func (m Missing) Draw(grid.Canvas, *Scene, bool) {}
+func (m EmptyView) Draw(grid.Canvas, *Scene, bool) {}
 
 // Do implements Pane.
-func (m Missing) Do(keys.Verb, *Scene) Action { return nil }
+func (m EmptyView) Do(keys.Verb, *Scene) Action { return nil }
 
 // Copy implements Pane.
-func (m Missing) Copy(*Scene) string { return "" }
+func (m EmptyView) Copy(*Scene) string { return "" }

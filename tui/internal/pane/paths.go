@@ -14,29 +14,29 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Path is the critical path of a write. It is empty for other machines.
-type Path struct {
-	Stretches []latency.Stretch
+// CriticalPath is the critical path of a write. It is empty for other machines.
+type CriticalPath struct {
+	Stretches []latency.PathStretch
 	Waits     []latency.WaitRow
-	Totals    []latency.Total // the longest first
+	Totals    []latency.CauseTotal // the longest first
 
-	of pathOf
+	of pathKey
 }
 
-// pathOf is what a path depends on. That of a write that has succeeded is the same at every moment. The requests of one that
+// pathKey is what a path depends on. That of a write that has succeeded is the same at every moment. The requests of one that
 // has failed can still arrive, and its path follows the furthest.
-type pathOf struct {
+type pathKey struct {
 	write  *replay.Machine
 	events int
 	now    sm.Time
 }
 
 // Path returns the path of a machine. The scene remembers that of its subject and of one other machine, until the next call.
-func (s *Scene) Path(m replay.MachineView) *Path {
+func (s *Scene) Path(m replay.MachineView) *CriticalPath {
 	if !IsWrite(m) {
 		return &noPath
 	}
-	p, of := &s.paths[0], pathOf{write: m.Machine}
+	p, of := &s.paths[0], pathKey{write: m.Machine}
 	if m.ID() != s.Subject {
 		p = &s.paths[1]
 	}
@@ -46,12 +46,12 @@ func (s *Scene) Path(m replay.MachineView) *Path {
 	if p.of != of {
 		p.of, p.Stretches = of, latency.Path(s.View, m.Machine)
 		p.Waits, p.Totals = latency.WaitRows(p.Stretches), latency.Totals(p.Stretches)
-		slices.SortStableFunc(p.Totals, func(a, b latency.Total) int { return cmp.Compare(b.Took, a.Took) })
+		slices.SortStableFunc(p.Totals, func(a, b latency.CauseTotal) int { return cmp.Compare(b.Took, a.Took) })
 	}
 	return p
 }
 
-var noPath Path
+var noPath CriticalPath
 
 // IsWrite reports whether a machine has a path.
 func IsWrite(m replay.MachineView) bool {
@@ -69,9 +69,9 @@ func (s *Scene) WaitFor(m *replay.Machine) *latency.WaitRow {
 	return nil
 }
 
-// description is a result of narrate.Describe, and what it is about.
-type description struct {
-	of       pathOf
+// cachedDescription is a result of narrate.Describe, and what it is about.
+type cachedDescription struct {
+	of       pathKey
 	last     int // events of the run
 	headline narrate.Headline
 	why      string
@@ -82,7 +82,7 @@ func (s *Scene) Describe(m *replay.Machine) (narrate.Headline, string) {
 	if m == nil || m.ID() != s.Subject {
 		return narrate.DescribeSpelledOut(s.View, m, s.Path(s.View.Of(m)).Stretches)
 	}
-	d, of := &s.described, pathOf{m, s.View.Events(), s.View.Now()}
+	d, of := &s.described, pathKey{m, s.View.Events(), s.View.Now()}
 	if d.of != of || d.last != s.Last.Events() {
 		d.of, d.last = of, s.Last.Events()
 		if path := s.Path(s.View.Of(m)).Stretches; blame.Explains(s.View, s.View.Of(m)) {
@@ -99,9 +99,9 @@ var BarStyles = [...]grid.Style{latency.Waiting: theme.Soft, latency.Computing: 
 
 var barSigns = [...]rune{latency.Waiting: theme.Waiting, latency.Computing: theme.CPUBar, latency.Disk: theme.DiskBar, latency.Network: theme.Shaft}
 
-// DrawBar draws a bar of at least one cell. It looks like latency.Class.Bar. Time on the network has no head, because that
+// DrawBar draws a bar of at least one cell. It looks like latency.ResourceClass.Bar. Time on the network has no head, because that
 // would mean an arrival.
-func DrawBar(c grid.Canvas, x, y, cells int, class latency.Class) {
+func DrawBar(c grid.Canvas, x, y, cells int, class latency.ResourceClass) {
 	cells = max(cells, 1)
 	c.Fill(x, y, cells, BarStyles[class], barSigns[class])
 }

@@ -12,46 +12,46 @@ import (
 	"raftscope/sm"
 )
 
-// Topic is a node, a machine, the fault of a bug, or the changes to raft.
-type Topic struct {
+// SourceTopic is a node, a machine, the fault of a bug, or the changes to raft.
+type SourceTopic struct {
 	Node    string
 	Machine sm.ID
-	Culprit *knownbugs.Culprit
+	Culprit *knownbugs.FaultyCode
 	Diff    *source.Diff
 }
 
-// Question is a topic at a moment. It is comparable.
-type Question struct {
-	Topic
+// SourceQuestion is a topic at a moment. It is comparable.
+type SourceQuestion struct {
+	SourceTopic
 	At     replay.View
 	Before replay.View // one step earlier, to compare the variables with; may be zero
-	Change Change      // that the user has gone to; may be zero
+	Change FieldChange // that the user has gone to; may be zero
 }
 
-// Change is the change of a node's field, which the topic's machine has caused.
-type Change struct {
+// FieldChange is the change of a node's field, which the topic's machine has caused.
+type FieldChange struct {
 	Node  string
-	Field replay.Field
+	Field replay.NodeField
 	Event int
 }
 
-// Answer is what a Target has said. It has at least one place, or an error.
-type Answer struct {
-	Question
+// SourceAnswer is what a Target has said. It has at least one place, or an error.
+type SourceAnswer struct {
+	SourceQuestion
 	Err error // one line for the user
 
-	Places []Place
+	Places []SourcePlace
 	Parked bool // the places are goroutines. Else they are the lines that a machine has passed, the latest one last
 	Start  int  // the place to show first
 	Latest int  // the place to show after a step, unless they are goroutines
 
-	Variables map[string]Variables  // by node
-	Files     map[string]SourceFile // by Frame.File
-	Release   string                // of raft
+	Variables map[string]NodeVariables // by node
+	Files     map[string]SourceFile    // by Frame.File
+	Release   string                   // of raft
 }
 
-// Place is a stack with its meaning.
-type Place struct {
+// SourcePlace is a stack with its meaning.
+type SourcePlace struct {
 	Node     string
 	Name     string // of the goroutine, or of the machine that moved
 	Note     string // what it waits for, or its new state
@@ -61,15 +61,15 @@ type Place struct {
 	Older    bool         // the move is before the time of the variables
 }
 
-// Variables are those of one node, or the reason why there are none.
-type Variables struct {
+// NodeVariables are those of one node, or the reason why there are none.
+type NodeVariables struct {
 	When string // their time, if it is not that of the question
-	All  []Variable
+	All  []RaftVariable
 	Err  error
 }
 
-// Variable is one of raft's variables.
-type Variable struct {
+// RaftVariable is one of raft's variables.
+type RaftVariable struct {
 	source.Variable
 	Changed bool // by the last step
 }
@@ -84,8 +84,8 @@ type SourceFile struct {
 var ErrNoTarget = errors.New("stacks and variables come from running raft again, which is not possible for this run")
 
 // Peek answers a question. The target may be nil.
-func Peek(ctx context.Context, t source.Target, q Question) *Answer {
-	a := asker{target: t, Answer: &Answer{Question: q, Variables: map[string]Variables{}, Files: map[string]SourceFile{}}}
+func Peek(ctx context.Context, t source.Target, q SourceQuestion) *SourceAnswer {
+	a := answerBuilder{target: t, SourceAnswer: &SourceAnswer{SourceQuestion: q, Variables: map[string]NodeVariables{}, Files: map[string]SourceFile{}}}
 	switch m := q.At.Machine(q.Machine); {
 	case t == nil:
 		a.Err = ErrNoTarget
@@ -106,18 +106,18 @@ func Peek(ctx context.Context, t source.Target, q Question) *Answer {
 		a.Places = nil
 	}
 	a.readFiles()
-	return a.Answer
+	return a.SourceAnswer
 }
 
-// asker fills in an answer. It asks in the order of time, because a Target is slow at going back.
-type asker struct {
-	*Answer
+// answerBuilder fills in an answer. It asks in the order of time, because a Target is slow at going back.
+type answerBuilder struct {
+	*SourceAnswer
 	target  source.Target
 	earlier map[string]source.Node
 }
 
 // lookBack remembers some nodes as they were before the last step. If that fails, no variable counts as changed.
-func (a *asker) lookBack(ctx context.Context, nodes ...string) {
+func (a *answerBuilder) lookBack(ctx context.Context, nodes ...string) {
 	if a.Before.Events() == 0 {
 		return
 	}
@@ -130,21 +130,21 @@ func (a *asker) lookBack(ctx context.Context, nodes ...string) {
 }
 
 // node returns a node, and adds its variables to the answer.
-func (a *asker) node(ctx context.Context, at replay.View, name string) (source.Node, error) {
+func (a *answerBuilder) node(ctx context.Context, at replay.View, name string) (source.Node, error) {
 	n, err := a.target.Node(ctx, at, name)
 	was, compared := a.earlier[name]
-	vars := Variables{Err: err}
+	vars := NodeVariables{Err: err}
 	if at.Now() != a.At.Now() {
 		vars.When = human.Micros(at.Now()) + " s"
 	}
 	for _, v := range n.Variables {
-		vars.All = append(vars.All, Variable{v, compared && !slices.Contains(was.Variables, v)})
+		vars.All = append(vars.All, RaftVariable{v, compared && !slices.Contains(was.Variables, v)})
 	}
 	a.Variables[name] = vars
 	return n, err
 }
 
-func (a *asker) readFiles() {
+func (a *answerBuilder) readFiles() {
 	a.Release = source.RaftRelease()
 	for _, p := range a.Places {
 		for _, f := range p.Stack {

@@ -14,7 +14,7 @@ import (
 )
 
 // goroutines lists those of a node. It starts on the first one that is in the middle of some work.
-func (a *asker) goroutines(ctx context.Context) error {
+func (a *answerBuilder) goroutines(ctx context.Context) error {
 	a.lookBack(ctx, a.Node)
 	n, err := a.node(ctx, a.At, a.Node)
 	if err != nil {
@@ -33,8 +33,8 @@ func (a *asker) goroutines(ctx context.Context) error {
 	return nil
 }
 
-func parked(node string, g source.Goroutine) Place {
-	p := Place{Node: node, Name: g.Name(), Note: g.Wait.Words, Stack: g.Stack}
+func parked(node string, g source.Goroutine) SourcePlace {
+	p := SourcePlace{Node: node, Name: g.Name(), Note: g.Wait.Words, Stack: g.Stack}
 	if g.Count > 1 {
 		p.Name += fmt.Sprintf(" (%d)", g.Count)
 	}
@@ -64,8 +64,8 @@ func waits(g source.Goroutine) string {
 }
 
 // PeekTimers reads the election timer of each node that has one. It leaves out a node whose main goroutine is busy.
-func PeekTimers(ctx context.Context, t source.Target, at replay.View) (map[string]facts.Reading, error) {
-	all := map[string]facts.Reading{}
+func PeekTimers(ctx context.Context, t source.Target, at replay.View) (map[string]facts.TimerReading, error) {
+	all := map[string]facts.TimerReading{}
 	for _, name := range at.Nodes() {
 		state := at.Node(name)
 		if !facts.CanTimeOut(at, state) || !at.HasStarted(name) {
@@ -77,7 +77,7 @@ func PeekTimers(ctx context.Context, t source.Target, at replay.View) (map[strin
 		}
 		for _, g := range n.Goroutines {
 			if g.Job == source.JobMain && g.Wait.On == source.Work && g.Wait.Timer > 0 {
-				all[name] = facts.Reading{At: at.Now(), Fires: at.Now() + sm.Time(g.Wait.Timer), Contact: n.LastContact, Timeout: facts.TimerOf(at, state).Timeout}
+				all[name] = facts.TimerReading{At: at.Now(), Fires: at.Now() + sm.Time(g.Wait.Timer), Contact: n.LastContact, Timeout: facts.TimerOf(at, state).Timeout}
 			}
 		}
 	}

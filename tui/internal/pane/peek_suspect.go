@@ -12,13 +12,13 @@ import (
 )
 
 // culprit lists the line at fault, and then who is parked where, or the stack of the event that comes closest to it.
-func (a *asker) culprit(ctx context.Context) error {
+func (a *answerBuilder) culprit(ctx context.Context) error {
 	c := a.Culprit
 	t, err := c.Trace(ctx, a.target)
 	if err != nil {
 		return err
 	}
-	fault := Place{Node: c.Node, Name: "at fault", Note: t.Line.Name(), Sentence: c.Says, Stack: source.Stack{t.Line}}
+	fault := SourcePlace{Node: c.Node, Name: "at fault", Note: t.Line.Name(), Sentence: c.Says, Stack: source.Stack{t.Line}}
 	if !t.Exact {
 		fault.Name = "near the fault"
 	}
@@ -28,7 +28,7 @@ func (a *asker) culprit(ctx context.Context) error {
 	}
 	when := human.Micros(c.At.Now()) + " s"
 	if in := t.Stack[0].Name(); len(t.Parked) == 0 {
-		a.Places = append(a.Places, Place{
+		a.Places = append(a.Places, SourcePlace{
 			Node: c.Node, Name: "nearest call", Note: in, Stack: t.Stack, Sentence: fmt.Sprintf("At %s, %s is in %s.", when, c.Node, in),
 		})
 	}
@@ -38,14 +38,14 @@ func (a *asker) culprit(ctx context.Context) error {
 
 // edits lists what the user has changed in raft, with the variables of the newest leader. No stack would show most of
 // these lines, because they call nothing outside of raft.
-func (a *asker) edits(ctx context.Context) {
+func (a *answerBuilder) edits(ctx context.Context) {
 	node := a.At.NewestLeader()
 	if node != "" {
 		a.lookBack(ctx, node)
 		_, _ = a.node(ctx, a.At, node) // it may be down, and its variables say so
 	}
 	for _, e := range a.Diff.Edits {
-		a.Places = append(a.Places, Place{
+		a.Places = append(a.Places, SourcePlace{
 			Node: node, Name: cmp.Or(e.Name(), "top level"), Note: fmt.Sprintf("+%d -%d", e.Lines, len(e.Was)),
 			Sentence: editSentence(e, a.Diff.Release), Stack: source.Stack{e.Frame},
 		})

@@ -22,16 +22,16 @@ const (
 	movesMax    = 200
 )
 
-// move is a move of a machine in a tree.
-type move struct {
+// machineMove is a move of a machine in a tree.
+type machineMove struct {
 	source.Move
 	of *replay.Machine
 }
 
-func (m move) commits() bool { return m.of.Kind().StateName(m.State) == catalog.Committed }
+func (m machineMove) commits() bool { return m.of.Kind().StateName(m.State) == catalog.Committed }
 
 // trace lists the lines that a machine and its effects have passed, on all nodes.
-func (a *asker) trace(ctx context.Context, root replay.MachineView) error {
+func (a *answerBuilder) trace(ctx context.Context, root replay.MachineView) error {
 	moves := movesBelow(root)
 	var nodes []string
 	for _, m := range moves {
@@ -39,7 +39,7 @@ func (a *asker) trace(ctx context.Context, root replay.MachineView) error {
 			nodes = append(nodes, name)
 		}
 	}
-	old, _ := slices.BinarySearchFunc(moves, a.Before.Events(), func(m move, event int) int { return cmp.Compare(m.Event, event) })
+	old, _ := slices.BinarySearchFunc(moves, a.Before.Events(), func(m machineMove, event int) int { return cmp.Compare(m.Event, event) })
 	if err := a.stacks(ctx, moves[:old]); err != nil {
 		return err
 	}
@@ -67,25 +67,25 @@ func (a *asker) trace(ctx context.Context, root replay.MachineView) error {
 }
 
 // choose sets the places to show. A client's call is wherever its effects are, and other machines are at their own latest move.
-func (a *asker) choose(root replay.MachineView, own source.Stack, calls []move) {
+func (a *answerBuilder) choose(root replay.MachineView, own source.Stack, calls []machineMove) {
 	kind := root.Kind().Model()
-	a.Latest = slices.IndexFunc(calls, func(m move) bool { return m.of.Node() == root.Node() && slices.Equal(m.Stack, own) })
+	a.Latest = slices.IndexFunc(calls, func(m machineMove) bool { return m.of.Node() == root.Node() && slices.Equal(m.Stack, own) })
 	if a.Latest < 0 || catalog.IsCall(kind) {
 		a.Latest = len(calls) - 1
 		// A commit is the news of its instant, although other moves follow it.
-		if i := slices.IndexFunc(calls, func(m move) bool { return m.commits() && m.At == calls[a.Latest].At }); i >= 0 {
+		if i := slices.IndexFunc(calls, func(m machineMove) bool { return m.commits() && m.At == calls[a.Latest].At }); i >= 0 {
 			a.Latest = i
 		}
 	}
 	// A follower's truncation matters more than the write that follows it.
-	a.Start = slices.IndexFunc(calls, func(m move) bool { return m.of.Kind().Model() == catalog.Truncate })
+	a.Start = slices.IndexFunc(calls, func(m machineMove) bool { return m.of.Kind().Model() == catalog.Truncate })
 	if a.Start < 0 || kind != catalog.AppendFollower {
 		a.Start = a.Latest
 	}
 }
 
 // movesBelow returns the latest moves in a machine's tree, the oldest first.
-func movesBelow(root replay.MachineView) (moves []move) {
+func movesBelow(root replay.MachineView) (moves []machineMove) {
 	var w replay.TreeWalk
 	w.Place = func(_ int, effect replay.MachineView, newer int) replay.Placement {
 		if len(w.Rows) >= machinesMax || newer >= effectsMax && effect.Kind().Model() != catalog.Truncate {
@@ -99,15 +99,15 @@ func movesBelow(root replay.MachineView) (moves []move) {
 			continue
 		}
 		for m := range row.EachMove {
-			moves = append(moves, move{source.Move{Move: m}, row.Machine})
+			moves = append(moves, machineMove{source.Move{Move: m}, row.Machine})
 		}
 	}
-	slices.SortFunc(moves, func(a, b move) int { return cmp.Compare(a.Event, b.Event) })
+	slices.SortFunc(moves, func(a, b machineMove) int { return cmp.Compare(a.Event, b.Event) })
 	return moves[max(0, len(moves)-movesMax):]
 }
 
 // stacks gives each move its stack, if it has one.
-func (a *asker) stacks(ctx context.Context, moves []move) error {
+func (a *answerBuilder) stacks(ctx context.Context, moves []machineMove) error {
 	for i, m := range moves {
 		stack, err := a.target.Stack(ctx, a.At, m.Event)
 		if err != nil && !errors.Is(err, source.ErrNoFrame) {
@@ -120,12 +120,12 @@ func (a *asker) stacks(ctx context.Context, moves []move) error {
 
 // calls keeps one move for each call from raft. A call like StoreLogs moves several machines when it begins, and
 // again when it returns.
-func calls(moves []move) (kept []move) {
+func calls(moves []machineMove) (kept []machineMove) {
 	for _, m := range moves {
 		if len(m.Stack) == 0 {
 			continue
 		}
-		i := slices.IndexFunc(kept, func(k move) bool {
+		i := slices.IndexFunc(kept, func(k machineMove) bool {
 			return k.of.Node() == m.of.Node() && slices.Equal(k.Stack, m.Stack) && (k.of == m.of || k.of.Kind() != m.of.Kind() || !isMessage(m.of))
 		})
 		if i >= 0 {
@@ -157,8 +157,8 @@ func rank(m *replay.Machine) int {
 	return 0
 }
 
-func passed(at replay.View, m move) Place {
-	p := Place{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack, Event: m.Event}
+func passed(at replay.View, m machineMove) SourcePlace {
+	p := SourcePlace{Node: m.of.Node(), Name: narrate.LabelOf(at, m.of).What, Note: m.of.Kind().StateName(m.State), Stack: m.Stack, Event: m.Event}
 	if m.commits() {
 		p.Stack = atCommit(m.Stack)
 	}
@@ -193,7 +193,7 @@ func atCommit(stack source.Stack) source.Stack {
 
 // change is the trace of a change's cause, which often belongs to another node. It starts at the line of the change, or
 // else at the changed node's latest one.
-func (a *asker) change(ctx context.Context, cause replay.MachineView) error {
+func (a *answerBuilder) change(ctx context.Context, cause replay.MachineView) error {
 	c, traced := a.Change, a.trace(ctx, cause)
 	if traced != nil && !errors.Is(traced, source.ErrNoFrame) {
 		return traced
@@ -217,9 +217,9 @@ func (a *asker) change(ctx context.Context, cause replay.MachineView) error {
 		stack = atCommit(stack)
 	}
 	value := a.At.Field(c.Node, c.Field)
-	a.Start, _ = slices.BinarySearchFunc(a.Places, c.Event, func(p Place, event int) int { return p.Event - event })
+	a.Start, _ = slices.BinarySearchFunc(a.Places, c.Event, func(p SourcePlace, event int) int { return p.Event - event })
 	a.Latest = a.Start
-	a.Places = slices.Insert(a.Places, a.Start, Place{
+	a.Places = slices.Insert(a.Places, a.Start, SourcePlace{
 		Node: c.Node, Name: c.Field.Noun(), Note: value, Stack: stack, Event: c.Event,
 		Sentence: fmt.Sprintf("%s is in %s. Its %s is now %s.", c.Node, function(stack), c.Field.Noun(), value),
 	})

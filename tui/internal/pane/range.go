@@ -9,47 +9,47 @@ import (
 	"raftscope/sm"
 )
 
-// Range is a stretch of time to which the timeline, the outcome, view 4 and the lists are limited. It includes both ends.
-type Range struct{ From, To sm.Time }
+// TimeRange is a stretch of time to which the timeline, the outcome, view 4 and the lists are limited. It includes both ends.
+type TimeRange struct{ From, To sm.Time }
 
 // RangeAround returns the range of whole milliseconds that has a span. So a user can type it as the screen shows it.
-func RangeAround(from, to sm.Time) Range {
+func RangeAround(from, to sm.Time) TimeRange {
 	const ms = sm.Time(time.Millisecond)
 	from = max(0, from) / ms * ms
-	return Range{from, max(from+ms, (to+ms-1)/ms*ms)}
+	return TimeRange{from, max(from+ms, (to+ms-1)/ms*ms)}
 }
 
 // IsSet reports whether it limits anything.
-func (r Range) IsSet() bool { return r.To > 0 }
+func (r TimeRange) IsSet() bool { return r.To > 0 }
 
 // Has reports whether a time is in the range. The zero value has all times.
-func (r Range) Has(at sm.Time) bool {
+func (r TimeRange) Has(at sm.Time) bool {
 	return !r.IsSet() || r.From <= at && at <= window.ShownUntil(r.To)
 }
 
 // Words returns "from 41.000 to 43.000 s".
-func (r Range) Words() string {
+func (r TimeRange) Words() string {
 	return "from " + periods.Seconds(r.From) + " to " + periods.Seconds(r.To) + " s"
 }
 
-// Extent is a range with as much of its run as decides what it holds. Equal extents have equal figures.
-type Extent struct {
-	Range
+// RangeExtent is a range with as much of its run as decides what it holds. Equal extents have equal figures.
+type RangeExtent struct {
+	TimeRange
 	events int // 0 once the run has grown beyond the range
 	now    sm.Time
 }
 
 // Extent returns that of the scene's range.
-func (s *Scene) Extent() Extent {
+func (s *Scene) Extent() RangeExtent {
 	if s.End.Now() > window.ShownUntil(s.Range.To) {
-		return Extent{Range: s.Range}
+		return RangeExtent{TimeRange: s.Range}
 	}
-	return Extent{s.Range, s.End.Events(), s.End.Now()}
+	return RangeExtent{s.Range, s.End.Events(), s.End.Now()}
 }
 
 // rangeScan adds up a range, a part at a time. It is short compared with its run, so it keeps no sums on the way.
-type rangeScan[T Sum[T]] struct {
-	of      Extent
+type rangeScan[T ScanSum[T]] struct {
+	of      RangeExtent
 	stretch window.Stretch // zero until the first part is read
 	read    int            // the position at which it continues
 	sum     T
@@ -62,13 +62,13 @@ func (r *rangeScan[T]) percent() int {
 }
 
 // step returns the step that adds the next part.
-func (r *rangeScan[T]) step(s *Scene) Step {
+func (r *rangeScan[T]) step(s *Scene) ScanStep {
 	if r.isDone || r.err != nil {
-		return Step{}
+		return ScanStep{}
 	}
 
 	next, end, near := *r, s.End, s.View.Timeline()
-	return Step{Of: r, Loads: true, Run: func(ctx context.Context) func() error {
+	return ScanStep{Of: r, Loads: true, Run: func(ctx context.Context) func() error {
 		if next.stretch == (window.Stretch{}) {
 			next.stretch, next.err = window.Locate(ctx, next.of.From, next.of.To, end, near)
 			next.read = next.stretch.From
@@ -92,7 +92,7 @@ func (r *rangeScan[T]) step(s *Scene) Step {
 }
 
 // Covering returns the next step to the sum of what a scene covers: its range, or else its run up to Summed.
-func (s *Scan[T]) Covering(scene *Scene) Step {
+func (s *Scan[T]) Covering(scene *Scene) ScanStep {
 	if !scene.Range.IsSet() {
 		return s.Toward(scene.Summed())
 	}

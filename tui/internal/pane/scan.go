@@ -14,11 +14,11 @@ import (
 
 // Scanner is a pane that adds up a whole run. While it is on the screen, the cockpit runs its steps.
 type Scanner interface {
-	Scan(s *Scene) Step
+	Scan(s *Scene) ScanStep
 }
 
-// Step reads one part of a run, usually for a Scan. The zero value means that there is nothing to do.
-type Step struct {
+// ScanStep reads one part of a run, usually for a Scan. The zero value means that there is nothing to do.
+type ScanStep struct {
 	Of       any  // what it is for, only for comparing
 	Loads    bool // it reads the disk, so it is still far from its goal
 	Collects bool // it frees its own garbage
@@ -26,26 +26,26 @@ type Step struct {
 	Run func(ctx context.Context) (done func() error)
 }
 
-// Sum is what the parts of a run add up to. It never changes, and has no timeline.
-type Sum[T any] interface {
+// ScanSum is what the parts of a run add up to. It never changes, and has no timeline.
+type ScanSum[T any] interface {
 	With(ctx context.Context, next window.Part) (T, error)
 }
 
 // Scan adds up a run to a moment. It keeps a few sums on the way, so that another moment only needs the events since one of them.
-type Scan[T Sum[T]] struct {
+type Scan[T ScanSum[T]] struct {
 	Empty T   // the sum of no events
 	From  int // how many events Toward leaves out
 
 	run    *window.Run
-	marks  []mark[T] // ascending
-	result *mark[T]  // nil until there is one
+	marks  []scanCheckpoint[T] // ascending
+	result *scanCheckpoint[T]  // nil until there is one
 	err    error
 
 	ranged *rangeScan[T] // of the newest range, or nil
 }
 
-// mark is the sum up to a moment.
-type mark[T Sum[T]] struct {
+// scanCheckpoint is the sum up to a moment.
+type scanCheckpoint[T ScanSum[T]] struct {
 	sum    T
 	events int
 	now    sm.Time
@@ -86,13 +86,13 @@ func AddingUp(percent int, err error) narrate.Headline {
 }
 
 // before returns the last mark up to a view.
-func (s *Scan[T]) before(v replay.View) mark[T] {
+func (s *Scan[T]) before(v replay.View) scanCheckpoint[T] {
 	for _, m := range slices.Backward(s.marks) {
 		if m.events <= v.Events() {
 			return m
 		}
 	}
-	return mark[T]{sum: s.Empty, events: s.From}
+	return scanCheckpoint[T]{sum: s.Empty, events: s.From}
 }
 
 // In returns a scan of another branch, with the sums of their common past.
@@ -102,23 +102,23 @@ func (s *Scan[T]) In(run *window.Run) Scan[T] {
 		return next
 	}
 
-	common := window.Common(s.run, run) - run.Margin() // some answers about a moment use what follows
-	next.marks = slices.DeleteFunc(slices.Clone(s.marks), func(m mark[T]) bool { return m.events > common })
+	common := window.CommonEvents(s.run, run) - run.Margin() // some answers about a moment use what follows
+	next.marks = slices.DeleteFunc(slices.Clone(s.marks), func(m scanCheckpoint[T]) bool { return m.events > common })
 	return next
 }
 
 // Toward returns the next step to the sum up to a view.
-func (s *Scan[T]) Toward(v replay.View) Step {
+func (s *Scan[T]) Toward(v replay.View) ScanStep {
 	run := window.RunOf(v.Timeline())
 	if s.run != run {
 		*s = s.In(run)
 	}
 	if r := s.result; s.err != nil || r != nil && r.events == v.Events() && r.now == v.Now() {
-		return Step{}
+		return ScanStep{}
 	}
 	from := s.before(v)
-	loads := from.events < window.Own(v.Timeline())
-	return Step{Of: s, Loads: loads, Run: func(ctx context.Context) func() error {
+	loads := from.events < window.ExactFrom(v.Timeline())
+	return ScanStep{Of: s, Loads: loads, Run: func(ctx context.Context) func() error {
 		to, last, err := from.next(ctx, v)
 		result := to
 		if err == nil && !last && !loads { // at once, or it would never catch up with a clock that runs
@@ -143,18 +143,18 @@ func (s *Scan[T]) Toward(v replay.View) Step {
 }
 
 // next adds a part toward a view, and reports whether that was the last one.
-func (m mark[T]) next(ctx context.Context, v replay.View) (_ mark[T], last bool, err error) {
+func (m scanCheckpoint[T]) next(ctx context.Context, v replay.View) (_ scanCheckpoint[T], last bool, err error) {
 	p, err := nextPart(ctx, m.events, v)
 	if err != nil {
 		return m, false, err
 	}
 	sum, err := m.sum.With(ctx, p)
-	return mark[T]{sum, p.Events(), p.Now()}, p.Last, err
+	return scanCheckpoint[T]{sum, p.Events(), p.Now()}, p.Last, err
 }
 
 // nextPart returns the part from a position toward a view. The last one is short, because each moment has its own.
 func nextPart(ctx context.Context, from int, v replay.View) (p window.Part, err error) {
-	t, own := v.Timeline(), window.Own(v.Timeline())
+	t, own := v.Timeline(), window.ExactFrom(v.Timeline())
 	run, to := window.RunOf(t), v.Events()
 	if own <= to { // else it is the tail of a recording, which cannot answer for its own end
 		if own <= from && to-from <= 2*run.Margin() {
@@ -177,8 +177,8 @@ func nextPart(ctx context.Context, from int, v replay.View) (p window.Part, err 
 }
 
 // keep adds a mark. If there are too many, it drops the other one that leaves the smallest gap.
-func (s *Scan[T]) keep(m mark[T]) {
-	at, _ := slices.BinarySearchFunc(s.marks, m.events, func(m mark[T], events int) int { return m.events - events })
+func (s *Scan[T]) keep(m scanCheckpoint[T]) {
+	at, _ := slices.BinarySearchFunc(s.marks, m.events, func(m scanCheckpoint[T], events int) int { return m.events - events })
 	if s.marks = slices.Insert(s.marks, at, m); len(s.marks) <= marksMax {
 		return
 	}

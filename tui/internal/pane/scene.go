@@ -20,12 +20,12 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Mode says what the moment on the screen is.
-type Mode uint8
+// MomentMode says what the moment on the screen is.
+type MomentMode uint8
 
 const (
 	// Live: the newest event of a cluster that you control.
-	Live Mode = iota
+	Live MomentMode = iota
 	// History: an earlier moment of it.
 	History
 	// Replay: a moment of a recording.
@@ -39,7 +39,7 @@ type Scene struct {
 	View replay.View // the moment on the screen
 	Last replay.View // the newest event of its timeline
 	End  replay.View // the newest event of the run. If that is long, it can have another timeline
-	Mode Mode
+	Mode MomentMode
 
 	Reading bool // the recording is still being read
 	Follows bool // another process may still write the recording
@@ -60,9 +60,9 @@ type Scene struct {
 	HasVoters  bool // the screen has the table of voters
 	Truncating bool // a truncation is in progress
 
-	Range    Range // that the user has chosen, or the zero value
-	ListsAll bool  // the lists cover the whole recording, whatever the moment is
-	Unmoved  bool  // the cockpit chose this moment of a recording, so summaries cover all of it
+	Range    TimeRange // that the user has chosen, or the zero value
+	ListsAll bool      // the lists cover the whole recording, whatever the moment is
+	Unmoved  bool      // the cockpit chose this moment of a recording, so summaries cover all of it
 
 	Traffic *health.Traffic // while view 1 is the live view, else nil; they can be a little older than View
 	Lag     sm.Time         // how much older, once a person would notice; else 0
@@ -70,15 +70,15 @@ type Scene struct {
 	Hurried bool            // more happens than a person can read
 	Runs    bool            // it is Hurried, and time passes
 
-	Source  *Answer            // nil unless the user looks into raft; it stays until the next one has arrived
-	Culprit *knownbugs.Culprit // around the damage of a bug, else nil
-	Diff    *source.Diff       // how raft differs from its release, or nil
-	Blames  bool               // the source view shows the Suspect, if there is one, instead of the selection
+	Source  *SourceAnswer         // nil unless the user looks into raft; it stays until the next one has arrived
+	Culprit *knownbugs.FaultyCode // around the damage of a bug, else nil
+	Diff    *source.Diff          // how raft differs from its release, or nil
+	Blames  bool                  // the source view shows the Suspect, if there is one, instead of the selection
 
-	Pages *Pages // nil: an opened store call has no transaction
+	Pages *TransactionFinder // nil: an opened store call has no transaction
 
-	Heartbeats bool                     // followers that hear their leader show their timers too
-	Readings   map[string]facts.Reading // of the timers, by node; see Timer
+	Heartbeats bool                          // followers that hear their leader show their timers too
+	Readings   map[string]facts.TimerReading // of the timers, by node; see Scene.Timer
 
 	Silent map[string]sm.Time // by node: since when a followed server has recorded nothing
 	Late   time.Duration      // the most by which an event of a followed server is shown too late
@@ -91,7 +91,7 @@ type Scene struct {
 
 	Filter  replay.Filter // which rows the lists have. It never narrows an opened operation
 	Found   replay.Filter // what was searched for; the zero value: nothing
-	Matches Matches       // of Listed; only a long run keeps it up to date
+	Matches MatchCount    // of Listed; only a long run keeps it up to date
 	Names   bool          // the tree shows names like append#94 instead of words
 
 	Breaks  []breaks.Break // the cluster's or the recording's
@@ -101,11 +101,11 @@ type Scene struct {
 
 	RealTime func() time.Time // reads the cockpit's clock, for panes that work in slices
 
-	paths     [2]Path                  // see Path
+	paths     [2]CriticalPath          // see Scene.Path
 	disks     [2]latency.DiskOperation // see Disk
-	described description
+	described cachedDescription
 	reason    Reason
-	copies    Copies
+	copies    SubjectCopies
 	verdict   Verdict
 }
 
@@ -120,8 +120,8 @@ func (s *Scene) Stepped() sm.ID {
 	return s.Subject
 }
 
-// Matches is what is counted of the matches of a filter.
-type Matches struct {
+// MatchCount is what is counted of the matches of a filter.
+type MatchCount struct {
 	Found, Events int
 	Undecided     int // see search.List.Undecided
 	Done          bool
@@ -150,7 +150,7 @@ func (s *Scene) Summed() replay.View {
 	return s.View
 }
 
-// Covered returns the moment up to which summaries count, unless the Range ends them earlier.
+// Covered returns the moment up to which summaries count, unless the time range ends them earlier.
 func (s *Scene) Covered() replay.View {
 	if s.Unmoved || s.Range.IsSet() {
 		return s.Last
@@ -174,61 +174,61 @@ func (s *Scene) Shown(text string) string { return grid.Clean(s.Alias.In(text)) 
 func (s *Scene) NodeName(node string, w int) string { return grid.CleanFor(s.Alias.Of(node), w) }
 
 // Topic returns what the source is shown for: a culprit, the selection, or else the subject, the leader or the first node.
-func (s *Scene) Topic() Topic {
+func (s *Scene) Topic() SourceTopic {
 	if t, ok := s.Suspect(); ok && s.Blames {
 		return t
 	}
 	if s.Node != "" {
-		return Topic{Node: s.Node}
+		return SourceTopic{Node: s.Node}
 	}
 	for _, id := range []sm.ID{s.Selected, s.Subject} {
 		if m := s.View.Machine(id); m.Known() && m.Kind().Model() == catalog.Node {
-			return Topic{Node: m.Node()}
+			return SourceTopic{Node: m.Node()}
 		} else if m.Known() {
-			return Topic{Machine: id}
+			return SourceTopic{Machine: id}
 		}
 	}
 	node := s.View.NewestLeader()
 	if all := s.View.Roster(); node == "" && len(all) > 0 {
 		node = all[0]
 	}
-	return Topic{Node: node}
+	return SourceTopic{Node: node}
 }
 
 // Suspect returns the code to look at first: the fault of a known bug, or else what the user has changed in raft.
-func (s *Scene) Suspect() (t Topic, ok bool) {
+func (s *Scene) Suspect() (t SourceTopic, ok bool) {
 	if s.Culprit != nil {
-		return Topic{Culprit: s.Culprit}, true
+		return SourceTopic{Culprit: s.Culprit}, true
 	}
-	return Topic{Diff: s.Diff}, s.Diff != nil
+	return SourceTopic{Diff: s.Diff}, s.Diff != nil
 }
 
 // SourceIsCurrent reports whether Source is about this moment and this selection. The wall clock's present
 // always moves on, so there the newest answer counts.
 func (s *Scene) SourceIsCurrent() bool {
-	return s.Source != nil && s.Source.Topic == s.Topic() && (s.Source.At == s.View || s.Mode == Live && s.View.Records().RunsBetweenCommands)
+	return s.Source != nil && s.Source.SourceTopic == s.Topic() && (s.Source.At == s.View || s.Mode == Live && s.View.Records().RunsBetweenCommands)
 }
 
-// Timer is a node's election timer on the screen.
-type Timer struct {
-	facts.Timer
+// ElectionTimer is a node's election timer on the screen.
+type ElectionTimer struct {
+	facts.ElectionTimer
 	Silent bool // no heartbeat will save it
 }
 
 // Timer returns the timer of a node, if the screen shows it.
-func (s *Scene) Timer(n replay.NodeState) (t Timer, ok bool) {
+func (s *Scene) Timer(n replay.NodeState) (t ElectionTimer, ok bool) {
 	if !facts.CanTimeOut(s.View, n) {
 		return t, false
 	}
 	if t.Silent = facts.MissesHeartbeats(s.View, n); !t.Silent && !s.Heartbeats {
 		return t, false
 	}
-	t.Timer = facts.TimerOf(s.View, n).With(s.Readings[n.Name], s.View.Now())
+	t.ElectionTimer = facts.TimerOf(s.View, n).With(s.Readings[n.Name], s.View.Now())
 	return t, true
 }
 
 // Timers yields all timers on the screen.
-func (s *Scene) Timers(yield func(Timer) bool) {
+func (s *Scene) Timers(yield func(ElectionTimer) bool) {
 	for _, name := range s.View.Roster() {
 		if t, ok := s.Timer(s.View.Node(name)); ok && !yield(t) {
 			return

@@ -23,7 +23,7 @@ type SceneKey struct {
 	timeline   weak.Pointer[replay.Timeline]
 	view, end  clockedEvents
 	lastEvents int
-	mode       Mode
+	mode       MomentMode
 
 	reading, follows, hasOutline bool
 	unread, refused              int // these lists only grow
@@ -32,17 +32,17 @@ type SceneKey struct {
 	earlierRows                                     int
 	foldsPages, asks, guided, hasVoters, truncating bool
 
-	within            Range
+	within            TimeRange
 	listsAll, unmoved bool
 
 	traffic               weak.Pointer[health.Traffic]
 	loaded, hurried, runs bool
 
-	source  weak.Pointer[Answer]
-	culprit *knownbugs.Culprit
+	source  weak.Pointer[SourceAnswer]
+	culprit *knownbugs.FaultyCode
 	diff    *source.Diff
 	blames  bool
-	pages   *Pages
+	pages   *TransactionFinder
 
 	heartbeats       bool
 	readings, silent uint64 // hashes, because maps change in place
@@ -52,7 +52,7 @@ type SceneKey struct {
 	selection              Select
 
 	filter, found string // not every condition is comparable
-	matches       Matches
+	matches       MatchCount
 	names         bool
 
 	theme *theme.Theme

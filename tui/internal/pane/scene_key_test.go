@@ -94,7 +94,7 @@ func setToExample(v reflect.Value, examples []any) bool {
 func TestSceneKeyFollowsChangesInPlace(t *testing.T) {
 	s := pane.Scene{
 		View:     replay.NewTimeline().View(),
-		Readings: map[string]facts.Reading{"n1": {At: 1}, "n2": {At: 2}},
+		Readings: map[string]facts.TimerReading{"n1": {At: 1}, "n2": {At: 2}},
 		Silent:   map[string]sm.Time{"n1": 1},
 	}
 	for name, change := range map[string]func(){
@@ -116,7 +116,7 @@ func TestSceneKeyFollowsChangesInPlace(t *testing.T) {
 func TestSceneKeyKeepsNoTimelineInMemory(t *testing.T) {
 	key, timeline := func() (pane.SceneKey, weak.Pointer[replay.Timeline]) {
 		v := replay.NewTimeline().View()
-		s := pane.Scene{View: v, Last: v, End: v, Traffic: &health.Traffic{View: v}, Source: &pane.Answer{}}
+		s := pane.Scene{View: v, Last: v, End: v, Traffic: &health.Traffic{View: v}, Source: &pane.SourceAnswer{}}
 		s.Source.At = v
 		return s.Key(), weak.Make(v.Timeline())
 	}()

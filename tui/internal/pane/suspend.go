@@ -22,11 +22,13 @@ func Suspend() (tea.Cmd, error) {
 var terminalIsLent atomic.Bool
 
 // Exec is tea.Exec for a program that may handle job control. Such a program gets no messages while the command runs.
-func Exec(c tea.ExecCommand, done tea.ExecCallback) tea.Cmd { return tea.Exec(borrower{c}, done) }
+func Exec(c tea.ExecCommand, done tea.ExecCallback) tea.Cmd {
+	return tea.Exec(terminalCommand{c}, done)
+}
 
-type borrower struct{ tea.ExecCommand }
+type terminalCommand struct{ tea.ExecCommand }
 
-func (b borrower) Run() error {
+func (b terminalCommand) Run() error {
 	terminalIsLent.Store(true)
 	defer terminalIsLent.Store(false)
 	return b.ExecCommand.Run()

@@ -13,18 +13,18 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Timeline shows who led when, what failed, and what the user did. The zero value is ready.
-type Timeline struct {
-	Outcome    *Marks   // replaces the marks of the outline, as far as it reaches; may be nil
-	IsTimeless bool     // the screen is about no moment, so no part of the run is still to come
-	RowTime    *sm.Time // what a timeless screen marks in place of the moment; may be nil
+// TimelineBar shows who led when, what failed, and what the user did. The zero value is ready.
+type TimelineBar struct {
+	Outcome    *TimelineMarks // replaces the marks of the outline, as far as it reaches; may be nil
+	IsTimeless bool           // the screen is about no moment, so no part of the run is still to come
+	RowTime    *sm.Time       // what a timeless screen marks in place of the moment; may be nil
 
 	run   *replay.Timeline
 	short *overview.Outline // of run
 	long  *overview.Outline // takes the place of both; may be nil
 	left  int               // the first column of the line
 	scale overview.Scale    // of the last drawing, which is what clicks are about
-	marks []*Mark           // by column; nil without an Outcome
+	marks []*TimelineMark   // by column; nil without an Outcome
 	named []namedMark       // those that are about another node than the leader
 }
 
@@ -32,7 +32,7 @@ type Timeline struct {
 const start = " 0 s "
 
 // Draw draws the row.
-func (p *Timeline) Draw(c grid.Canvas, s *Scene) {
+func (p *TimelineBar) Draw(c grid.Canvas, s *Scene) {
 	w, _ := c.Size()
 	begin, end := start, TimelineEnd(s.End)
 	if r := s.Range; r.IsSet() {
@@ -43,7 +43,7 @@ func (p *Timeline) Draw(c grid.Canvas, s *Scene) {
 }
 
 // DrawDated draws the row of a run that is derived from server logs. Its line begins at column x, and its ends have times of day.
-func (p *Timeline) DrawDated(c grid.Canvas, s *Scene, x, width int) {
+func (p *TimelineBar) DrawDated(c grid.Canvas, s *Scene, x, width int) {
 	calendar := s.End.Timeline().Calendar()
 	start := calendar.Rough(0) + " "
 	p.draw(c, s, x, width, start, calendar.Rough(s.End.Now()))
@@ -52,7 +52,7 @@ func (p *Timeline) DrawDated(c grid.Canvas, s *Scene, x, width int) {
 	}
 }
 
-func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end string) {
+func (p *TimelineBar) draw(c grid.Canvas, s *Scene, left, width int, start, end string) {
 	c.Clear()
 	if t := s.End.Timeline(); s.Outline != nil {
 		p.run, p.short = nil, nil
@@ -91,7 +91,7 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 		case !ok:
 		case isOnOthersLine(cells, x, m.Node):
 			name := nameNextTo(shortName(s.Alias, leaderAt(cells, x), width), shortName(s.Alias, m.Node, width))
-			p.named = append(p.named, namedMark{Mark: m, name: name, column: x})
+			p.named = append(p.named, namedMark{TimelineMark: m, name: name, column: x})
 		default:
 			line.Rune(x, 0, m.Style, m.Sign)
 		}
@@ -115,7 +115,7 @@ func (p *Timeline) draw(c grid.Canvas, s *Scene, left, width int, start, end str
 }
 
 // markAt returns the mark of a column. The outline only has those from the column outlined on.
-func (p *Timeline) markAt(outline *overview.Outline, x, outlined int) (m Mark, ok bool) {
+func (p *TimelineBar) markAt(outline *overview.Outline, x, outlined int) (m TimelineMark, ok bool) {
 	if x < len(p.marks) && p.marks[x] != nil {
 		return *p.marks[x], true
 	}
@@ -130,7 +130,7 @@ func (p *Timeline) markAt(outline *overview.Outline, x, outlined int) (m Mark, o
 }
 
 // spreadOutcome sets the marks beside a taken column, which may be -1. It returns the column from which on the outcome knows nothing.
-func (p *Timeline) spreadOutcome(s *Scene, taken int) (unknown int) {
+func (p *TimelineBar) spreadOutcome(s *Scene, taken int) (unknown int) {
 	p.marks = nil
 	if p.Outcome == nil {
 		return 0
@@ -155,7 +155,7 @@ func signOfMoment(s *Scene) rune {
 }
 
 // columnAt returns the column of a time.
-func (p *Timeline) columnAt(at sm.Time) int {
+func (p *TimelineBar) columnAt(at sm.Time) int {
 	if p.long != nil {
 		return p.long.Column(p.scale, at)
 	}
@@ -163,7 +163,7 @@ func (p *Timeline) columnAt(at sm.Time) int {
 }
 
 // column returns the column of a view, whose timeline may lack the events around it.
-func (p *Timeline) column(v replay.View) int {
+func (p *TimelineBar) column(v replay.View) int {
 	if p.long != nil && v.Events() < v.Timeline().FirstEvent() {
 		return p.long.Column(p.scale, v.Now())
 	}
@@ -200,7 +200,7 @@ func shortName(alias *Aliases, node string, width int) string {
 
 // drawNames names each leader just before its leadership begins. Without room there, the name moves
 // right, as long as a part of that leadership follows it.
-func (p *Timeline) drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
+func (p *TimelineBar) drawNames(c grid.Canvas, cells []overview.Cell, now int, alias *Aliases) {
 	free := 0 // the first column after the last name and the line that follows it
 	for begin, end := 0, 0; begin < len(cells); begin = end {
 		cell := cells[begin]
@@ -232,7 +232,7 @@ func (p *Timeline) drawNames(c grid.Canvas, cells []overview.Cell, now int, alia
 }
 
 // Click goes to the moment at a column. A column of a long run can be minutes wide, so there it goes to what the column is marked for.
-func (p *Timeline) Click(x int) Action {
+func (p *TimelineBar) Click(x int) Action {
 	switch x = p.markedColumn(x - p.left); {
 	case p.scale.Width <= 0:
 		return nil

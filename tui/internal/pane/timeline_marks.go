@@ -6,19 +6,19 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// Marks are the rows of an outcome, as the timeline shows them. They never change.
-type Marks struct {
-	All   []Mark  // the most important ones first
-	Until sm.Time // the run can have grown since
+// TimelineMarks are the rows of an outcome, as the timeline shows them. They never change.
+type TimelineMarks struct {
+	All   []TimelineMark // the most important ones first
+	Until sm.Time        // the run can have grown since
 }
 
-// Mark is one of those rows.
-type Mark struct {
+// TimelineMark is one of those rows.
+type TimelineMark struct {
 	From, To sm.Time
 	Sign     rune
 	Rest     rune // for its other columns, or 0
 	Style    grid.Style
-	Place    debugger.Place
+	Place    debugger.SummaryPlace
 	Node     string // that it is about, if it is about one
 
 	IsRoutine bool // a write that went well: only the list of the outcome makes sense of its mark
@@ -30,8 +30,8 @@ var asides = [...]int{0, -1, 1, -2, 2}
 
 // spread returns the mark of each column, or nil. Every row gets a column before any gets a second one for its duration.
 // No row's sign goes into the taken column.
-func (m *Marks) spread(within Range, withRoutine bool, width, taken int, columnOf func(sm.Time) int) []*Mark {
-	var shown []*Mark
+func (m *TimelineMarks) spread(within TimeRange, withRoutine bool, width, taken int, columnOf func(sm.Time) int) []*TimelineMark {
+	var shown []*TimelineMark
 	for i := range m.All {
 		x := &m.All[i]
 		isInRange := !within.IsSet() || x.From <= within.To && x.To >= within.From
@@ -40,7 +40,7 @@ func (m *Marks) spread(within Range, withRoutine bool, width, taken int, columnO
 		}
 	}
 
-	columns := make([]*Mark, width)
+	columns := make([]*TimelineMark, width)
 	for _, x := range shown {
 		own := columnOf(x.From)
 		for _, aside := range asides {

@@ -17,7 +17,7 @@ import (
 //
 // A mark that has no room for its name is left out.
 type namedMark struct {
-	Mark
+	TimelineMark
 	name     string
 	column   int // of its moment
 	from, to int // the columns that it has got; to is 0 if it has none
@@ -44,7 +44,7 @@ func nameNextTo(leader, node string) string {
 }
 
 // namedFrom returns the first column that a leader's line needs, with the names of its marks.
-func (p *Timeline) namedFrom(begin, end int) int {
+func (p *TimelineBar) namedFrom(begin, end int) int {
 	from := begin
 	for _, m := range p.named {
 		if begin <= m.column && m.column < end {
@@ -58,7 +58,7 @@ func (p *Timeline) namedFrom(begin, end int) int {
 var namedSigns = []rune{theme.Resigned, theme.Failed, theme.Removed}
 
 // drawNamedMarks draws them on what is left of the line. A lesser sign only gives way to a mark that has no other room.
-func (p *Timeline) drawNamedMarks(line grid.Canvas, cells []overview.Cell) {
+func (p *TimelineBar) drawNamedMarks(line grid.Canvas, cells []overview.Cell) {
 	slices.SortStableFunc(p.named, func(a, b namedMark) int {
 		return cmp.Compare(slices.Index(namedSigns, a.Sign), slices.Index(namedSigns, b.Sign))
 	})
@@ -87,7 +87,7 @@ func (m *namedMark) draw(line grid.Canvas, cells []overview.Cell, over ...rune) 
 }
 
 // markedColumn returns the column of the named mark that covers another one, or else that one.
-func (p *Timeline) markedColumn(x int) int {
+func (p *TimelineBar) markedColumn(x int) int {
 	for _, m := range p.named {
 		if m.from <= x && x < m.to {
 			return m.column

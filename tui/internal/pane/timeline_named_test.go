@@ -44,7 +44,7 @@ func (r reign) elect(node sm.ID, term int64) {
 var repeated = regexp.MustCompile(`(━)━+|(·)·+`)
 
 // line returns the timeline without its times, and with one sign for each stretch.
-func (r reign) line(t *testing.T, p *pane.Timeline) string {
+func (r reign) line(t *testing.T, p *pane.TimelineBar) string {
 	r.pass()
 	end := timelinetest.Of(t, r.Events).View()
 	g := grid.New(80, 1)
@@ -75,7 +75,7 @@ func TestMarkOnTheLineOfAnotherNodeHasItsName(t *testing.T) {
 		r := newReign()
 		r.pass()
 		happen(r)
-		if got := r.line(t, new(pane.Timeline)); got != want {
+		if got := r.line(t, new(pane.TimelineBar)); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
@@ -84,7 +84,7 @@ func TestMarkOnTheLineOfAnotherNodeHasItsName(t *testing.T) {
 func TestLeaderMakesRoomForANamedMark(t *testing.T) {
 	r := newReign()
 	r.Move(r.n1, "CRASHED")
-	if got, want := r.line(t, new(pane.Timeline)), "·n2 n1✗━"; got != want {
+	if got, want := r.line(t, new(pane.TimelineBar)), "·n2 n1✗━"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -92,8 +92,8 @@ func TestLeaderMakesRoomForANamedMark(t *testing.T) {
 func TestMarkOfAnOutcomeHasItsName(t *testing.T) {
 	r := newReign()
 	r.pass()
-	marks := &pane.Marks{Until: 100e9, All: []pane.Mark{{From: 20e9, To: 20e9, Sign: theme.Failed, Node: "n1"}}}
-	if got, want := r.line(t, &pane.Timeline{Outcome: marks}), "·n2 ━n1✗━"; got != want {
+	marks := &pane.TimelineMarks{Until: 100e9, All: []pane.TimelineMark{{From: 20e9, To: 20e9, Sign: theme.Failed, Node: "n1"}}}
+	if got, want := r.line(t, &pane.TimelineBar{Outcome: marks}), "·n2 ━n1✗━"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -106,7 +106,7 @@ func TestMarkLeavesOutWhatTheNamesShare(t *testing.T) {
 		r.elect(r.n2, 2)
 		r.pass()
 		r.Move(r.n1, "CRASHED")
-		if got := r.line(t, new(pane.Timeline)); got != want {
+		if got := r.line(t, new(pane.TimelineBar)); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}

@@ -30,7 +30,7 @@ func TestDraw(t *testing.T) {
 			at replay.View
 		}{{60, tl.View()}, {80, tl.View()}, {120, tl.View()}, {200, tl.View()}, {120, tl.At(0)}, {120, tl.At(150)}, {120, tl.At(600)}} {
 			g := grid.New(test.w, 1)
-			new(pane.Timeline).Draw(g.All(), scene(test.at, tl.View()))
+			new(pane.TimelineBar).Draw(g.All(), scene(test.at, tl.View()))
 			fmt.Fprint(&b, g.Plain())
 		}
 	}
@@ -50,7 +50,7 @@ func TestTimelineEnd(t *testing.T) {
 func TestFutureIsPale(t *testing.T) {
 	tl := timelinetest.Recorded(t, "testdata/truncation.rsc")
 	g := grid.New(120, 1)
-	new(pane.Timeline).Draw(g.All(), scene(tl.At(450), tl.View()))
+	new(pane.TimelineBar).Draw(g.All(), scene(tl.At(450), tl.View()))
 	past := true
 	for x := 5; x < 113; x++ {
 		r, style := g.At(x, 0)
@@ -67,7 +67,7 @@ func TestFutureIsPale(t *testing.T) {
 // After a click on a sign, what it stands for has happened, and the moment is there.
 func TestClick(t *testing.T) {
 	tl := timelinetest.Recorded(t, "testdata/truncation.rsc")
-	p, g := &pane.Timeline{}, grid.New(120, 1)
+	p, g := &pane.TimelineBar{}, grid.New(120, 1)
 	if p.Click(3) != nil {
 		t.Error("a click moves before anything is drawn")
 	}
@@ -106,7 +106,7 @@ func TestHostile(t *testing.T) {
 		}
 		g := grid.New(w, 3)
 		for n := range tl.Events() + 1 {
-			p := &pane.Timeline{}
+			p := &pane.TimelineBar{}
 			sc := scene(tl.At(n), tl.View())
 			sc.Alias = nil
 			p.Draw(g.All().Sub(grid.Rect{Y: 1, W: w, H: w % 2}), sc)
@@ -122,7 +122,7 @@ func TestHostile(t *testing.T) {
 // BenchmarkDrawTimeline draws another moment of a run of a million machines each time.
 func BenchmarkDrawTimeline(b *testing.B) {
 	tl := timelinetest.Large(b, 1_000_000)
-	p, g, i := &pane.Timeline{}, grid.New(200, 1), 0
+	p, g, i := &pane.TimelineBar{}, grid.New(200, 1), 0
 	s := scene(tl.View(), tl.View())
 	b.ReportAllocs()
 	for b.Loop() {

@@ -7,7 +7,7 @@ import (
 )
 
 // AnswerSign returns the sign for a voter's answer. A request that has failed is no answer either.
-func AnswerSign(a facts.Answer) (rune, grid.Style) {
+func AnswerSign(a facts.VoteAnswer) (rune, grid.Style) {
 	switch a {
 	case facts.Granted:
 		return theme.Done, theme.Good | grid.Strong

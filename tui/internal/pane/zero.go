@@ -5,9 +5,9 @@ import (
 	"raftscope/replay"
 )
 
-// Origin is facts.Origin for the subject. From a batch, it leads back to the write that the user has come from.
+// Origin is facts.CauseChain for the subject. From a batch, it leads back to the write that the user has come from.
 func (s *Scene) Origin() []*replay.Machine {
-	chain := facts.Origin(s.View, s.View.Machine(s.Subject), s.Request)
+	chain := facts.CauseChain(s.View, s.View.Machine(s.Subject), s.Request)
 	if len(chain) > 0 {
 		s.Request = chain[0].ID()
 	}

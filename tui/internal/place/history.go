@@ -12,37 +12,37 @@ import (
 // Waypoint is a place at a moment.
 type Waypoint struct {
 	Place
-	Shown    Shown
+	Shown    ShownPage
 	Moment   debugger.Moment
 	Unmoved  bool // see pane.Scene
 	Events   int  // that the run had
 	Searches bool // a search was active
 
 	// These are set once the user has left it.
-	Way     Way
+	Way     MoveKind
 	arrival pane.Select // what the cursor was on at the next place
 }
 
-// Shown is what the screen has made of a wish.
-type Shown struct {
+// ShownPage is the page and the subject that the screen shows for a ViewRequest.
+type ShownPage struct {
 	Page    Page
 	Subject sm.ID
 }
 
-// Way says how the user has left a waypoint. A later one changes more.
-type Way uint8
+// MoveKind says how the user has left a waypoint. A later one changes more.
+type MoveKind uint8
 
 // The ways. The package's comment has an example for each.
 const (
-	Stay Way = iota
+	Stay MoveKind = iota
 	Aside
 	Look
 	Open
 	Jump
 )
 
-func wayBetween(from, to *Waypoint) Way {
-	// Time alone can change what is shown, and a wish can be for what was there already.
+func wayBetween(from, to *Waypoint) MoveKind {
+	// Time alone can change what is shown, and a request can be for what was there already.
 	hasOtherSubject := from.Wish != to.Wish && from.Shown != to.Shown
 	hasOtherRows := from.List != to.List || from.Range != to.Range || !from.Cursor.Times.IsOnPageOf(to.Cursor.Times)
 
@@ -126,7 +126,7 @@ func (h *History) insert(at int, w Waypoint) {
 func (h *History) Stay() { h.left = nil }
 
 // dropAsides forgets the ways back into a pane, if the cursor has returned there by itself.
-func (h *History) dropAsides(now Depth) {
+func (h *History) dropAsides(now CursorDepth) {
 	for last := range h.Waypoints() {
 		if last.Way != Aside || last.Cursor.Depth < now {
 			return
@@ -201,7 +201,7 @@ func (h *History) Chosen(selected pane.Select) pane.Select {
 }
 
 // Beside returns the cursor as it was before it went aside from a depth. ok is false if the user has moved on since.
-func (h *History) Beside(from Depth) (_ Cursor, ok bool) {
+func (h *History) Beside(from CursorDepth) (_ Cursor, ok bool) {
 	for s := range h.Waypoints() {
 		if s.Way != Aside {
 			break

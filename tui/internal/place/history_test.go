@@ -44,14 +44,14 @@ func (u *user) back() (ok bool) {
 func open(id sm.ID) change {
 	return func(s *place.Waypoint) {
 		s.Place = s.Opening(id, 0)
-		s.Shown = place.Shown{Subject: id}
+		s.Shown = place.ShownPage{Subject: id}
 	}
 }
 
 func list(s *place.Waypoint) {
 	const lists = 2
 	s.Place = s.Overview(lists, tree.DiskList("n1"))
-	s.Shown = place.Shown{Page: lists}
+	s.Shown = place.ShownPage{Page: lists}
 }
 
 func look(view int, at sm.ID) change {
@@ -60,18 +60,18 @@ func look(view int, at sm.ID) change {
 
 func jump(events int) change { return func(s *place.Waypoint) { s.Moment.Events = events } }
 
-func aside(to place.Depth) change { return func(s *place.Waypoint) { s.Cursor.Depth = to } }
+func aside(to place.CursorDepth) change { return func(s *place.Waypoint) { s.Cursor.Depth = to } }
 
 func selects(id sm.ID) change { return func(s *place.Waypoint) { s.Cursor.Selected.Machine = id } }
 
 // visible is what a user sees of a waypoint.
 type visible struct {
 	view     int
-	wish     place.Wish
-	list     tree.Listing
-	within   pane.Range
+	wish     place.ViewRequest
+	list     tree.ListChoice
+	within   pane.TimeRange
 	selected pane.Select
-	depth    place.Depth
+	depth    place.CursorDepth
 	moment   debugger.Moment
 }
 
@@ -82,7 +82,7 @@ func visibleOf(s place.Waypoint) visible {
 var moves = []struct {
 	name string
 	to   change
-	way  place.Way
+	way  place.MoveKind
 }{
 	{"a row", selects(45), place.Stay},
 	{"the same subject", open(44), place.Stay},
@@ -93,7 +93,7 @@ var moves = []struct {
 	{"a subject", open(46), place.Open},
 	{"a list", list, place.Open},
 	{"the outcome", func(s *place.Waypoint) { s.Place = s.Outcome() }, place.Open},
-	{"a range", func(s *place.Waypoint) { s.Place = s.Within(pane.Range{From: 1, To: 2}) }, place.Open},
+	{"a range", func(s *place.Waypoint) { s.Place = s.Within(pane.TimeRange{From: 1, To: 2}) }, place.Open},
 	{"a moment", jump(7), place.Jump},
 }
 

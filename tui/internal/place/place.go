@@ -25,10 +25,10 @@ import (
 // A place has no timeline and no moment, so it outlasts the windows of a long run, and can be restored at any time.
 type Place struct {
 	View   int // its number
-	Wish   Wish
-	Via    sm.ID        // the request through which the user has reached a subject that several share
-	List   tree.Listing // that view 1 shows without a subject
-	Range  pane.Range
+	Wish   ViewRequest
+	Via    sm.ID           // the request through which the user has reached a subject that several share
+	List   tree.ListChoice // that view 1 shows without a subject
+	Range  pane.TimeRange
 	Cursor Cursor
 }
 
@@ -38,8 +38,8 @@ const treeView = 1
 // Page is one of the cockpit's pages of a view. 0 lets the subject decide.
 type Page uint8
 
-// Wish is what the user wants to see in view 1. The moment may not have it.
-type Wish struct {
+// ViewRequest is what the user wants to see in view 1. The moment may not have it.
+type ViewRequest struct {
 	Chosen    sm.ID // 0: a rule chooses the subject
 	Copy      sm.ID // of the chosen entry, that the user has opened; 0: that entry itself
 	Page      Page
@@ -49,10 +49,10 @@ type Wish struct {
 
 // Cursor is where the keys act.
 type Cursor struct {
-	Is       Placing
+	Is       CursorPlacement
 	Selected pane.Select
 	Pane     int // the cockpit's number for it; only if it Is Kept
-	Depth    Depth
+	Depth    CursorDepth
 
 	// Some panes have more than the selection.
 	Tree    tree.Arrangement
@@ -61,28 +61,28 @@ type Cursor struct {
 	Event   int
 }
 
-// Placing says how a cursor gets to its row.
-type Placing uint8
+// CursorPlacement says how a cursor gets to its row.
+type CursorPlacement uint8
 
 // The placings.
 const (
-	Kept  Placing = iota // it is where the user had it
-	Given                // it is on what is selected
-	Free                 // the view decides, and may select something else
+	Kept  CursorPlacement = iota // it is where the user had it
+	Given                        // it is on what is selected
+	Free                         // the view decides, and may select something else
 )
 
-// Depth says how far the cursor is from the view.
-type Depth uint8
+// CursorDepth says how far the cursor is from the view.
+type CursorDepth uint8
 
 // The depths.
 const (
-	InView Depth = iota
+	InView CursorDepth = iota
 	InOtherPane
 	InInspector
 )
 
 // entering returns the place with the cursor in its view.
-func (p Place) entering(is Placing, selected pane.Select) Place {
+func (p Place) entering(is CursorPlacement, selected pane.Select) Place {
 	p.Cursor.Is = is
 	p.Cursor.Selected = selected
 	p.Cursor.Depth = InView
@@ -92,14 +92,14 @@ func (p Place) entering(is Placing, selected pane.Select) Place {
 // Opening returns the place at which an operation is the subject, and selected.
 func (p Place) Opening(id sm.ID, page Page) Place {
 	p.View = treeView
-	p.Wish = Wish{Chosen: id, Page: page}
+	p.Wish = ViewRequest{Chosen: id, Page: page}
 	return p.entering(Given, pane.Select{Machine: id})
 }
 
 // Overview returns the place with a page that has no subject.
-func (p Place) Overview(page Page, list tree.Listing) Place {
+func (p Place) Overview(page Page, list tree.ListChoice) Place {
 	p.View = treeView
-	p.Wish = Wish{Chosen: p.Wish.Chosen, Page: page}
+	p.Wish = ViewRequest{Chosen: p.Wish.Chosen, Page: page}
 	p.List = list
 	return p.entering(Free, p.Cursor.Selected)
 }
@@ -120,7 +120,7 @@ func (p Place) Showing(view int, selected pane.Select) Place {
 }
 
 // Within returns the place with another range. Its periods and its outcome have other rows.
-func (p Place) Within(r pane.Range) Place {
+func (p Place) Within(r pane.TimeRange) Place {
 	p.Range = r
 	p.Cursor.Times = times.Bookmark{}
 	p.Cursor.Outcome = recap.Bookmark{}

@@ -16,21 +16,21 @@ import (
 	"raftscope/sm"
 )
 
-// Scope has the names from the run that can be completed.
-type Scope struct {
+// CompletionScope has the names from the run that can be completed.
+type CompletionScope struct {
 	Parser   grammar.Parser
 	View     replay.View // offers its machines; the zero value has none
 	Selected sm.ID       // offered first; 0: none
 
-	Breaks, Rules []Number // the existing ones
+	Breaks, Rules []NumberedItem // the existing ones
 
 	// Hides reports whether a command is not offered, such as one that a recording cannot carry out. It is still valid.
 	// Hides may be nil.
 	Hides func(verb string) bool
 }
 
-// Number is the number of a breakpoint or a rule.
-type Number struct {
+// NumberedItem is the number of a breakpoint or a rule.
+type NumberedItem struct {
 	N   int
 	Doc string
 }
@@ -73,7 +73,7 @@ const candidatesMax = 200
 
 // Complete returns the completions at the cursor, a position in runes from 0. The text after the
 // cursor does not matter.
-func Complete(text string, cursor int, s Scope) Completions {
+func Complete(text string, cursor int, s CompletionScope) Completions {
 	line := []rune(text)
 	cursor = max(0, min(cursor, len(line)))
 	before := EscapeFileNames(string(line[:cursor]))
@@ -87,7 +87,7 @@ func Complete(text string, cursor int, s Scope) Completions {
 }
 
 // completeEscaped is Complete for a line whose file names have escapes, up to the cursor. It does not set Standard.
-func completeEscaped(line []rune, cursor int, s Scope) Completions {
+func completeEscaped(line []rune, cursor int, s CompletionScope) Completions {
 	r := Completions{From: cursor, To: cursor}
 	before := string(line[:cursor])
 	if err := words.CheckLine(1, before); err != nil {
@@ -105,7 +105,7 @@ func completeEscaped(line []rune, cursor int, s Scope) Completions {
 		r.Free = true
 		_, expected := s.Parser.Complete(string(line[:p.at]))
 		r.Hint = p.hint(p.at, asError(expected))
-		r.Err = p.wrong(closed(before))
+		r.Err = p.definiteError(closeQuote(before))
 	default:
 		p.complete(&r)
 		r.To = wordEnd(line, cursor)
@@ -115,7 +115,7 @@ func completeEscaped(line []rune, cursor int, s Scope) Completions {
 }
 
 // standard returns Completions.Standard. Only the first command gets its nodes, because it may change the roles.
-func (s Scope) standard(line string) string {
+func (s CompletionScope) standard(line string) string {
 	if !s.Parser.Rewords(line) {
 		return ""
 	}
@@ -163,7 +163,7 @@ func asError(err error) *words.Error {
 
 // wordPlace is the position of the cursor in a command.
 type wordPlace struct {
-	s      Scope
+	s      CompletionScope
 	line   []rune // up to the cursor
 	at     int    // start of the word at the cursor
 	verb   string // first word of the command; empty if the cursor is there
@@ -194,7 +194,7 @@ func (p *wordPlace) complete(r *Completions) {
 	e := asError(err)
 	switch {
 	case len(found) > 0:
-		r.From = slices.MinFunc(found, func(a, b match) int { return a.start - b.start }).start
+		r.From = slices.MinFunc(found, func(a, b placedCandidate) int { return a.start - b.start }).start
 	case e != nil && e.Column <= len(p.line)+1: // the error is about the unknown part of the word
 		r.From = max(p.at, e.Column-1)
 	default:
@@ -205,7 +205,7 @@ func (p *wordPlace) complete(r *Completions) {
 	}
 	r.Hint = p.hint(r.From, e)
 	if len(found) == 0 && !r.Free {
-		r.Err = p.wrong(string(p.line))
+		r.Err = p.definiteError(string(p.line))
 	}
 
 	if r.Err != nil || p.expectsNode(offers.All) {
@@ -217,15 +217,15 @@ func (p *wordPlace) complete(r *Completions) {
 	}
 }
 
-// match is a candidate with its position in the line.
-type match struct {
+// placedCandidate is a candidate with its position in the line.
+type placedCandidate struct {
 	start int
 	Candidate
 }
 
 // candidates returns the words that begin with the typed text. If there are none, it returns the
 // words that contain it.
-func (p *wordPlace) candidates(offers []words.Offer) (out []match) {
+func (p *wordPlace) candidates(offers []words.Offer) (out []placedCandidate) {
 	all := p.all(offers)
 	seen := map[string]bool{string(p.line[p.at:]): true}
 	for rank := range noMatch {
@@ -239,7 +239,7 @@ func (p *wordPlace) candidates(offers []words.Offer) (out []match) {
 				continue
 			}
 			seen[whole] = true
-			out = append(out, match{start, Candidate{o.Text, tidy(o.Doc)}})
+			out = append(out, placedCandidate{start, Candidate{o.Text, tidy(o.Doc)}})
 		}
 	}
 	return out
@@ -248,10 +248,10 @@ func (p *wordPlace) candidates(offers []words.Offer) (out []match) {
 // clashes reports whether a line is wrong, or ends in a key for which every value is.
 func (p *wordPlace) clashes(line string) bool {
 	if !strings.HasSuffix(line, ":") {
-		return p.wrong(line) != nil
+		return p.definiteError(line) != nil
 	}
 	values, _ := p.s.Parser.Complete(line)
-	return !values.Free && !slices.ContainsFunc(values.All, func(o words.Offer) bool { return p.wrong(line+o.Text) == nil })
+	return !values.Free && !slices.ContainsFunc(values.All, func(o words.Offer) bool { return p.definiteError(line+o.Text) == nil })
 }
 
 // Ranks of words, best first.
@@ -275,8 +275,8 @@ func rankOf(word, typed string) int {
 	return noMatch
 }
 
-// wrong returns the error of a line, unless more text can still fix it.
-func (p *wordPlace) wrong(line string) *words.Error {
+// definiteError returns the error of a line, unless more text can still fix it.
+func (p *wordPlace) definiteError(line string) *words.Error {
 	_, err := p.s.Parser.Line(1, line)
 	if e := asError(err); e != nil && !e.Unfinished && !atEnd(line, e) {
 		return e
@@ -289,9 +289,9 @@ func atEnd(line string, e *words.Error) bool {
 	return e.Column > len([]rune(strings.TrimRight(line, " \t")))
 }
 
-// closed closes an open quote at the end of a line. If the text ends inside an escape, it also
+// closeQuote closes an open quote at the end of a line. If the text ends inside an escape, it also
 // completes the escape.
-func closed(line string) string {
+func closeQuote(line string) string {
 	for full, zeros := line, "0"; len(zeros) < 10; zeros += "0" {
 		if isComplete(LastCommand(full)) {
 			return full

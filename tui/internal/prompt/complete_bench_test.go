@@ -16,7 +16,7 @@ func timeline(t testing.TB, events int) *replay.Timeline {
 
 func BenchmarkComplete(b *testing.B) {
 	tl := timeline(b, 1_000_000)
-	s := Scope{Parser: ParserOf(tl), View: tl.View()}
+	s := CompletionScope{Parser: ParserOf(tl), View: tl.View()}
 	for _, line := range []string{"", "run until ", "run until append@n2 ", "break kind:append state:", "cluster ", "cluster nodes=", "hold ", "write leader set x 1 ", "filter a ", "print tree append@"} {
 		b.Run(line, func(b *testing.B) {
 			b.ReportAllocs()

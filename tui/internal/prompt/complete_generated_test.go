@@ -82,9 +82,9 @@ func (m maker) simple() cond.Cond {
 	r, k := m.ref(), m.kind().Name
 	return pick[cond.Cond](m,
 		cond.Leader{}, cond.Leader{Node: m.node()}, cond.NodeState{Node: m.node(), Role: pick(m, cond.Roles()...)},
-		cond.Index{What: cond.Commit + cond.Mark(m.Intn(4)), Node: pick(m, cond.AllNodes, m.node()), Op: m.op(), N: m.Uint64()},
+		cond.Index{What: cond.Commit + cond.NodeNumber(m.Intn(4)), Node: pick(m, cond.AllNodes, m.node()), Op: m.op(), N: m.Uint64()},
 		cond.MachineIs{Machine: r, State: m.state(r.Kind)}, cond.LogsEqual{}, cond.StatesEqual{}, cond.Answered{}, cond.Idle{},
-		cond.Order{Steps: []cond.Step{{Machine: r, State: m.state(r.Kind)}, {Machine: r, State: m.state(r.Kind)}}},
+		cond.Order{Steps: []cond.OrderStep{{Machine: r, State: m.state(r.Kind)}, {Machine: r, State: m.state(r.Kind)}}},
 		cond.Attr{Machine: r, Key: "real-sync", Op: m.op(), Value: cond.Number(m.Int63() - m.Int63())}, cond.Attr{Machine: r, Key: "term", Op: cond.Equal, Value: cond.Text(m.text())},
 		cond.Count{Kind: k, Node: pick(m, "", m.node()), State: pick(m, "", m.state(k)), Op: m.op(), N: m.Uint64()},
 		cond.Told{Machine: r, What: cond.ToldOK + cond.Answer(m.Intn(3))}, cond.Fate{Machine: r, Fate: pick(m, cond.Fates()...)},
@@ -92,9 +92,9 @@ func (m maker) simple() cond.Cond {
 		cond.Violation{Rule: pick(m, "", pick(m, promises.Names()...))}, cond.Violations{Rule: pick(m, "", pick(m, promises.Names()...)), Op: m.op(), N: m.Uint64()})
 }
 
-func (m maker) span(max time.Duration) grammar.Range {
+func (m maker) span(max time.Duration) grammar.DelayRange {
 	lo := time.Microsecond + time.Duration(m.Int63n(int64(max)/2))
-	return grammar.Range{Lo: lo, Hi: lo + pick(m, 0, time.Duration(m.Int63n(int64(max-lo))))}
+	return grammar.DelayRange{Lo: lo, Hi: lo + pick(m, 0, time.Duration(m.Int63n(int64(max-lo))))}
 }
 
 func (m maker) fault() grammar.Command {
@@ -104,9 +104,9 @@ func (m maker) fault() grammar.Command {
 	case m.Intn(3) == 0:
 		f.Machine = m.ref()
 	case f.Verb == grammar.CrashAt || m.yes() && (f.Verb == grammar.Hold || f.Verb == grammar.Fail || f.Verb == grammar.Delay):
-		f.Ops = grammar.Ops{Kind: pick(m, append(append(grammar.DiskKinds(), grammar.MetaKeys()...), grammar.AnyDisk)...), Node: pick(m, m.node(), cond.AllNodes)}
+		f.Ops = grammar.OpSelector{Kind: pick(m, append(append(grammar.DiskKinds(), grammar.MetaKeys()...), grammar.AnyDisk)...), Node: pick(m, m.node(), cond.AllNodes)}
 	default:
-		f.Ops = grammar.Ops{Kind: message, From: cond.AllNodes, To: m.node()}
+		f.Ops = grammar.OpSelector{Kind: message, From: cond.AllNodes, To: m.node()}
 	}
 	if f.Machine.Form == 0 {
 		f.Skip, f.Count, f.Chance = pick(m, 0, uint64(1+m.Intn(grammar.CountMax))), uint64(1+m.Intn(grammar.CountMax)), pick(m, 1, 0.25)
@@ -139,7 +139,7 @@ func (m maker) cluster() grammar.Command {
 func (m maker) client() grammar.Command {
 	c := grammar.DefaultClient()
 	c.Rate, c.Retry, c.Node, c.Calls = 1+m.Intn(grammar.RateMax), m.yes(), m.target(), m.Intn(grammar.ClientCallsMax)
-	c.Mix = grammar.Mix{Set: m.Intn(10), CAS: m.Intn(grammar.WeightMax), Get: 1 + m.Intn(grammar.WeightMax)}
+	c.Mix = grammar.CallMix{Set: m.Intn(10), CAS: m.Intn(grammar.WeightMax), Get: 1 + m.Intn(grammar.WeightMax)}
 	return c
 }
 
@@ -197,7 +197,7 @@ func (m maker) command() grammar.Command {
 		grammar.Address{Node: m.node(), Address: pick(m, "host:8300", "10.0.0.9", m.node())},
 		grammar.Reload{Node: pick(m, cond.AllNodes, m.node()), Values: map[string]string{"TrailingLogs": "5", "SnapshotInterval": "2s"}},
 		grammar.Restore{From: m.node(), Wait: m.yes()},
-		grammar.Fault{Verb: grammar.Corrupt, Ops: grammar.Ops{Kind: grammar.FSM, Node: m.node()}, Count: 1, Chance: 1},
+		grammar.Fault{Verb: grammar.Corrupt, Ops: grammar.OpSelector{Kind: grammar.FSM, Node: m.node()}, Count: 1, Chance: 1},
 		grammar.Bandwidth{Left: []string{"n1"}, Right: []string{"n2", "n3"}, OneWay: m.yes(), Rate: pick[quantity.Rate](m, 0, 25e8)},
 		grammar.Start{}, grammar.Start{Nodes: []string{"n2", "n1"}}, grammar.Timeouts{Node: m.node(), Factor: 0.5},
 		grammar.Change{Verb: pick(m, grammar.AddVoter, grammar.AddNonvoter), Node: m.node(), Wait: m.yes()}, grammar.Change{Verb: grammar.Promote, Node: m.node(), Wait: m.yes()},

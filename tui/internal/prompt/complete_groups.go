@@ -29,7 +29,7 @@ func (p *wordPlace) completeGroup(r *Completions) {
 
 	for _, group := range groups {
 		rest, isBegun := strings.CutPrefix(group, typed)
-		if !isBegun || p.wrong(string(p.line)+rest) != nil {
+		if !isBegun || p.definiteError(string(p.line)+rest) != nil {
 			continue
 		}
 
@@ -45,7 +45,7 @@ func (p *wordPlace) completeGroup(r *Completions) {
 // completeAfterNodes completes a command for several nodes like that for one. So "disk all n" gets the candidates of "disk n1 n".
 func (p *wordPlace) completeAfterNodes(r *Completions) {
 	from, to, found := p.severalNodes()
-	if !found || p.wrong(string(p.line[:p.at])) != nil {
+	if !found || p.definiteError(string(p.line[:p.at])) != nil {
 		return
 	}
 

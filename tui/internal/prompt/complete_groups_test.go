@@ -12,7 +12,7 @@ import (
 func completeInCockpit(typed string) Completions {
 	cockpit := parser
 	cockpit.Roles = true
-	return Complete(typed, len(typed), Scope{Parser: cockpit})
+	return Complete(typed, len(typed), CompletionScope{Parser: cockpit})
 }
 
 // A group of nodes is completed wherever it is valid, and nowhere else.
@@ -28,7 +28,7 @@ func TestGroupsAreCompleted(t *testing.T) {
 			isWrong := err != nil && !asError(err).Unfinished && !atEnd(before+group, asError(err))
 			for n := 1; n < len(group); n++ {
 				typed := before + group[:n]
-				r := Complete(typed, len(typed), Scope{Parser: parser})
+				r := Complete(typed, len(typed), CompletionScope{Parser: parser})
 				if err == nil && r.Err != nil {
 					t.Errorf("%q is wrong: %v", typed, r.Err)
 				}
@@ -83,7 +83,7 @@ func TestNodeWithTheNameOfAGroupIsCompleted(t *testing.T) {
 	named := parser
 	named.Nodes = []string{"majority", "b", "c"}
 	for _, typed := range []string{"disk majority n", "disk all n", "disk majority b n"} {
-		if offered := texts(Complete(typed, len(typed), Scope{Parser: named})); !slices.Equal(offered, []string{"nosync"}) {
+		if offered := texts(Complete(typed, len(typed), CompletionScope{Parser: named})); !slices.Equal(offered, []string{"nosync"}) {
 			t.Errorf("%q offers %v, expected nosync", typed, offered)
 		}
 	}

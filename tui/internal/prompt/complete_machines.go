@@ -60,7 +60,7 @@ func (p *wordPlace) all(offers []words.Offer) (out []words.Offer) {
 	return append(out, later...)
 }
 
-func numbers(all []Number, add func(text, doc string)) {
+func numbers(all []NumberedItem, add func(text, doc string)) {
 	for _, n := range all {
 		add(strconv.Itoa(n.N), n.Doc)
 	}
@@ -81,7 +81,7 @@ func (p *wordPlace) machines(o words.Offer, add func(text, doc string)) {
 	if v.Timeline() == nil {
 		return
 	}
-	f := finder{v: v, offer: o, typed: string(p.line[o.Column-1:])}
+	f := machineFinder{v: v, offer: o, typed: string(p.line[o.Column-1:])}
 	f.take(v.Machine(p.s.Selected))
 	if o.Name == words.Held {
 		for _, h := range v.Held() {
@@ -115,8 +115,8 @@ func (p *wordPlace) machines(o words.Offer, add func(text, doc string)) {
 	}
 }
 
-// finder finds the machines that the user probably means.
-type finder struct {
+// machineFinder finds the machines that the user probably means.
+type machineFinder struct {
 	v     replay.View
 	offer words.Offer
 	typed string
@@ -125,7 +125,7 @@ type finder struct {
 
 // newest returns the newest machines, newest first. If the typed text names a kind, it returns only
 // this kind.
-func (f *finder) newest() []replay.MachineView {
+func (f *machineFinder) newest() []replay.MachineView {
 	kind, _, named := strings.Cut(f.typed, "#")
 	if !named {
 		kind, _, named = strings.Cut(f.typed, "@")
@@ -138,7 +138,7 @@ func (f *finder) newest() []replay.MachineView {
 }
 
 // take adds a machine if it matches.
-func (f *finder) take(m replay.MachineView) {
+func (f *machineFinder) take(m replay.MachineView) {
 	if !m.Known() || slices.Contains(f.found, m) || len(f.found) == machinesMax || !f.meant(m) {
 		return
 	}
@@ -149,7 +149,7 @@ func (f *finder) take(m replay.MachineView) {
 }
 
 // meant reports whether the command accepts a machine.
-func (f *finder) meant(m replay.MachineView) bool {
+func (f *machineFinder) meant(m replay.MachineView) bool {
 	switch f.offer.Name {
 	case words.Held:
 		return m.IsHeld()

@@ -97,7 +97,7 @@ func walk(t *testing.T, line string, tried map[string]bool) {
 						tried[begin] = true
 					}
 				}
-				r := Complete(string(runes[:at]), at, Scope{Parser: prompt})
+				r := Complete(string(runes[:at]), at, CompletionScope{Parser: prompt})
 				if r.Err != nil {
 					t.Errorf("%q is wrong: %v", string(runes[:at]), r.Err)
 				}
@@ -123,7 +123,7 @@ func needsFirstLetter(verb, word string) bool {
 
 func TestTruncateOffersOperationsAfterOneLetter(t *testing.T) {
 	for typed, want := range map[string]string{"truncate ": "n1", "truncate e": "exec@last"} {
-		offered := texts(Complete(typed, len(typed), Scope{Parser: parser}))
+		offered := texts(Complete(typed, len(typed), CompletionScope{Parser: parser}))
 		if !slices.Contains(offered, want) {
 			t.Errorf("%q offers %v, without %s", typed, offered, want)
 		}
@@ -156,7 +156,7 @@ func TestWhatIsOfferedParses(t *testing.T) {
 	for range 150 {
 		line := ""
 		for range 14 {
-			r := Complete(line, len([]rune(line)), Scope{Parser: parser})
+			r := Complete(line, len([]rune(line)), CompletionScope{Parser: parser})
 			if r.Err != nil {
 				t.Errorf("%q is wrong: %v", line, r.Err)
 			}

@@ -18,7 +18,7 @@ import (
 )
 
 // run returns a scope for a run with two pending appends. The one on n2 is held.
-func run(t testing.TB) Scope {
+func run(t testing.TB) CompletionScope {
 	t.Helper()
 	c := recordertest.NewCluster()
 	for range 3 {
@@ -32,7 +32,7 @@ func run(t testing.TB) Scope {
 	c.Wait(time.Millisecond)
 	c.AttrText(exec, "told", "ok")
 	tl := timelinetest.Of(t, c.Events)
-	return Scope{Parser: ParserOf(tl, zoom), View: tl.View(), Breaks: []Number{{2, "kind:append"}, {14, "leader"}}, Rules: []Number{{3, "hold append n2"}}}
+	return CompletionScope{Parser: ParserOf(tl, zoom), View: tl.View(), Breaks: []NumberedItem{{2, "kind:append"}, {14, "leader"}}, Rules: []NumberedItem{{3, "hold append n2"}}}
 }
 
 // TestComplete checks candidates. The cursor is at |. If a list ends in a dot, there must be no
@@ -91,7 +91,7 @@ func TestComplete(t *testing.T) {
 }
 
 // id returns the ID of a machine.
-func id(t testing.TB, s Scope, name string) string {
+func id(t testing.TB, s CompletionScope, name string) string {
 	t.Helper()
 	r, err := cond.ParseRef(1, name, cond.Scope{})
 	if err != nil {
@@ -111,7 +111,7 @@ func TestWhatIsReplaced(t *testing.T) {
 			continue
 		}
 		runes = slices.Delete(runes, at, at+1)
-		r := Complete(string(runes), at, Scope{Parser: parser})
+		r := Complete(string(runes), at, CompletionScope{Parser: parser})
 		if tt.want == "" {
 			if r.Err == nil || r.Err.Column != 1 {
 				t.Errorf("%s: %v", tt.line, r.Err)
@@ -139,7 +139,7 @@ func TestErrors(t *testing.T) {
 		{"break leader ignore=1 ignore=", 30, ""}, {"hold append n1 cuont=", 16, `unknown word "cuont". Did you mean "count"?`}, {"x\x1b", 2, "control character"},
 		{`write leader set "a\q`, 18, `got "\"a\\q", expected a closing double quote, and only escapes like \n, \" and \\`}, {"cluster nodes=3 nodes=4", 17, "only once"}, {"client set=0 del=0 x", 20, "an option"},
 	} {
-		r := Complete(tt.line, len([]rune(tt.line)), Scope{Parser: parser})
+		r := Complete(tt.line, len([]rune(tt.line)), CompletionScope{Parser: parser})
 		if r.Err == nil || r.Err.Column != tt.column && tt.message != "" || !strings.Contains(r.Err.Message(), tt.message) || len(r.Candidates) > 0 || r.Free && !strings.Contains(tt.line, `"`) {
 			t.Errorf("%q: %v, %v, %t; want column %d and %q", tt.line, r.Err, texts(r), r.Free, tt.column, tt.message)
 		}
@@ -148,11 +148,11 @@ func TestErrors(t *testing.T) {
 
 func TestHides(t *testing.T) {
 	hides := func(verb string) bool { return verb == "cluster" || verb == "write" }
-	r := Complete("", 0, Scope{Parser: parser, Hides: hides})
+	r := Complete("", 0, CompletionScope{Parser: parser, Hides: hides})
 	if got := texts(r); slices.Contains(got, "write") || got[0] != "run" {
 		t.Errorf("%v", got)
 	}
-	if r := Complete("write leader ", 13, Scope{Parser: parser, Hides: hides}); r.Err != nil || len(r.Candidates) != 6 {
+	if r := Complete("write leader ", 13, CompletionScope{Parser: parser, Hides: hides}); r.Err != nil || len(r.Candidates) != 6 {
 		t.Errorf("%v, %v", r.Err, texts(r))
 	}
 }
@@ -186,7 +186,7 @@ func BenchmarkManyNames(b *testing.B) {
 	for _, k := range kinds {
 		_ = tl.AddKinds([]sm.KindSpec{k}) // some fail
 	}
-	s := Scope{Parser: ParserOf(tl), View: tl.View()}
+	s := CompletionScope{Parser: ParserOf(tl), View: tl.View()}
 	for _, line := range []string{"expect ", "break state:q", "break kind:kind", "hold ", "expect count "} {
 		b.Run(line, func(b *testing.B) {
 			b.ReportAllocs()
@@ -263,7 +263,7 @@ func TestKindIsOnlyOfferedIfOneFits(t *testing.T) {
 		"break move:RELEASED>leader or ":    true,
 		"break move:candidate>leader ":      true,
 	} {
-		if got := texts(Complete(line, len(line), Scope{Parser: parser})); slices.Contains(got, "kind:") != want {
+		if got := texts(Complete(line, len(line), CompletionScope{Parser: parser})); slices.Contains(got, "kind:") != want {
 			t.Errorf("%q offers %v", line, got)
 		}
 	}

@@ -16,8 +16,8 @@ import (
 // People paste paths of Windows, like "C:\temp\new run.rsc", whose backslashes are no escapes. Only this file knows that. It gives
 // such a name its escapes before the parser reads the line, so all that a run records is in the language of scenarios.
 
-// Escaped is a typed line in which every quoted file name has Go's escapes.
-type Escaped struct {
+// EscapedLine is a typed line in which every quoted file name has Go's escapes.
+type EscapedLine struct {
 	Text string
 
 	typed string
@@ -26,8 +26,8 @@ type Escaped struct {
 
 // EscapeFileNames escapes the file names of a typed line that keep their backslashes. A name does if its escapes are invalid, or give
 // a control character or invalid UTF-8.
-func EscapeFileNames(line string) Escaped {
-	e := Escaped{Text: line, typed: line}
+func EscapeFileNames(line string) EscapedLine {
+	e := EscapedLine{Text: line, typed: line}
 	if !strings.Contains(line, `\`) {
 		return e
 	}
@@ -60,7 +60,7 @@ func EscapeFileNames(line string) Escaped {
 }
 
 // Parse returns the commands of the line. Their positions are in Text, but an error points at what was typed.
-func (e Escaped) Parse(p grammar.Parser) ([]grammar.Command, error) {
+func (e EscapedLine) Parse(p grammar.Parser) ([]grammar.Command, error) {
 	all, err := p.Line(1, e.Text)
 	if wrong, ok := errors.AsType[*words.Error](err); ok {
 		return nil, e.typedError(wrong)
@@ -69,13 +69,13 @@ func (e Escaped) Parse(p grammar.Parser) ([]grammar.Command, error) {
 }
 
 // typedPosition returns where a position of Text is in the typed line. Both are in runes from 0.
-func (e Escaped) typedPosition(at int) int {
+func (e EscapedLine) typedPosition(at int) int {
 	addedBefore, _ := slices.BinarySearch(e.added, at)
 	return at - addedBefore
 }
 
 // typedError returns an error about Text as one about the typed line. It returns nil for nil.
-func (e Escaped) typedError(wrong *words.Error) *words.Error {
+func (e EscapedLine) typedError(wrong *words.Error) *words.Error {
 	if wrong == nil || len(e.added) == 0 {
 		return wrong
 	}
@@ -94,11 +94,11 @@ func fromColumn(line string, column int) string {
 	return string(runes[min(max(column-1, 0), len(runes)):])
 }
 
-// extent is the runes from..to-1 of a line.
-type extent struct{ from, to int }
+// runeRange is the runes from..to-1 of a line.
+type runeRange struct{ from, to int }
 
 // fileName skips a file name after its opening quote, and reports whether it is closed. literal is empty if the name has escapes.
-func (s *splitter) fileName() (literal extent, closed bool) {
+func (s *splitter) fileName() (literal runeRange, closed bool) {
 	from := s.at
 	closed = s.closing()
 
@@ -108,9 +108,9 @@ func (s *splitter) fileName() (literal extent, closed bool) {
 		switch {
 		case err != nil:
 		case isMangled(name, inner): // the grammar accepts this word, so it must end where it does there
-			return extent{from, s.at - 1}, true
+			return runeRange{from, s.at - 1}, true
 		default:
-			return extent{}, true
+			return runeRange{}, true
 		}
 	}
 
@@ -120,9 +120,9 @@ func (s *splitter) fileName() (literal extent, closed bool) {
 		closed = true
 	}
 	if closed {
-		return extent{from, s.at - 1}, true
+		return runeRange{from, s.at - 1}, true
 	}
-	return extent{from, s.at}, false
+	return runeRange{from, s.at}, false
 }
 
 // endsWord reports whether a quoted word can end before a position.

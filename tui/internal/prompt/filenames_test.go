@@ -138,7 +138,7 @@ func TestErrorsPointAtTheTypedLine(t *testing.T) {
 func TestTypingAPathShowsNoError(t *testing.T) {
 	for _, line := range []string{`save "C:\Users\me\x\My Runs\a.rsc" force`, `forge n1 from="C:\2024\My Runs\" servers=a`} {
 		for cursor := range len(line) + 1 {
-			if r := Complete(line, cursor, Scope{Parser: fileParser}); r.Err != nil {
+			if r := Complete(line, cursor, CompletionScope{Parser: fileParser}); r.Err != nil {
 				t.Errorf("%s: %v", line[:cursor], r.Err)
 			}
 		}
@@ -147,7 +147,7 @@ func TestTypingAPathShowsNoError(t *testing.T) {
 
 func TestCompletionAfterAPath(t *testing.T) {
 	const path = `record "C:\Users\a b.rsc" ; save "C:\temp\a b" `
-	scope := Scope{Parser: fileParser}
+	scope := CompletionScope{Parser: fileParser}
 
 	r := Complete(path+"force", len(path)+2, scope)
 	if r.From != len(path) || r.To != len(path+"force") || len(r.Candidates) != 1 || r.Candidates[0].Text != "force" {

@@ -15,13 +15,13 @@ import (
 // The zero value is empty. A Line never contains control characters or more than
 // words.LineBytesMax bytes.
 type Line struct {
-	cells  []cell
+	cells  []lineChar
 	cursor int // before this cell
 	killed string
 }
 
-// cell is one character, in its original form and as it is shown.
-type cell struct {
+// lineChar is one character, in its original form and as it is shown.
+type lineChar struct {
 	text  string
 	shown string // clean, with escapes
 	width int    // of shown, in columns
@@ -29,8 +29,8 @@ type cell struct {
 }
 
 // split divides text into characters.
-func split(text string) []cell {
-	var all []cell
+func split(text string) []lineChar {
+	var all []lineChar
 	runes := 0
 	for text != "" {
 		cluster, _ := ansi.FirstGraphemeCluster(text, ansi.GraphemeWidth)
@@ -39,7 +39,7 @@ func split(text string) []cell {
 			cluster = text[:n]
 		}
 		text = text[len(cluster):]
-		c := cell{text: cluster, shown: grid.Clean(cluster)}
+		c := lineChar{text: cluster, shown: grid.Clean(cluster)}
 		if c.shown != cluster {
 			c.shown = strings.TrimSuffix(strings.TrimPrefix(c.shown, `"`), `"`)
 		}
@@ -51,7 +51,7 @@ func split(text string) []cell {
 }
 
 // join returns the text of cells.
-func join(cells []cell) string {
+func join(cells []lineChar) string {
 	var b strings.Builder
 	for _, c := range cells {
 		b.WriteString(c.text)

@@ -16,15 +16,15 @@ import (
 // numberMax is the largest number of a branch or a note.
 const numberMax = 9999
 
-// Branch names a branch to go to, or to drop.
-type Branch struct {
+// BranchArgs names a branch to go to, or to drop.
+type BranchArgs struct {
 	Number int
 	Drop   bool
 }
 
 // ReadBranch reads N [drop].
-func ReadBranch(r *grammar.Reader) Branch {
-	return Branch{branchNumber(r), r.Word("drop", "remove it")}
+func ReadBranch(r *grammar.Reader) BranchArgs {
+	return BranchArgs{branchNumber(r), r.Word("drop", "remove it")}
 }
 
 // ReadDiff reads the number of a branch. Without one, it returns 0.
@@ -37,15 +37,15 @@ func ReadDiff(r *grammar.Reader) int {
 
 func branchNumber(r *grammar.Reader) int { return int(r.Uint("the number of a branch", 1, numberMax)) }
 
-// Notes names a note to go to, or to change.
-type Notes struct {
+// NotesArgs names a note to go to, or to change.
+type NotesArgs struct {
 	Number int // 0: list them
 	Delete bool
 	Text   string // the new one, or empty
 }
 
 // ReadNotes reads [N [delete | edit TEXT]].
-func ReadNotes(r *grammar.Reader) (c Notes) {
+func ReadNotes(r *grammar.Reader) (c NotesArgs) {
 	if r.Done() {
 		return c
 	}

@@ -48,15 +48,15 @@ func inQuotes(first, second words.Word) string {
 	return "Put a name with spaces in quotes: " + words.Quote(first.Text+" "+second.Text)
 }
 
-// Drawing says which picture to write to which file.
-type Drawing struct {
+// DrawArgs says which picture to write to which file.
+type DrawArgs struct {
 	File  string // ends in .svg or .png; empty: a name for what it shows
 	View  string // one of draw.Views; empty: the current one
 	Force bool   // replace an existing file
 }
 
 // ReadDrawing reads [FILE] [VIEW] [force].
-func ReadDrawing(r *grammar.Reader) (d Drawing) {
+func ReadDrawing(r *grammar.Reader) (d DrawArgs) {
 	file := r.Peek()
 	r.OfferFree(file, words.AnyText)
 	rest := func() bool {

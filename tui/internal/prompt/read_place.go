@@ -10,22 +10,22 @@ import (
 	"raftscope/sm"
 )
 
-// Form is the form of a Place.
-type Form uint8
+// MomentForm says how the user has named a moment.
+type MomentForm uint8
 
 // The forms, each with an example.
 const (
-	AtTime    Form = 1 + iota // 1.318s, 1318ms, or 1.318 as in columns
-	AtEvent                   // event 412, or 412
-	ByTime                    // +5ms, -3.2ms
-	AtHome                    // home: before the first event
-	AtEnd                     // end: the newest event
-	AtDayTime                 // 16:39:53.998, or 2026-03-01T16:39: only on real servers
+	AtTime    MomentForm = 1 + iota // 1.318s, 1318ms, or 1.318 as in columns
+	AtEvent                         // event 412, or 412
+	ByTime                          // +5ms, -3.2ms
+	AtHome                          // home: before the first event
+	AtEnd                           // end: the newest event
+	AtDayTime                       // 16:39:53.998, or 2026-03-01T16:39: only on real servers
 )
 
-// Place is a moment of a run.
-type Place struct {
-	Form Form
+// MomentArgs is a moment of a run.
+type MomentArgs struct {
+	Form MomentForm
 	Time sm.Time        // AtTime: since the start of the run; ByTime: distance from here, perhaps negative
 	Seq  uint64         // AtEvent: the event's number, from 1
 	Day  replay.DayTime // AtDayTime
@@ -51,23 +51,23 @@ func WithoutNumberSign(line string) string {
 const eventMax = 1<<63 - 1
 
 // ReadPlace reads a place.
-func ReadPlace(r *grammar.Reader) Place {
+func ReadPlace(r *grammar.Reader) MomentArgs {
 	w := r.Peek()
 	switch {
 	case r.Accept("event", "N: the event with this number"):
-		return Place{Form: AtEvent, Seq: r.Uint("the number of an event", 1, eventMax)}
+		return MomentArgs{Form: AtEvent, Seq: r.Uint("the number of an event", 1, eventMax)}
 	case r.Accept("home", "before the first event"):
-		return Place{Form: AtHome}
+		return MomentArgs{Form: AtHome}
 	case r.Accept("end", "the newest event"):
-		return Place{Form: AtEnd}
+		return MomentArgs{Form: AtEnd}
 	}
 	if n, ok := words.ParseUint(w, 1, eventMax); ok {
 		r.Take()
-		return Place{Form: AtEvent, Seq: n}
+		return MomentArgs{Form: AtEvent, Seq: n}
 	}
 	if day, ok := replay.ParseDayTime(w.Text); ok && !w.Quoted {
 		r.Take()
-		return Place{Form: AtDayTime, Day: day}
+		return MomentArgs{Form: AtDayTime, Day: day}
 	}
 	p, ok := parseTime(w.Text)
 	if !ok || w.Quoted {
@@ -79,9 +79,9 @@ func ReadPlace(r *grammar.Reader) Place {
 }
 
 // parseTime parses a time, or a distance that begins with a sign.
-func parseTime(text string) (Place, bool) {
+func parseTime(text string) (MomentArgs, bool) {
 	text = strings.Replace(text, "−", "-", 1) // the header shows this minus
-	p := Place{Form: AtTime}
+	p := MomentArgs{Form: AtTime}
 	if strings.HasPrefix(text, "+") || strings.HasPrefix(text, "-") {
 		p.Form = ByTime
 	}
@@ -93,14 +93,14 @@ func parseTime(text string) (Place, bool) {
 	return p, err == nil
 }
 
-// Zoom is the argument of the command zoom. The zero value means that it has none.
-type Zoom struct {
+// ZoomArgs is the argument of the command zoom. The zero value means that it has none.
+type ZoomArgs struct {
 	IsAll    bool
-	From, To Place // AtTime or AtDayTime
+	From, To MomentArgs // AtTime or AtDayTime
 }
 
 // ReadZoom reads two times, the word all, or nothing.
-func ReadZoom(r *grammar.Reader) (z Zoom) {
+func ReadZoom(r *grammar.Reader) (z ZoomArgs) {
 	switch {
 	case LacksArgument(r):
 	case r.Accept("all", "the whole run again"):
@@ -116,12 +116,12 @@ func ReadZoom(r *grammar.Reader) (z Zoom) {
 }
 
 // readTime reads a time of the run. A bare number is in seconds, as in columns.
-func readTime(r *grammar.Reader, expected string) Place {
+func readTime(r *grammar.Reader, expected string) MomentArgs {
 	w := r.Peek()
 	r.OfferFree(w, words.Times)
 	if day, ok := replay.ParseDayTime(w.Text); ok && !w.Quoted {
 		r.Take()
-		return Place{Form: AtDayTime, Day: day}
+		return MomentArgs{Form: AtDayTime, Day: day}
 	}
 
 	p, ok := parseTime(w.Text)

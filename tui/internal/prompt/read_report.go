@@ -6,14 +6,14 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// Report says to which file a report goes.
-type Report struct {
+// ReportArgs says to which file a report goes.
+type ReportArgs struct {
 	File  string // ends in .md; empty: a name like that of the run
 	Force bool   // replace existing files
 }
 
 // ReadReport reads [FILE] [force].
-func ReadReport(r *grammar.Reader) (c Report) {
+func ReadReport(r *grammar.Reader) (c ReportArgs) {
 	const expected = "a file that ends in " + markdown.End
 
 	file := r.Peek()

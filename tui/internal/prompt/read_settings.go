@@ -47,8 +47,8 @@ func ReadPace(r *grammar.Reader) Pace {
 	return Pace{Factor: factor}
 }
 
-// Theme is the name of a theme.
-type Theme string
+// ThemeName is the name of a theme.
+type ThemeName string
 
 var themes = []words.Choice{
 	{Text: "auto", Doc: "dark or light, depending on the terminal's background"},
@@ -58,13 +58,13 @@ var themes = []words.Choice{
 }
 
 // ReadTheme reads the name of a theme.
-func ReadTheme(r *grammar.Reader) Theme { return Theme(r.Choose("", themes)) }
+func ReadTheme(r *grammar.Reader) ThemeName { return ThemeName(r.Choose("", themes)) }
 
-// Names says that the tree has labels like append#94, instead of words.
-type Names bool
+// LabelSetting says that the tree has labels like append#94, instead of words.
+type LabelSetting bool
 
 // ReadLabels reads words | names.
-func ReadLabels(r *grammar.Reader) Names {
+func ReadLabels(r *grammar.Reader) LabelSetting {
 	return r.Choose("", []words.Choice{
 		{Text: "words", Doc: "what each operation does"},
 		{Text: "names", Doc: "the names to type, like append#94"},

@@ -8,12 +8,12 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// Topic is what a question is about.
-type Topic uint8
+// WhyTopic is what a question is about.
+type WhyTopic uint8
 
 // The topics. If a question has words of several, the last one counts.
 const (
-	OnScreen Topic = iota
+	OnScreen WhyTopic = iota
 	Leadership
 	Failure
 	Slowness
@@ -23,9 +23,9 @@ const (
 	Winners   // of the next election
 )
 
-// Question is what follows why.
-type Question struct {
-	Topic Topic
+// WhyQuestion is what follows why.
+type WhyQuestion struct {
+	Topic WhyTopic
 	Words []string // one of them may name a node
 }
 
@@ -48,14 +48,14 @@ var questions = []words.Choice{
 }
 
 // ReadQuestion reads any words, and finds their topic.
-func ReadQuestion(r *grammar.Reader) (q Question) {
+func ReadQuestion(r *grammar.Reader) (q WhyQuestion) {
 	r.Offer(r.Peek(), questions...)
 	for !r.Done() {
 		word := strings.TrimSuffix(strings.TrimRight(r.Take().Text, "?!.,"), "'s")
 		q.Words = append(q.Words, word)
 		for topic, all := range topicWords {
 			if slices.Contains(strings.Fields(all), strings.ToLower(word)) {
-				q.Topic = max(q.Topic, Topic(topic))
+				q.Topic = max(q.Topic, WhyTopic(topic))
 			}
 		}
 	}
@@ -77,6 +77,6 @@ func ReadQuestion(r *grammar.Reader) (q Question) {
 	return q
 }
 
-func (q Question) has(some ...string) bool {
+func (q WhyQuestion) has(some ...string) bool {
 	return slices.ContainsFunc(q.Words, func(word string) bool { return slices.Contains(some, strings.ToLower(word)) })
 }

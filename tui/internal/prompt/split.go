@@ -17,8 +17,8 @@ type Word struct {
 	Open     bool // the quote is not closed, so the word is the rest of the line
 	Rest     bool // the text of a note, which is the rest of the line
 
-	isFile  bool   // it is the name of a file, in quotes
-	literal extent // the part of that name whose backslashes are no escapes
+	isFile  bool      // it is the name of a file, in quotes
+	literal runeRange // the part of that name whose backslashes are no escapes
 }
 
 // CommandSpan is the text between two separators, including blanks.

@@ -22,20 +22,20 @@ type List struct {
 
 	events      int // of the run
 	lastInstant int // where it begins
-	version     int // changes whenever a running Reading becomes useless
+	version     int // changes whenever a running ReadJob becomes useless
 
-	findings
+	meaningHits
 }
 
-// findings is what is known about one meaning.
-type findings struct {
-	read    set
-	matches set
-	firsts  set // the matches that stand for an operation
+// meaningHits is what is known about one meaning.
+type meaningHits struct {
+	read    positionSet
+	matches positionSet
+	firsts  positionSet // the matches that stand for an operation
 
-	undecided set // the events that may match, see window.Undecided
+	undecided positionSet // the events that may match, see window.Undecided
 
-	rows    []Row
+	rows    []OutcomeRow
 	hasRows bool
 }
 
@@ -70,7 +70,7 @@ func (l *List) HasTextAt(v replay.View) bool {
 	}
 
 	quoted := replay.Filter{Cond: cond.Says{Text: l.Text()}}
-	from, to := narrate.Bounds(t, v.Events()-1)
+	from, to := narrate.StepBounds(t, v.Events()-1)
 	for i := from; i < min(to, from+checksMax); i++ {
 		if Matches(t, quoted, i) {
 			return true
@@ -100,7 +100,7 @@ func (l *List) Grow(end replay.View) {
 		l.undecided.remove(i)
 	}
 	l.events = end.Events()
-	l.lastInstant, _ = narrate.Bounds(end.Timeline(), l.events-1)
+	l.lastInstant, _ = narrate.StepBounds(end.Timeline(), l.events-1)
 	l.version++
 }
 
@@ -121,7 +121,7 @@ func (l *List) stopSkimming() {
 }
 
 func (l *List) restart() {
-	l.findings = findings{}
+	l.meaningHits = meaningHits{}
 	l.version++
 }
 
@@ -136,26 +136,26 @@ func (l *List) IsComplete() bool {
 // Percent returns how much of the run is read for the meaning, at most 99.
 func (l *List) Percent() int { return int(min(99, 100*int64(l.read.size)/int64(max(1, l.events)))) }
 
-// NeedsRows reports whether the list waits for SetRows, and not for a Reading.
+// NeedsRows reports whether the list waits for SetRows, and not for a ReadJob.
 func (l *List) NeedsRows() bool { return l.Meaning().Kind == Outcome && !l.hasRows }
 
 // SetRows takes all rows of the outcome, in the order of time. shown returns a text as the screen has it.
-func (l *List) SetRows(all []Row, shown func(string) string) {
+func (l *List) SetRows(all []OutcomeRow, shown func(string) string) {
 	says, _ := l.query.Filter.Cond.(cond.Says)
 	l.rows = rowsWith(says.Text, all, shown)
 	l.hasRows = true
 }
 
-// Unit is what counts as one hit. A row of the outcome always does.
-type Unit uint8
+// HitUnit is what counts as one hit. A row of the outcome always does.
+type HitUnit uint8
 
 // The units.
 const (
-	Operations Unit = iota
+	Operations HitUnit = iota
 	Events
 )
 
-func (l *List) hits(u Unit) *set {
+func (l *List) hits(u HitUnit) *positionSet {
 	if u == Events {
 		return &l.matches
 	}
@@ -163,7 +163,7 @@ func (l *List) hits(u Unit) *set {
 }
 
 // Count returns the number of hits so far.
-func (l *List) Count(u Unit) int { return len(l.rows) + l.hits(u).size }
+func (l *List) Count(u HitUnit) int { return len(l.rows) + l.hits(u).size }
 
 // Undecided returns how many of the events so far may be hits too. They are about entries that a long run has forgotten.
 func (l *List) Undecided() int { return l.undecided.size }
@@ -176,15 +176,15 @@ type Spot struct {
 }
 
 // Row returns the row of a hit. ok is false if that is an event.
-func (l *List) Row(hit Spot) (_ Row, ok bool) {
+func (l *List) Row(hit Spot) (_ OutcomeRow, ok bool) {
 	if hit.Row == 0 || hit.Row > len(l.rows) {
-		return Row{}, false
+		return OutcomeRow{}, false
 	}
 	return l.rows[hit.Row-1], true
 }
 
 // Rank returns the number of a hit, from 1. ok is false until all earlier ones are known.
-func (l *List) Rank(hit Spot, u Unit) (n int, ok bool) {
+func (l *List) Rank(hit Spot, u HitUnit) (n int, ok bool) {
 	if hit.Row > 0 {
 		return hit.Row, true
 	}
@@ -192,19 +192,19 @@ func (l *List) Rank(hit Spot, u Unit) (n int, ok bool) {
 	return l.hits(u).below(after), l.read.below(after) == after
 }
 
-// Answer says whether there is a next hit.
-type Answer uint8
+// NextResult says whether there is a next hit.
+type NextResult uint8
 
 // The answers.
 const (
-	Unknown Answer = iota // more must be read
-	None                  // not in the whole run
+	Unknown NextResult = iota // more must be read
+	None                      // not in the whole run
 	Ahead
 	Wrapped // only from the other end of the run
 )
 
 // Next returns the nearest hit after a spot if dir is 1, or before it if dir is -1.
-func (l *List) Next(from Spot, dir int, u Unit) (Spot, Answer) {
+func (l *List) Next(from Spot, dir int, u HitUnit) (Spot, NextResult) {
 	switch {
 	case l.NeedsRows(), !l.IsDecided():
 		return Spot{}, Unknown
@@ -221,7 +221,7 @@ func (l *List) Next(from Spot, dir int, u Unit) (Spot, Answer) {
 }
 
 // around is nearest for the positions after one. At the end of the run, it continues at the other end.
-func (l *List) around(after, dir int, word func(n int) uint64) (int, Answer) {
+func (l *List) around(after, dir int, word func(n int) uint64) (int, NextResult) {
 	if i := nearest(min(after, l.events)+dir, dir, l.events, word); i >= 0 {
 		return i, Ahead
 	}

@@ -42,7 +42,7 @@ func readAll(tb testing.TB, l *List, from, dir int, end replay.View) {
 	var part *replay.Timeline
 	for !l.IsComplete() {
 		if l.NeedsRows() {
-			l.SetRows([]Row{{Text: "n3 has removed entries 4–6"}}, strings.ToLower)
+			l.SetRows([]OutcomeRow{{Text: "n3 has removed entries 4–6"}}, strings.ToLower)
 			continue
 		}
 
@@ -64,7 +64,7 @@ func completed(tb testing.TB, l *List, from, dir int, end replay.View) *List {
 }
 
 // walk returns the events that n visits.
-func walk(l *List, u Unit) (all []int) {
+func walk(l *List, u HitUnit) (all []int) {
 	for hit, answer := l.Next(Spot{Event: -1}, 1, u); answer == Ahead; hit, answer = l.Next(hit, 1, u) {
 		all = append(all, hit.Event)
 	}
@@ -73,7 +73,7 @@ func walk(l *List, u Unit) (all []int) {
 
 func wantSame(t *testing.T, got, want *List) {
 	t.Helper()
-	for _, u := range []Unit{Operations, Events} {
+	for _, u := range []HitUnit{Operations, Events} {
 		if got.Meaning().Kind != want.Meaning().Kind || !slices.Equal(walk(got, u), walk(want, u)) {
 			t.Errorf("%v in unit %d: %d hits of kind %d, want %d of kind %d",
 				got.Query(), u, got.Count(u), got.Meaning().Kind, want.Count(u), want.Meaning().Kind)
@@ -87,7 +87,7 @@ func TestMeanings(t *testing.T) {
 	end := windowtest.Roll(t, whole, 3000, nil).Newest().View()
 	for _, want := range []struct {
 		typed string
-		kind  Kind
+		kind  QueryKind
 		hits  int
 	}{
 		{"order-1", Key, 1}, {"term", Key, 1}, {"key:term", Key, 1}, {"key:7", Key, 1}, {"key:order", Key, 0},
@@ -168,7 +168,7 @@ func TestSkimmingEndsAtRoutineWords(t *testing.T) {
 	tier.Slow(t)
 	whole := scenariotest.Lines(t, twoTruncations).View()
 	long := windowtest.Roll(t, whole.Timeline(), 1000, nil).Newest().View()
-	for typed, want := range map[string]Kind{"leads in term": Skimmed, "removes": Skimmed, "proposal": Text, "stores entry 7": Text} {
+	for typed, want := range map[string]QueryKind{"leads in term": Skimmed, "removes": Skimmed, "proposal": Text, "stores entry 7": Text} {
 		l := listOf(t, typed, long)
 		l.meanings = l.meanings[len(l.meanings)-1:]
 		readAll(t, l, long.Events()/2, 1, long)

@@ -23,7 +23,7 @@ func Matches(t *replay.Timeline, f replay.Filter, i int) bool {
 }
 
 // Words says what a filter has found at position i. That is never empty.
-func Words(t *replay.Timeline, f replay.Filter, i int, u Unit) string {
+func Words(t *replay.Timeline, f replay.Filter, i int, u HitUnit) string {
 	m := t.Machine(t.Event(i).Machine)
 	if key, ok := KeyOf(f); ok && m != nil && keyIn(m.Label()) == key {
 		return m.Node() + " " + m.Label()
@@ -38,7 +38,7 @@ func Words(t *replay.Timeline, f replay.Filter, i int, u Unit) string {
 
 	switch {
 	case sentence(t, f, i) != "":
-		from, to := narrate.Bounds(t, i)
+		from, to := narrate.StepBounds(t, i)
 		return narrate.ShowInstant(t, from, to)
 	case u == Events: // view 5 lists them in this form
 		return t.Describe(i, false)
@@ -59,7 +59,7 @@ func sentence(t *replay.Timeline, f replay.Filter, i int) string {
 	if !ok || isKey || !narrate.EndsStep(t, i) {
 		return ""
 	}
-	from, to := narrate.Bounds(t, i)
+	from, to := narrate.StepBounds(t, i)
 	text := narrate.TellInstant(t, from, to)
 	if !hasWords(text, says.Text) {
 		return ""

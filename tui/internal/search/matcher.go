@@ -11,21 +11,21 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// matcher checks the events of one timeline for a meaning. No answer depends on which events it has checked before.
-type matcher struct {
+// eventMatcher checks the events of one timeline for a meaning. No answer depends on which events it has checked before.
+type eventMatcher struct {
 	Meaning
 	t       *replay.Timeline
-	says    cond.Says // the filter, if that is a text
-	instant instant   // the last one that skips has looked at
+	says    cond.Says     // the filter, if that is a text
+	instant instantEvents // the last one that skips has looked at
 }
 
-func newMatcher(t *replay.Timeline, meaning Meaning) *matcher {
+func newMatcher(t *replay.Timeline, meaning Meaning) *eventMatcher {
 	says, _ := meaning.Filter.Cond.(cond.Says)
-	return &matcher{Meaning: meaning, t: t, says: says}
+	return &eventMatcher{Meaning: meaning, t: t, says: says}
 }
 
 // check says whether the event at a position matches, and whether it is the first one of its operation that does.
-func (m *matcher) check(i int) (matches window.Truth, isFirst bool) {
+func (m *eventMatcher) check(i int) (matches window.Truth, isFirst bool) {
 	if is := m.truthAt(i); is != window.False {
 		return is, is == window.True && !m.repeats(i)
 	}
@@ -33,7 +33,7 @@ func (m *matcher) check(i int) (matches window.Truth, isFirst bool) {
 	return window.TruthOf(isTold), isTold
 }
 
-func (m *matcher) truthAt(i int) window.Truth {
+func (m *eventMatcher) truthAt(i int) window.Truth {
 	if m.skips(i) {
 		return window.TruthOf(isDescribed(m.t, i, m.Filter.Cond))
 	}
@@ -50,7 +50,7 @@ const (
 //
 // A window has the whole past of an open operation, but it may have forgotten an entry, or what has finished. For these only
 // recent events count, also in a short run. Nodes and replications last so long that each of their instants is news.
-func (m *matcher) repeats(i int) bool {
+func (m *eventMatcher) repeats(i int) bool {
 	e := m.t.Event(i)
 	before := m.t.At(i).Machine(e.Machine)
 	if !before.Known() {

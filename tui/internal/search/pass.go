@@ -8,8 +8,8 @@ import (
 	"raftscope/replay/window"
 )
 
-// pass is some events that are read in one go, with the timeline that has them.
-type pass struct {
+// eventBatch is some events that are read in one go, with the timeline that has them.
+type eventBatch struct {
 	// Part has the events, unless the reading needs no timeline. If it Loads, only Run sets this.
 	Part  *replay.Timeline
 	Loads bool
@@ -20,13 +20,13 @@ type pass struct {
 	from, to int // around start; loading may narrow them
 }
 
-func (p *pass) narrow(from, to int) {
+func (p *eventBatch) narrow(from, to int) {
 	p.from = max(p.from, from)
 	p.to = min(p.to, to)
 }
 
 // choosePart takes the first timeline that answers for the start as the whole run does.
-func (p *pass) choosePart(loaded []*replay.Timeline) {
+func (p *eventBatch) choosePart(loaded []*replay.Timeline) {
 	for _, t := range loaded {
 		if t == nil {
 			continue
@@ -34,18 +34,18 @@ func (p *pass) choosePart(loaded []*replay.Timeline) {
 
 		to := t.Events()
 		if to < p.end.Events() { // its last instant may continue
-			to, _ = narrate.Bounds(t, to-1)
+			to, _ = narrate.StepBounds(t, to-1)
 		}
-		if window.Own(t) <= p.start && p.start < to {
+		if window.ExactFrom(t) <= p.start && p.start < to {
 			p.Part = t
-			p.narrow(window.Own(t), to)
+			p.narrow(window.ExactFrom(t), to)
 			return
 		}
 	}
 	p.Loads = true
 }
 
-func (p *pass) load(ctx context.Context) error {
+func (p *eventBatch) load(ctx context.Context) error {
 	t, err := window.RunOf(p.end.Timeline()).Beyond(ctx, p.start, p.dir)
 	if err != nil {
 		return err
@@ -55,6 +55,6 @@ func (p *pass) load(ctx context.Context) error {
 	}
 
 	p.Part = t
-	p.narrow(window.Own(t), t.Events())
+	p.narrow(window.ExactFrom(t), t.Events())
 	return nil
 }

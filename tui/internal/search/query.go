@@ -51,21 +51,21 @@ func Parse(t *replay.Timeline, typed string) (Query, error) {
 
 var punctuation = strings.NewReplacer(`"`, " ", ";", " ")
 
-// Kind says what a query is taken for.
-type Kind uint8
+// QueryKind says what a query is taken for.
+type QueryKind uint8
 
 // The kinds, in the order in which they are tried.
 const (
-	Key     Kind = iota // the writes of a key
-	Name                // the events that run until knows by this name
-	Outcome             // the rows of the outcome with these words
-	Skimmed             // Text, without the labels and sentences of routine traffic: see skim.go
-	Text                // all events that match
+	Key     QueryKind = iota // the writes of a key
+	Name                     // the events that run until knows by this name
+	Outcome                  // the rows of the outcome with these words
+	Skimmed                  // Text, without the labels and sentences of routine traffic: see skim.go
+	Text                     // all events that match
 )
 
 // Meaning is one way to read a query.
 type Meaning struct {
-	Kind   Kind
+	Kind   QueryKind
 	Filter replay.Filter // selects its events; empty for Outcome
 }
 

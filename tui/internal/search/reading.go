@@ -9,15 +9,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// Reading checks some events for a list. [List.Plan] makes it, any goroutine can Run it, and [List.Add] takes the result.
-type Reading struct {
-	pass
+// ReadJob checks some events for a list. [List.Plan] makes it, any goroutine can Run it, and [List.Add] takes the result.
+type ReadJob struct {
+	eventBatch
 	meaning Meaning
 	version int
 
 	matches, firsts []int
 	undecided       []int
-	meetsRoutine    bool // see matcher.sampleHasWords
+	meetsRoutine    bool // see eventMatcher.sampleHasWords
 }
 
 // The first reading is short, so that a near hit shows at once. The later ones grow, because each costs a frame.
@@ -29,12 +29,12 @@ const (
 
 // Plan returns the reading that a search from a spot needs next, or nil if no event is left to read. It uses one of the loaded
 // timelines if it can. Some of them may be nil.
-func (l *List) Plan(from Spot, dir int, end replay.View, loaded ...*replay.Timeline) *Reading {
+func (l *List) Plan(from Spot, dir int, end replay.View, loaded ...*replay.Timeline) *ReadJob {
 	if l.NeedsRows() || l.IsComplete() {
 		return nil
 	}
 	start, _ := l.around(from.Event, dir, func(n int) uint64 { return ^l.read.word(n) })
-	r := &Reading{end: end, start: start, dir: dir, to: l.events, meaning: l.Meaning(), version: l.version}
+	r := &ReadJob{end: end, start: start, dir: dir, to: l.events, meaning: l.Meaning(), version: l.version}
 
 	size := min(max(l.read.size, readingMin), readingMax)
 	if r.meaning.Kind == Key {
@@ -53,7 +53,7 @@ func (l *List) Plan(from Spot, dir int, end replay.View, loaded ...*replay.Timel
 }
 
 // Run checks the events. It fails like window.Run.Load.
-func (r *Reading) Run(ctx context.Context) error {
+func (r *ReadJob) Run(ctx context.Context) error {
 	if r.meaning.Kind == Key {
 		return r.findKey(ctx)
 	}
@@ -86,7 +86,7 @@ func (r *Reading) Run(ctx context.Context) error {
 }
 
 // findKey only decodes the events, which costs a fraction of building their timeline.
-func (r *Reading) findKey(ctx context.Context) error {
+func (r *ReadJob) findKey(ctx context.Context) error {
 	key, _ := KeyOf(r.meaning.Filter)
 	t, at := r.end.Timeline(), r.from
 	err := window.Events(ctx, r.end, r.from, func(events []sm.Event) error {
@@ -111,7 +111,7 @@ func (r *Reading) findKey(ctx context.Context) error {
 func keyIn(label string) string { return replay.WrittenKey(catalog.ParseRequest(label).Args) }
 
 // Add takes a reading that has run without an error.
-func (l *List) Add(r *Reading) {
+func (l *List) Add(r *ReadJob) {
 	if r.version != l.version {
 		return
 	}

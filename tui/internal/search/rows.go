@@ -10,10 +10,10 @@ import (
 	"raftscope/sm"
 )
 
-// Row is a row of the outcome.
-type Row struct {
+// OutcomeRow is a row of the outcome.
+type OutcomeRow struct {
 	At    sm.Time
-	Place debugger.Place
+	Place debugger.SummaryPlace
 	Text  string
 	Topic string   // another word for what it is about, or empty
 	More  []string // what else the screen says about it
@@ -22,17 +22,17 @@ type Row struct {
 }
 
 // Words returns what to say about the row as a hit.
-func (r Row) Words() string { return cmp.Or(r.Plain[r.Text], r.Text) }
+func (r OutcomeRow) Words() string { return cmp.Or(r.Plain[r.Text], r.Text) }
 
 // rowsWith returns the rows that have some words. More only counts if no Text has them, because it quotes other rows. It then
 // takes the place of the Text.
-func rowsWith(words string, all []Row, shown func(string) string) []Row {
+func rowsWith(words string, all []OutcomeRow, shown func(string) string) []OutcomeRow {
 	words = unquoted(words)
 	hasThem := func(text string) bool {
 		return hasWords(unquoted(text), words) || hasWords(unquoted(shown(text)), words)
 	}
 
-	var byText, byMore []Row
+	var byText, byMore []OutcomeRow
 	for _, r := range all {
 		if hasThem(r.Text) || hasThem(r.Topic) {
 			byText = append(byText, r)
@@ -51,7 +51,7 @@ func rowsWith(words string, all []Row, shown func(string) string) []Row {
 func unquoted(text string) string { return strings.ReplaceAll(text, `"`, "") }
 
 // nextRow is List.Next for at least one row. From a row it goes by their order, because a row can lead far beyond its own time.
-func nextRow(rows []Row, from Spot, dir int) (Spot, Answer) {
+func nextRow(rows []OutcomeRow, from Spot, dir int) (Spot, NextResult) {
 	var n int
 	switch {
 	case from.Row > 0:

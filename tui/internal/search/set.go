@@ -2,24 +2,24 @@ package search
 
 import "math/bits"
 
-// set has positions of events. It takes one bit for each event, because a search can match most of a run.
-type set struct {
+// positionSet has positions of events. It takes one bit for each event, because a search can match most of a run.
+type positionSet struct {
 	words []uint64
 	size  int
 }
 
 const wordBits = 64
 
-func (s *set) word(n int) uint64 {
+func (s *positionSet) word(n int) uint64 {
 	if n < len(s.words) {
 		return s.words[n]
 	}
 	return 0
 }
 
-func (s *set) has(i int) bool { return s.word(i/wordBits)>>(i%wordBits)&1 != 0 }
+func (s *positionSet) has(i int) bool { return s.word(i/wordBits)>>(i%wordBits)&1 != 0 }
 
-func (s *set) add(i int) {
+func (s *positionSet) add(i int) {
 	if s.has(i) {
 		return
 	}
@@ -30,7 +30,7 @@ func (s *set) add(i int) {
 	s.size++
 }
 
-func (s *set) remove(i int) {
+func (s *positionSet) remove(i int) {
 	if s.has(i) {
 		s.words[i/wordBits] &^= 1 << (i % wordBits)
 		s.size--
@@ -38,7 +38,7 @@ func (s *set) remove(i int) {
 }
 
 // below counts the positions before i.
-func (s *set) below(i int) int {
+func (s *positionSet) below(i int) int {
 	n := bits.OnesCount64(s.word(i/wordBits) & (1<<(i%wordBits) - 1))
 	for _, w := range s.words[:min(len(s.words), i/wordBits)] {
 		n += bits.OnesCount64(w)

@@ -70,8 +70,8 @@ func (q *Selection) running(v replay.View) (all []replay.MachineView) {
 // ListedMax is how many operations a Sieve keeps. It stops reading once it has them.
 const ListedMax = 100_000
 
-// Listed is an operation that a Sieve has found, with what its list shows of it.
-type Listed[R any] struct {
+// ListedOperation is an operation that a Sieve has found, with what its list shows of it.
+type ListedOperation[R any] struct {
 	ID  sm.ID
 	Row R
 }
@@ -91,9 +91,9 @@ type Sieve[R any] struct {
 	stretch window.Stretch // all events up to its end are read, from unread on
 	unread  int
 	isBegun bool
-	judged  set // by their births, because a damaged recording can have any ID
+	judged  positionSet // by their births, because a damaged recording can have any ID
 
-	found []*Listed[R] // the newest first
+	found []*ListedOperation[R] // the newest first
 
 	missesEvents bool
 }
@@ -107,26 +107,26 @@ func NewSieve[R any](q Selection, rowOf func(replay.View, replay.MachineView) R)
 func (s *Sieve[R]) IsFor(q Selection) bool { return s != nil && s.selection.equals(&q) }
 
 // Found returns the rows so far, the newest first. A change makes a new slice.
-func (s *Sieve[R]) Found() []*Listed[R] { return s.found }
+func (s *Sieve[R]) Found() []*ListedOperation[R] { return s.found }
 
 // With returns Found, and the operations that the filter selects while they run at a moment.
-func (s *Sieve[R]) With(v replay.View) []*Listed[R] {
-	now := map[sm.ID]*Listed[R]{}
+func (s *Sieve[R]) With(v replay.View) []*ListedOperation[R] {
+	now := map[sm.ID]*ListedOperation[R]{}
 	for _, m := range s.selection.running(v) {
 		if s.selection.Filter.Machine(m) {
-			now[m.ID()] = &Listed[R]{m.ID(), s.rowOf(v, m)}
+			now[m.ID()] = &ListedOperation[R]{m.ID(), s.rowOf(v, m)}
 		}
 	}
 	return replaced(s.found, now)
 }
 
 // replaced returns a list with newer verdicts. nil removes an operation.
-func replaced[R any](old []*Listed[R], verdicts map[sm.ID]*Listed[R]) []*Listed[R] {
+func replaced[R any](old []*ListedOperation[R], verdicts map[sm.ID]*ListedOperation[R]) []*ListedOperation[R] {
 	if len(verdicts) == 0 {
 		return old
 	}
 
-	all := make([]*Listed[R], 0, len(old)+len(verdicts))
+	all := make([]*ListedOperation[R], 0, len(old)+len(verdicts))
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(verdicts))) {
 		at, isOld := Find(old, id)
 		all = append(all, old[:at]...)
@@ -143,8 +143,8 @@ func replaced[R any](old []*Listed[R], verdicts map[sm.ID]*Listed[R]) []*Listed[
 }
 
 // Find returns the place of an operation in a list, or else the place at which it would be.
-func Find[R any](all []*Listed[R], id sm.ID) (at int, ok bool) {
-	return slices.BinarySearchFunc(all, id, func(l *Listed[R], id sm.ID) int { return cmp.Compare(id, l.ID) })
+func Find[R any](all []*ListedOperation[R], id sm.ID) (at int, ok bool) {
+	return slices.BinarySearchFunc(all, id, func(l *ListedOperation[R], id sm.ID) int { return cmp.Compare(id, l.ID) })
 }
 
 // IsFull reports whether older operations are missing, because the sieve has no room for them.
@@ -161,31 +161,31 @@ func (s *Sieve[R]) Percent() int {
 	return int(min(99, 100*int64(s.stretch.To-s.unread)/int64(max(1, s.stretch.To-s.stretch.From))))
 }
 
-// Sifting is the Reading of a Sieve. [Sieve.Plan] makes it, any goroutine can Run it, and [Sieve.Add] takes the result.
-type Sifting[R any] struct {
+// SieveJob checks some operations for a Sieve. [Sieve.Plan] makes it, any goroutine can Run it, and [Sieve.Add] takes the result.
+type SieveJob[R any] struct {
 	sieve Sieve[R] // as it was
 	end   replay.View
 	near  *replay.Timeline
 
-	read     pass
+	read     eventBatch
 	stretch  window.Stretch
-	verdicts map[sm.ID]*Listed[R]
+	verdicts map[sm.ID]*ListedOperation[R]
 	births   []int // of the operations in verdicts
 
 	missesEvents bool
 }
 
 // Plan returns the next reading for a run with some end, or nil if the list is up to date. It uses near if that has the events.
-func (s *Sieve[R]) Plan(end replay.View, near *replay.Timeline) *Sifting[R] {
+func (s *Sieve[R]) Plan(end replay.View, near *replay.Timeline) *SieveJob[R] {
 	hasGrown := !s.stretch.Cut && (end.Events() > s.stretch.To || end.Now() > s.stretch.Until)
 	if s.IsComplete() && !hasGrown {
 		return nil
 	}
-	return &Sifting[R]{sieve: *s, end: end, near: near, verdicts: map[sm.ID]*Listed[R]{}}
+	return &SieveJob[R]{sieve: *s, end: end, near: near, verdicts: map[sm.ID]*ListedOperation[R]{}}
 }
 
 // Run judges the operations of some events. It fails like window.Run.Load.
-func (r *Sifting[R]) Run(ctx context.Context) (err error) {
+func (r *SieveJob[R]) Run(ctx context.Context) (err error) {
 	s, q := &r.sieve, &r.sieve.selection
 	r.stretch = s.stretch
 	if !s.isBegun || s.IsComplete() {
@@ -203,8 +203,8 @@ func (r *Sifting[R]) Run(ctx context.Context) (err error) {
 }
 
 // nextPass returns the events before those that are read. If there are none, it returns the new ones.
-func (r *Sifting[R]) nextPass() pass {
-	p := pass{end: r.end, dir: -1, from: r.stretch.From, to: r.stretch.To}
+func (r *SieveJob[R]) nextPass() eventBatch {
+	p := eventBatch{end: r.end, dir: -1, from: r.stretch.From, to: r.stretch.To}
 	switch s := &r.sieve; {
 	case s.IsComplete():
 		p.dir = 1
@@ -219,7 +219,7 @@ func (r *Sifting[R]) nextPass() pass {
 }
 
 // load finds a timeline for the pass. One that must be loaded is read whole, so that nobody has to keep it.
-func (r *Sifting[R]) load(ctx context.Context) error {
+func (r *SieveJob[R]) load(ctx context.Context) error {
 	p := &r.read
 	loaded := []*replay.Timeline{r.end.Timeline()}
 	if p.dir < 0 { // going forward, it could end before the first new event
@@ -238,7 +238,7 @@ func (r *Sifting[R]) load(ctx context.Context) error {
 	return nil
 }
 
-func (r *Sifting[R]) judge(ctx context.Context) error {
+func (r *SieveJob[R]) judge(ctx context.Context) error {
 	s, p := &r.sieve, &r.read
 	v := p.Part.At(p.to)
 	isAtEnd := p.to == r.stretch.To
@@ -253,7 +253,7 @@ func (r *Sifting[R]) judge(ctx context.Context) error {
 		r.verdicts[m.ID()] = nil
 		r.births = append(r.births, m.BornEvent())
 		if s.selection.Filter.Machine(m) {
-			r.verdicts[m.ID()] = &Listed[R]{m.ID(), s.rowOf(v, m)}
+			r.verdicts[m.ID()] = &ListedOperation[R]{m.ID(), s.rowOf(v, m)}
 		}
 	}
 
@@ -286,7 +286,7 @@ func (r *Sifting[R]) judge(ctx context.Context) error {
 }
 
 // Add takes the result of the last Plan, which has run without an error.
-func (s *Sieve[R]) Add(r *Sifting[R]) {
+func (s *Sieve[R]) Add(r *SieveJob[R]) {
 	s.stretch = r.stretch
 	s.isBegun = true
 	s.missesEvents = s.missesEvents || r.missesEvents

@@ -38,7 +38,7 @@ func sift(t *testing.T, s *Sieve[string], end replay.View) (readings int) {
 	return readings
 }
 
-func rowsOf(found []*Listed[string]) (rows []string) {
+func rowsOf(found []*ListedOperation[string]) (rows []string) {
 	for _, l := range found {
 		rows = append(rows, l.Row)
 	}

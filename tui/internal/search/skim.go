@@ -24,14 +24,14 @@ const (
 	sampleEvery = 61      // a prime, so that a regular load does not always show the same step
 )
 
-// instant is the events of one time.
-type instant struct {
+// instantEvents is the events of one time.
+type instantEvents struct {
 	from, to  int
 	isRoutine bool
 }
 
 // skips reports whether the labels and the sentence at a position are left out.
-func (m *matcher) skips(i int) bool {
+func (m *eventMatcher) skips(i int) bool {
 	if m.Kind != Skimmed {
 		return false
 	}
@@ -40,14 +40,14 @@ func (m *matcher) skips(i int) bool {
 	case i == last.to:
 		m.instant = instantFrom(m.t, i)
 	case i < last.from || i > last.to:
-		from, _ := narrate.Bounds(m.t, i)
+		from, _ := narrate.StepBounds(m.t, i)
 		m.instant = instantFrom(m.t, from)
 	}
 	return m.instant.isRoutine
 }
 
-func instantFrom(t *replay.Timeline, from int) instant {
-	is := instant{from: from, to: narrate.EndOfStep(t, from), isRoutine: true}
+func instantFrom(t *replay.Timeline, from int) instantEvents {
+	is := instantEvents{from: from, to: narrate.EndOfStep(t, from), isRoutine: true}
 	for i := from; i < is.to && is.isRoutine; i++ {
 		is.isRoutine = isRoutine(t, i)
 	}
@@ -77,7 +77,7 @@ func isRoutine(t *replay.Timeline, i int) bool {
 }
 
 // sampleHasWords reports whether a sample begins at a position, and shows that skimming would miss hits.
-func (m *matcher) sampleHasWords(i int) bool {
+func (m *eventMatcher) sampleHasWords(i int) bool {
 	if i%sampleEvery != 0 || !m.skips(i) || i != m.instant.from {
 		return false
 	}

@@ -54,7 +54,7 @@ func EventWords(t *replay.Timeline, i int) string {
 }
 
 // changesCluster reports whether commands of a class inject or end faults, or reconfigure the cluster. Those have plain words.
-func changesCluster(class grammar.Class) bool {
+func changesCluster(class grammar.VerbClass) bool {
 	return class == grammar.FaultClass || class == grammar.RepairClass || class == grammar.AdminClass || class == grammar.EditClass
 }
 

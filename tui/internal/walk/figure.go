@@ -10,11 +10,11 @@ import (
 
 // HasFigure reports whether the walk has pages that a figure can show. A still keeps its own page. w may be nil.
 func (w *Walk) HasFigure() bool {
-	return w != nil && !w.IsOnStill() && slices.ContainsFunc(w.pages, func(p page) bool { return !p.choosesView() })
+	return w != nil && !w.IsOnStill() && slices.ContainsFunc(w.pages, func(p scenarioPage) bool { return !p.choosesView() })
 }
 
 // Figure returns the pages that have run in this branch before the one on the screen, and then that one.
-func (s Stage) Figure() (all []figure.Page) {
+func (s ScreenState) Figure() (all []figure.Page) {
 	w := s.Walk
 	if w.onCover() {
 		return nil
@@ -36,7 +36,7 @@ func (s Stage) Figure() (all []figure.Page) {
 var partOfFigure = regexp.MustCompile(`^\(\w{1,2}\)`)
 
 // label returns what the page's text calls it, or else its number.
-func (p *page) label(number int) string {
+func (p *scenarioPage) label(number int) string {
 	for _, paragraph := range p.Text {
 		if label := partOfFigure.FindString(paragraph); label != "" {
 			return label

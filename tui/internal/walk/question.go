@@ -11,8 +11,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// reply is the answer to a question while the learner enters it.
-type reply struct {
+// draftAnswer is the answer to a question while the learner enters it.
+type draftAnswer struct {
 	said   lesson.Answer
 	cursor int  // the choice that enter picks
 	aside  bool // the learner looks around, so the keys belong to the panes
@@ -25,31 +25,31 @@ const choiceKeys = "1234567890"
 const numberMax = 999_999_999
 
 // Answering reports whether a question has the cursor.
-func (s Stage) Answering() bool { return s.Question() != nil && !s.Walk.reply.aside && !s.Zoom }
+func (s ScreenState) Answering() bool { return s.Question() != nil && !s.Walk.reply.aside && !s.Zoom }
 
 // LookAround moves the cursor from the question to the panes, or back.
 func (w *Walk) LookAround(aside bool) { w.reply.aside = aside }
 
 // Key handles the keys that mean something else in a lesson. ok is false for all others.
-func (s Stage) Key(key string) (all []Action, ok bool) {
+func (s ScreenState) Key(key string) (all []Action, ok bool) {
 	w := s.Walk
 	digit, err := strconv.Atoi(key)
 	switch {
 	case !w.IsLesson():
 	case s.Answering() && err == nil:
-		return []Action{Say(""), s.typeDigit(digit)}, true
+		return []Action{ShowMessage(""), s.typeDigit(digit)}, true
 	case s.Answering():
 		a, ok := s.questionKey(key)
 		return []Action{a}, ok
 	case err == nil && (s.Playing || w.busy) && (w.pages[w.open-1].Question != nil || w.pages[w.open-1].Answers != nil):
-		return []Action{Say("the cluster is still running. Press space to skip ahead")}, true
+		return []Action{ShowMessage("the cluster is still running. Press space to skip ahead")}, true
 	case key == "enter" && s.OffersNext():
 		return []Action{NextLesson{}}, true
 	}
 	return nil, false
 }
 
-func (s Stage) questionKey(key string) (a Action, ok bool) {
+func (s ScreenState) questionKey(key string) (a Action, ok bool) {
 	q, r := s.Question(), &s.Walk.reply
 	switch motion := pane.Motion.Verb(key); {
 	case motion == pane.Up || motion == pane.Fold:
@@ -59,7 +59,7 @@ func (s Stage) questionKey(key string) (a Action, ok bool) {
 	case motion == pane.Open && q.Form != lesson.Number:
 		return s.Pick(r.cursor), true
 	case motion == pane.Open && len(r.said) > 0:
-		return Answer{r.said}, true
+		return SubmitAnswer{r.said}, true
 	case motion == pane.Open:
 		return s.HowToAnswer(), true
 	case key == "y" && q.IsYesOrNo():
@@ -76,7 +76,7 @@ func (s Stage) questionKey(key string) (a Action, ok bool) {
 	return nil, true
 }
 
-func (s Stage) typeDigit(digit int) Action {
+func (s ScreenState) typeDigit(digit int) Action {
 	q, r := s.Question(), &s.Walk.reply
 	switch choice := strings.IndexByte(choiceKeys, byte('0'+digit)); {
 	case q.Form != lesson.Number && (choice < 0 || choice >= len(q.Choices)):
@@ -92,14 +92,14 @@ func (s Stage) typeDigit(digit int) Action {
 }
 
 // Pick answers with a choice, or adds it to an order.
-func (s Stage) Pick(choice int) Action {
+func (s ScreenState) Pick(choice int) Action {
 	q, r := s.Question(), &s.Walk.reply
 	if slices.Contains(r.said, choice) {
 		return nil
 	}
 	said := append(r.said, choice)
 	if q.Form == lesson.Choice || len(said) == len(q.Choices) {
-		return Answer{said}
+		return SubmitAnswer{said}
 	}
 	r.said, r.cursor = said, 0
 	for slices.Contains(said, r.cursor) {
@@ -109,9 +109,9 @@ func (s Stage) Pick(choice int) Action {
 }
 
 // Answered keeps an answer for the page that runs the commands that the question is about.
-func (w *Walk) Answered(a Answer) []Action {
-	w.pages[w.at].said, w.reply = a.Said, reply{}
-	return []Action{Say(""), ToEnd{}, Next{}}
+func (w *Walk) Answered(a SubmitAnswer) []Action {
+	w.pages[w.at].said, w.reply = a.Said, draftAnswer{}
+	return []Action{ShowMessage(""), ToEnd{}, BeginPage{}}
 }
 
 // judge compares the learner's answer with the run, once a page has checked all its expectations. If the page does not
@@ -122,28 +122,28 @@ func (w *Walk) judge(number int) {
 	right := p.right
 	switch {
 	case !w.fits(number):
-		p.verdict = verdict{text: "Not graded: the question no longer fits the cluster. Press `r` to try it again."}
+		p.verdict = answerResult{text: "Not graded: the question no longer fits the cluster. Press `r` to try it again."}
 		return
 	case right == nil:
-		p.verdict = verdict{text: "In this run, no answer fits."}
+		p.verdict = answerResult{text: "In this run, no answer fits."}
 		return
 	case p.said == nil:
-		p.verdict = verdict{text: "The answer: " + q.Say(right) + "."}
+		p.verdict = answerResult{text: "The answer: " + q.Say(right) + "."}
 		return
 	case slices.Equal(right, p.said):
-		p.verdict = verdict{theme.Done, "Right: " + q.Say(right) + "."}
+		p.verdict = answerResult{theme.Done, "Right: " + q.Say(right) + "."}
 	case q.Form == lesson.Order:
-		p.verdict = verdict{theme.Failed, "The order is different: " + q.Say(right) + "."}
+		p.verdict = answerResult{theme.Failed, "The order is different: " + q.Say(right) + "."}
 	case q.Form == lesson.Number:
-		p.verdict = verdict{theme.Failed, fmt.Sprintf("You expected %d. The answer is %d.", p.said[0], right[0])}
+		p.verdict = answerResult{theme.Failed, fmt.Sprintf("You expected %d. The answer is %d.", p.said[0], right[0])}
 	default:
-		p.verdict = verdict{theme.Failed, fmt.Sprintf("You expected %q. The answer is %q.", q.Say(p.said), q.Say(right))}
+		p.verdict = answerResult{theme.Failed, fmt.Sprintf("You expected %q. The answer is %q.", q.Say(p.said), q.Say(right))}
 	}
 	w.result.Answered(q.N, slices.Equal(right, p.said))
 }
 
 // HowToAnswer says which keys answer the waiting question.
-func (s Stage) HowToAnswer() Say {
+func (s ScreenState) HowToAnswer() ShowMessage {
 	switch s.Question().Form {
 	case lesson.Number:
 		return "to answer, type a number and press enter"

@@ -7,9 +7,9 @@ import (
 	"raftscope/sm"
 )
 
-// checkpoint is where a restart of a page begins. It is after the last solved task, so that the
+// restartPoint is where a restart of a page begins. It is after the last solved task, so that the
 // solution stays in the run. The zero value is the beginning of the lesson.
-type checkpoint struct {
+type restartPoint struct {
 	pages  int // that have run
 	events int
 	at     sm.Time
@@ -27,29 +27,29 @@ func (w *Walk) Again(events int) (number int, ok bool) {
 	return number, true
 }
 
-// Restart is a page that starts again, in a branch without what the user did.
-type Restart struct {
+// PageRestart is a page that starts again, in a branch without what the user did.
+type PageRestart struct {
 	page int
-	from checkpoint
+	from restartPoint
 }
 
 // Restart returns how a page starts again.
-func (w *Walk) Restart(number int) Restart {
+func (w *Walk) Restart(number int) PageRestart {
 	if number < w.checkpoint.pages {
-		return Restart{page: number}
+		return PageRestart{page: number}
 	}
-	return Restart{number, w.checkpoint}
+	return PageRestart{number, w.checkpoint}
 }
 
 // At returns the moment of a run at which the new branch begins.
-func (r Restart) At(t *replay.Timeline) replay.View { return t.At(r.from.events).Later(r.from.at) }
+func (r PageRestart) At(t *replay.Timeline) replay.View { return t.At(r.from.events).Later(r.from.at) }
 
 // Restarted makes the walk of that branch, which has some events, run up to and including the page.
-func (w *Walk) Restarted(r Restart, events int, e Errand) []Action {
+func (w *Walk) Restarted(r PageRestart, events int, e AutoRunReason) []Action {
 	w.closeFrom(r.from.pages)
 	w.held = 0
-	w.learning = learning{result: w.result, events: events, changes: w.changes, checkpoint: r.from, ahead: r.page + 1, errand: e}
-	return []Action{Next{}}
+	w.learnerState = learnerState{result: w.result, events: events, changes: w.changes, checkpoint: r.from, ahead: r.page + 1, errand: e}
+	return []Action{BeginPage{}}
 }
 
 // TakeResult takes over what the learner has done in the walk of another branch.
@@ -58,7 +58,7 @@ func (w *Walk) TakeResult(of *Walk) { w.result = of.result }
 // closeFrom forgets that the pages from one on have run.
 func (w *Walk) closeFrom(number int) {
 	for i := number; i < len(w.pages); i++ {
-		w.pages[i] = page{Page: w.pages[i].Page}
+		w.pages[i] = scenarioPage{Page: w.pages[i].Page}
 	}
 	w.at, w.open, w.done, w.print = number, max(1, number), 0, nil
 	if w.held > number {
@@ -76,7 +76,7 @@ func (w *Walk) Until(v replay.View) *Walk {
 		ran++
 	}
 	c.closeFrom(ran)
-	c.busy, c.read, c.learning = false, 0, learning{result: w.result, events: min(w.events, n)}
+	c.busy, c.read, c.learnerState = false, 0, learnerState{result: w.result, events: min(w.events, n)}
 	if ran < w.open && w.pages[ran].begin < n {
 		c.pages[ran], c.open, c.stepwise = w.pages[ran], ran+1, w.stepwise && ran == w.at
 		c.done = c.pages[ran].cut(n)
@@ -85,14 +85,14 @@ func (w *Walk) Until(v replay.View) *Walk {
 	c.turned = c.open
 	for i, p := range c.pages[:min(ran, w.checkpoint.pages)] {
 		if p.solved {
-			c.checkpoint = checkpoint{i + 1, p.end, p.clock}
+			c.checkpoint = restartPoint{i + 1, p.end, p.clock}
 		}
 	}
 	c.changes = slices.DeleteFunc(slices.Clone(w.changes), func(at int) bool { return at >= n })
 	c.changed = c.hasChangedSinceCheckpoint()
 	if c.open == c.at && c.at > 0 && c.pages[c.at-1].Task != nil {
 		p := &c.pages[c.at-1]
-		c.spoiled, c.changed = spoils(p.Task, v, p.end), c.changed || p.elsewhere
+		c.spoiled, c.changed = whyUnsolvable(p.Task, v, p.end), c.changed || p.elsewhere
 	}
 	if w.staysFinished(&c) {
 		c.passOver(len(c.pages)-1, n)
@@ -101,7 +101,7 @@ func (w *Walk) Until(v replay.View) *Walk {
 }
 
 // cut forgets what a page did after a moment. It returns how many of its commands have run.
-func (p *page) cut(events int) (done int) {
+func (p *scenarioPage) cut(events int) (done int) {
 	for done < len(p.ends) && p.ends[done] <= events {
 		done++
 	}

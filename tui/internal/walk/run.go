@@ -31,11 +31,11 @@ func (w *Walk) Start() []Action {
 			break
 		}
 	}
-	return []Action{Next{}}
+	return []Action{BeginPage{}}
 }
 
 // Hurry makes the next page run without being played.
-func (w *Walk) Hurry(e Errand) { w.ahead, w.errand = w.at+1, e }
+func (w *Walk) Hurry(e AutoRunReason) { w.ahead, w.errand = w.at+1, e }
 
 // Begin shows the next page, in a run that has some events so far, and starts its commands.
 func (w *Walk) Begin(events int) (all []Action) {
@@ -45,11 +45,11 @@ func (w *Walk) Begin(events int) (all []Action) {
 		w.change()
 	}
 	if w.IsOnStill() {
-		all = append(all, Show{AfterStill: true})
+		all = append(all, ShowView{AfterStill: true})
 		w.held = 0
 	}
 	if w.open > w.at {
-		return append(all, Continue{})
+		return append(all, ContinuePage{})
 	}
 	w.turn(events)
 	w.spoiled = ""
@@ -63,7 +63,7 @@ func (w *Walk) Begin(events int) (all []Action) {
 		w.busy = false
 		return all
 	}
-	return append(all, Continue{})
+	return append(all, ContinuePage{})
 }
 
 // GaveUp continues after the note in the run that the author's solution follows.
@@ -71,7 +71,7 @@ func (w *Walk) GaveUp(events int) []Action {
 	if w.events = events; w.stepwise {
 		return nil
 	}
-	return []Action{Continue{}}
+	return []Action{ContinuePage{}}
 }
 
 // Continue goes through the current page up to its next command for the cluster, unless the user has stopped it. If a
@@ -93,24 +93,24 @@ func (w *Walk) Continue(last replay.View, stopped bool) (all []Action) {
 			all = append(all, w.pointAt(p, c, last))
 		case grammar.Undo:
 			w.busy = false
-			return append(all, ToEnd{}, Undo{c})
+			return append(all, ToEnd{}, RunUndo{c})
 		default:
 			if stopped {
 				return all
 			}
 			if w.stepwise && w.events > w.began && w.done < len(p.Solves.Solution) {
-				return append(all, Play{w.began})
+				return append(all, PlayEvents{w.began})
 			}
 			typed := w.typed[c.Position()]
 			continues := typed != "" && w.done > 0 && p.Commands[w.done-1].Position() == c.Position()
-			return append(all, Run{Cmd: c, Typed: typed, Continues: continues})
+			return append(all, RunCommand{Cmd: c, Typed: typed, Continues: continues})
 		}
 	}
-	return append(all, Finish{})
+	return append(all, FinishPage{})
 }
 
 // resolve replaces the next command of a page with its standard form.
-func (w *Walk) resolve(p *page, last replay.View) error {
+func (w *Walk) resolve(p *scenarioPage, last replay.View) error {
 	c := p.Commands[w.done]
 	if _, deferred := c.(grammar.Deferred); !grammar.DependsOnState(c) || !deferred && w.changed { // the learner may have done it already
 		return nil
@@ -133,14 +133,14 @@ func (w *Walk) keepWords(c grammar.Command) {
 }
 
 // Ran continues after a command has succeeded.
-func (w *Walk) Ran(r Run) []Action {
+func (w *Walk) Ran(r RunCommand) []Action {
 	if w.done++; grammar.Acts(r.Cmd) { // after its first event, it only waits
 		w.pages[w.at].ran(w.done, w.events+1)
 	}
-	return []Action{Continue{}}
+	return []Action{ContinuePage{}}
 }
 
-func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
+func (w *Walk) expect(p *scenarioPage, c grammar.Expect, last replay.View) error {
 	if p.Answers != nil && p.Answers.Expect == c.Position() {
 		p.right = p.Answers.Right(last, p.said)
 	}
@@ -158,34 +158,34 @@ func (w *Walk) expect(p *page, c grammar.Expect, last replay.View) error {
 }
 
 // pointAt points at what a page prints. The action is nil if the screen shows that anyway.
-func (w *Walk) pointAt(p *page, c grammar.Print, last replay.View) Action {
+func (w *Walk) pointAt(p *scenarioPage, c grammar.Print, last replay.View) Action {
 	switch at := last.Find(c.Machine); {
 	case c.What == grammar.PrintView:
-		p.view = pinned(c, last)
+		p.view = pinNames(c, last)
 	case c.What == grammar.PrintStack && at.Known():
-		p.show = Show{Source: pane.Topic{Machine: at.ID()}}
+		p.show = ShowView{Source: pane.SourceTopic{Machine: at.ID()}}
 		return p.show
 	case c.What == grammar.PrintGoroutines || c.What == grammar.PrintRaft:
 		node, err := last.ResolveNode(c.Node)
 		if err != nil {
 			return w.Explain(err)
 		}
-		p.show = Show{Source: pane.Topic{Node: node}}
+		p.show = ShowView{Source: pane.SourceTopic{Node: node}}
 		return p.show
 	case slices.Contains(printedOnPage, c.What) || c.Node != "":
 		w.print = &c
 	case (c.What == grammar.PrintTree || c.What == grammar.PrintPages) && at.Known():
-		p.show = Show{}
-		return Open{at.ID()}
+		p.show = ShowView{}
+		return OpenSubject{at.ID()}
 	case (c.What == grammar.PrintLogs || c.What == grammar.PrintNodes) && w.lesson:
-		p.show = Show{Logs: c.What == grammar.PrintLogs, Nodes: c.What == grammar.PrintNodes}
+		p.show = ShowView{Logs: c.What == grammar.PrintLogs, Nodes: c.What == grammar.PrintNodes}
 		return p.show
 	}
 	return nil
 }
 
 // printedOnPage are the subjects of print whose output a page shows as text.
-var printedOnPage = []grammar.What{grammar.PrintOutcomes, grammar.PrintHistory, grammar.PrintSettings, grammar.PrintMachine, grammar.PrintWinners}
+var printedOnPage = []grammar.PrintSubject{grammar.PrintOutcomes, grammar.PrintHistory, grammar.PrintSettings, grammar.PrintMachine, grammar.PrintWinners}
 
 // Explain returns what to say if a command or an expectation of a page has failed.
 func (w *Walk) Explain(err error) error {
@@ -193,7 +193,7 @@ func (w *Walk) Explain(err error) error {
 	case w.changed:
 		return errChanged
 	case w.checkpoint.pages > 0: // the page only works after the author's solution
-		w.checkpoint = checkpoint{}
+		w.checkpoint = restartPoint{}
 		return errors.New("this slide does not fit your solution of the task. Press r to continue from the author's")
 	}
 	return err
@@ -212,32 +212,32 @@ func (w *Walk) Finish(last replay.View, subject sm.ID) (all []Action) {
 		w.held = w.at
 	}
 	if p.Task != nil { // the old subject says nothing about what the learner causes
-		all = append(all, Await{p.end})
+		all = append(all, AwaitElection{p.end})
 	}
 	if p.Task != nil && p.Task.Spoiled(last) {
-		w.spoiled = spoils(p.Task, last, p.end)
+		w.spoiled = whyUnsolvable(p.Task, last, p.end)
 		all = append(all, w.Explain(fmt.Errorf("the goal of this task holds before it begins: %s", p.Task.Goal)))
 	}
 	if p.Question != nil && w.changed {
-		all = append(all, Remark("you changed the cluster, so this text may not fit. Press r to undo that"))
+		all = append(all, OfferMessage("you changed the cluster, so this text may not fit. Press r to undo that"))
 	}
 	if p.solved {
-		w.checkpoint, w.changed = checkpoint{w.at, p.end, p.clock}, false
+		w.checkpoint, w.changed = restartPoint{w.at, p.end, p.clock}, false
 	}
 	if w.at > w.ahead {
 		all = append(all, w.learned())
 	}
 	if w.print != nil {
-		all, w.print = append(all, Print{*w.print, w.at - 1}), nil
+		all, w.print = append(all, RunPrint{*w.print, w.at - 1}), nil
 	}
 	return append(append(all, w.backToGoal(p)...), Rest{})
 }
 
 // Rest plays what happened on a page, unless there is an error to read, or the walk is on its way to a later page.
 func (w *Walk) Rest(failed bool) (all []Action) {
-	var then Action = Play{w.began}
+	var then Action = PlayEvents{w.began}
 	if w.at < w.ahead {
-		return []Action{Next{}}
+		return []Action{BeginPage{}}
 	}
 	if w.IsOnStill() {
 		all, then = []Action{w.pages[w.held-1].still()}, nil
@@ -267,7 +267,7 @@ func (w *Walk) learned() (err error) {
 }
 
 // Printed keeps the output of a print command for its page.
-func (w *Walk) Printed(p Print, text string) { w.pages[p.Page].printed = cleanLines(text) }
+func (w *Walk) Printed(p RunPrint, text string) { w.pages[p.Page].printed = cleanLines(text) }
 
 // Planned adds the plan of a truncation to the output of the running page.
 func (w *Walk) Planned(c grammar.Truncate, plan string) {

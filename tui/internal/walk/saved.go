@@ -15,15 +15,17 @@ import (
 
 // A file has a walk in two forms: its progress, with which a cockpit continues it, and its slides as notes, for all other readers.
 
-// Stamp changes whenever Saved or Slides would return something new.
-type Stamp struct {
+// SaveVersion changes whenever Saved or Slides would return something new.
+type SaveVersion struct {
 	of                    *Walk
 	progress              Progress
 	held, events, changes int
 }
 
 // Stamp returns the present one.
-func (w *Walk) Stamp() Stamp { return Stamp{w, w.Progress(), w.held, w.events, len(w.changes)} }
+func (w *Walk) Stamp() SaveVersion {
+	return SaveVersion{w, w.Progress(), w.held, w.events, len(w.changes)}
+}
 
 // Saved returns the progress. It shares nothing that changes later.
 func (w *Walk) Saved() *save.Progress {
@@ -41,7 +43,7 @@ func (w *Walk) Saved() *save.Progress {
 }
 
 // endsOf returns the ends of the page's commands as the file has them. Walk.resolve can have replaced one with several.
-func (p *page) endsOf(written []grammar.Command) (ends []int) {
+func (p *scenarioPage) endsOf(written []grammar.Command) (ends []int) {
 	if len(written) == len(p.Commands) {
 		return slices.Clip(p.ends)
 	}
@@ -87,7 +89,7 @@ func Resumed(l *lesson.Lesson, name string, saved *save.Progress, events int) *W
 			w.held = saved.Held
 		}
 		if p.solved {
-			w.checkpoint = checkpoint{i + 1, p.end, p.clock}
+			w.checkpoint = restartPoint{i + 1, p.end, p.clock}
 		}
 	}
 
@@ -96,18 +98,18 @@ func Resumed(l *lesson.Lesson, name string, saved *save.Progress, events int) *W
 	return w
 }
 
-func (l *learning) hasChangedSinceCheckpoint() bool {
+func (l *learnerState) hasChangedSinceCheckpoint() bool {
 	return slices.ContainsFunc(l.changes, func(at int) bool { return at >= l.checkpoint.events })
 }
 
 // Slides returns a note for each slide that has a moment in a run. A slide that only looks has one before it has run, unless it could
 // give the answers of a lesson away. It fails like window.LoadUntil.
 func (w *Walk) Slides(ctx context.Context, run replay.View) (all notes.List, err error) {
-	var end End
+	var end PageEnd
 	for i := range w.pages {
 		p := &w.pages[i]
 		if i < w.at {
-			end = End{p.end, p.clock}
+			end = PageEnd{p.end, p.clock}
 		} else if w.at == 0 || w.lesson || !p.onlyLooks() {
 			break
 		}
@@ -124,12 +126,12 @@ func (w *Walk) Slides(ctx context.Context, run replay.View) (all notes.List, err
 	return all.With(), nil
 }
 
-func (p *page) onlyLooks() bool {
+func (p *scenarioPage) onlyLooks() bool {
 	return !slices.ContainsFunc(p.Commands, func(c grammar.Command) bool { return !lesson.Silent(c) })
 }
 
 // momentIn returns the moment that a page shows, if it ends at another one.
-func (p *page) momentIn(ctx context.Context, run replay.View, end End) (notes.Moment, error) {
+func (p *scenarioPage) momentIn(ctx context.Context, run replay.View, end PageEnd) (notes.Moment, error) {
 	view, ok := p.View()
 	if !ok || view.At == nil || view.At.At > end.Clock {
 		return notes.Moment{Seq: uint64(end.Events), At: end.Clock}, nil // a cluster's events have no gaps

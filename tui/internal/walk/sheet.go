@@ -9,8 +9,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Room is what the layout of a page depends on.
-type Room struct {
+// PageSpace is what the layout of a page depends on.
+type PageSpace struct {
 	Width   int
 	Rows    int  // that the page may take without squeezing the picture
 	Tall    bool // there is room for lists and blank rows
@@ -18,9 +18,9 @@ type Room struct {
 	Unsaved bool // the learner has work that is in no file
 }
 
-// Sheet is a page as the screen shows it. Without a page, it has no rows.
-type Sheet struct {
-	Rows [][]Span
+// PageLayout is a page as the screen shows it. Without a page, it has no rows.
+type PageLayout struct {
+	Rows [][]TextSpan
 
 	walk    *Walk
 	number  int
@@ -28,25 +28,25 @@ type Sheet struct {
 }
 
 // Sheet lays out the page on the screen. Paragraphs have a blank row between them, if there is room for that.
-func (s Stage) Sheet(r Room) Sheet {
+func (s ScreenState) Sheet(r PageSpace) PageLayout {
 	w := s.Walk
 	if w == nil || len(w.pages) == 0 {
-		return Sheet{}
+		return PageLayout{}
 	}
 	number := w.shown(s.View.Events())
 	t := &pageText{width: r.Width, tall: r.Tall, unsaved: r.Unsaved}
 	s.layPage(t, w, number)
 	switch {
 	case r.Low || !r.Tall && w.pages[number].printed != nil || w.lesson && len(t.rows) > r.Rows:
-		t.rows = slices.DeleteFunc(t.rows, func(row []Span) bool { return row == nil })
+		t.rows = slices.DeleteFunc(t.rows, func(row []TextSpan) bool { return row == nil })
 	case r.Tall && (w.lesson || len(t.rows) < r.Rows):
 		t.rows = slices.Insert(t.rows, 0, nil)
 	}
-	return Sheet{t.rows, w, number, s.Question() != nil || s.Task() != nil}
+	return PageLayout{t.rows, w, number, s.Question() != nil || s.Task() != nil}
 }
 
 // Draw draws the part that fits into a rectangle, and the title into the hairline above it.
-func (s Sheet) Draw(c grid.Canvas, at grid.Rect) {
+func (s PageLayout) Draw(c grid.Canvas, at grid.Rect) {
 	if at.Empty() {
 		return
 	}
@@ -58,9 +58,9 @@ func (s Sheet) Draw(c grid.Canvas, at grid.Rect) {
 }
 
 // DrawEnd is like Draw, but leaves out the first rows if not all fit.
-func (s Sheet) DrawEnd(c grid.Canvas, at grid.Rect) { s.draw(c, at, s.Rows[len(s.Rows)-at.H:]) }
+func (s PageLayout) DrawEnd(c grid.Canvas, at grid.Rect) { s.draw(c, at, s.Rows[len(s.Rows)-at.H:]) }
 
-func (s Sheet) draw(c grid.Canvas, at grid.Rect, lines [][]Span) {
+func (s PageLayout) draw(c grid.Canvas, at grid.Rect, lines [][]TextSpan) {
 	w := s.walk
 	where := fmt.Sprintf(" slide %d of %d ", s.number+1, len(w.pages))
 	if w.onCover() {
@@ -84,7 +84,7 @@ func (s Sheet) draw(c grid.Canvas, at grid.Rect, lines [][]Span) {
 
 // unread returns the part of the page that fits into a number of rows. If more is true, the
 // last row is left for a hint.
-func (s Sheet) unread(rows int) (lines [][]Span, more bool) {
+func (s PageLayout) unread(rows int) (lines [][]TextSpan, more bool) {
 	if len(s.Rows) <= rows {
 		return s.Rows, false
 	}
@@ -100,7 +100,7 @@ func (s Sheet) unread(rows int) (lines [][]Span, more bool) {
 }
 
 // ReadOn shows the next part of a page that is too long for a number of rows. It returns false if there is none.
-func (s Sheet) ReadOn(rows int) bool {
+func (s PageLayout) ReadOn(rows int) bool {
 	lines, more := s.unread(rows)
 	if more {
 		s.walk.read += max(1, len(lines))
@@ -109,13 +109,13 @@ func (s Sheet) ReadOn(rows int) bool {
 }
 
 // HasMore reports whether ReadOn would show another part.
-func (s Sheet) HasMore(rows int) bool {
+func (s PageLayout) HasMore(rows int) bool {
 	_, more := s.unread(rows)
 	return more
 }
 
 // ChoiceAt returns the choice of a question at a cell of a page that has a number of rows.
-func (s Sheet) ChoiceAt(x, y, rows int) (choice int, ok bool) {
+func (s PageLayout) ChoiceAt(x, y, rows int) (choice int, ok bool) {
 	lines, _ := s.unread(rows)
 	if y >= len(lines) {
 		return 0, false

@@ -18,7 +18,7 @@ import (
 func OfNotes(all notes.List) *Walk {
 	w := &Walk{name: "notes", at: len(all), open: len(all), source: &lesson.Lesson{}, course: &Course{}, isOfNotes: true}
 	for _, note := range all {
-		w.pages = append(w.pages, page{Text: []string{note.Text}, note: &note})
+		w.pages = append(w.pages, scenarioPage{Text: []string{note.Text}, note: &note})
 	}
 	return w
 }
@@ -32,7 +32,7 @@ func (w *Walk) TurnToNote(note notes.Note) bool {
 		return false
 	}
 
-	number := slices.IndexFunc(w.pages, func(p page) bool { return p.note != nil && *p.note == note })
+	number := slices.IndexFunc(w.pages, func(p scenarioPage) bool { return p.note != nil && *p.note == note })
 	if number >= 0 {
 		w.held = number + 1
 		w.read = 0
@@ -58,37 +58,37 @@ func (w *Walk) PlaceOfStill() (_ grammar.Place, ok bool) {
 
 // IsTalk reports whether each page of a scenario is a still, as in one that was saved from notes. w may be nil.
 func (w *Walk) IsTalk() bool {
-	isPlayed := func(p page) bool { return !p.choosesView() }
+	isPlayed := func(p scenarioPage) bool { return !p.choosesView() }
 	return w != nil && !w.lesson && len(w.pages) > 0 && !slices.ContainsFunc(w.pages, isPlayed)
 }
 
 // still returns the action that shows a still that has run, or nil for another page.
-func (p *page) still() Action {
+func (p *scenarioPage) still() Action {
 	switch {
 	case p.note != nil:
 		return ShowNote{*p.note}
 	case p.view != nil:
-		return Still{*p.view, p.endOfText()}
+		return ShowStill{*p.view, p.endOfText()}
 	}
 	return nil
 }
 
 // endOfText returns the moment that the page's text is about.
-func (p *page) endOfText() End {
+func (p *scenarioPage) endOfText() PageEnd {
 	if p.goal > 0 {
-		return End{Events: p.goal}
+		return PageEnd{Events: p.goal}
 	}
-	return End{p.end, p.clock}
+	return PageEnd{p.end, p.clock}
 }
 
 // choosesView reports whether a page has a print view. It need not have run.
-func (p *page) choosesView() bool {
+func (p *scenarioPage) choosesView() bool {
 	_, ok := p.View()
 	return ok
 }
 
-// pinned replaces names like exec@last, which can mean another operation when the page has ended. With --at, they are about that moment.
-func pinned(c grammar.Print, now replay.View) *grammar.Print {
+// pinNames replaces names like exec@last, which can mean another operation when the page has ended. With --at, they are about that moment.
+func pinNames(c grammar.Print, now replay.View) *grammar.Print {
 	for _, name := range []*cond.Ref{&c.Place.Subject, &c.Place.Via, &c.Place.Row} {
 		if m := now.Find(*name); m.Known() && c.At == nil {
 			*name = m.Ref()
@@ -98,7 +98,7 @@ func pinned(c grammar.Print, now replay.View) *grammar.Print {
 }
 
 // RestsUnseen reports whether the screen has arrived at the end of a page for the first time. The cockpit then calls See.
-func (s Stage) RestsUnseen() bool {
+func (s ScreenState) RestsUnseen() bool {
 	w := s.Walk
 	if w == nil || w.at == 0 || w.busy || w.ahead > 0 || s.Running || w.IsOnStill() {
 		return false
@@ -110,4 +110,4 @@ func (s Stage) RestsUnseen() bool {
 }
 
 // See remembers the picture of the page on the screen.
-func (s Stage) See(at place.Waypoint) { s.Walk.pages[s.Walk.shown(s.View.Events())].seen = &at }
+func (s ScreenState) See(at place.Waypoint) { s.Walk.pages[s.Walk.shown(s.View.Events())].seen = &at }

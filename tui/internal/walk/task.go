@@ -21,7 +21,7 @@ func (w *Walk) GoalMet(t *replay.Timeline) (events int, ok bool) {
 		return met, true
 	}
 	if _, forged := task.Forbidden(t, w.events, t.Events()); forged {
-		w.spoiled = spoils(task, t.View(), w.pages[w.at-1].end)
+		w.spoiled = whyUnsolvable(task, t.View(), w.pages[w.at-1].end)
 	}
 	w.change()
 	w.events = t.Events()
@@ -34,7 +34,7 @@ func (w *Walk) Solved(t *replay.Timeline, met int) []Action {
 	began, _ := p.Solves.Began(t, w.pages[w.at-1].end)
 	actions := len(lesson.Actions(t, began, met))
 	w.result.Solved(p.Solves.N, actions)
-	p.verdict, p.solved = verdict{theme.Done, "Solved " + p.Solves.Score(actions)}, true
+	p.verdict, p.solved = answerResult{theme.Done, "Solved " + p.Solves.Score(actions)}, true
 	if actions == 0 && p.Solves.GoesBack {
 		p.verdict.text = "Solved by going back."
 	}
@@ -42,12 +42,12 @@ func (w *Walk) Solved(t *replay.Timeline, met int) []Action {
 		p.goal = met
 	}
 	w.done = len(p.Solves.Solution) + 1 // and the goal
-	return []Action{Say(""), ToEnd{}, Next{}}
+	return []Action{ShowMessage(""), ToEnd{}, BeginPage{}}
 }
 
 // backToGoal shows the moment at which the learner solved the task of the newest page, because its explanation is about
 // that moment. A page that has run more commands, or asks something new, is about the present.
-func (w *Walk) backToGoal(p *page) []Action {
+func (w *Walk) backToGoal(p *scenarioPage) []Action {
 	if p.end > w.began || p.Question != nil || p.Task != nil {
 		p.goal = 0
 	}
@@ -56,12 +56,12 @@ func (w *Walk) backToGoal(p *page) []Action {
 	}
 	w.turned = w.at - 1
 	p.verdict.text += " The screen shows that moment."
-	return []Action{Revisit{End: End{Events: p.goal}, Subject: p.subject}}
+	return []Action{RevisitPage{End: PageEnd{Events: p.goal}, Subject: p.subject}}
 }
 
 // Solution returns the page of the newest task up to a moment. fresh is false if that page must start again before
 // the author's solution can run. w may be nil.
-func (w *Walk) Solution(events int, e Errand) (number int, fresh bool, err error) {
+func (w *Walk) Solution(events int, e AutoRunReason) (number int, fresh bool, err error) {
 	number = -1
 	for i := 0; w != nil && i < w.at && i <= w.shown(events); i++ {
 		if w.pages[i].Task != nil {
@@ -78,13 +78,13 @@ func (w *Walk) Solution(events int, e Errand) (number int, fresh bool, err error
 }
 
 // Solve starts the author's solution of the open task.
-func (w *Walk) Solve(e Errand) []Action {
+func (w *Walk) Solve(e AutoRunReason) []Action {
 	w.stepwise = e == SolveStepwise
-	return []Action{ToEnd{}, Next{}}
+	return []Action{ToEnd{}, BeginPage{}}
 }
 
-// spoils says why a task that appeared after some events can no longer be solved at a moment. It is empty if it can.
-func spoils(task *lesson.Task, v replay.View, shown int) string {
+// whyUnsolvable says why a task that appeared after some events can no longer be solved at a moment. It is empty if it can.
+func whyUnsolvable(task *lesson.Task, v replay.View, shown int) string {
 	began, ok := task.Began(v.Timeline(), shown)
 	if !ok {
 		return "You went back too far."
@@ -101,7 +101,7 @@ func spoils(task *lesson.Task, v replay.View, shown int) string {
 // Unsaved reports whether there is work on a task after the first saved of a branch's events. shown is the walk of the
 // branch on the screen.
 func (w *Walk) Unsaved(saved, events int, shown *Walk) bool {
-	solved := slices.ContainsFunc(w.pages, func(p page) bool { return p.solved && p.end > saved })
+	solved := slices.ContainsFunc(w.pages, func(p scenarioPage) bool { return p.solved && p.end > saved })
 	if w != shown {
 		return solved && w.solved() > shown.solved()
 	}
@@ -138,7 +138,7 @@ func (w *Walk) keepTask(c *Walk, events int) {
 // passOver goes to a page at a moment. That page and those on the way have run in another branch.
 func (w *Walk) passOver(number, events int) {
 	for i := w.at; i <= number; i++ {
-		w.pages[i] = page{Page: w.pages[i].Page, begin: events, end: events, elsewhere: true}
+		w.pages[i] = scenarioPage{Page: w.pages[i].Page, begin: events, end: events, elsewhere: true}
 	}
 	w.at = number + 1
 	w.open = w.at
@@ -163,7 +163,7 @@ func (w *Walk) staysFinished(c *Walk) bool {
 
 // Undone continues a solution after its undo. The rest of it runs in w, the walk of the new branch, which has some
 // events. The task stays open in the old one.
-func (w *Walk) Undone(u Undo, old *Walk, events int) []Action {
+func (w *Walk) Undone(u RunUndo, old *Walk, events int) []Action {
 	stepwise, ahead, errand := old.stepwise, old.ahead, old.errand
 	old.closeFrom(old.at)
 	old.stepwise, old.ahead, old.errand = false, 0, Resume
@@ -174,5 +174,5 @@ func (w *Walk) Undone(u Undo, old *Walk, events int) []Action {
 	w.turn(events)
 	w.stepwise, w.ahead, w.errand = stepwise, ahead, errand
 	w.busy, w.began, w.done, w.changed = true, events, 1, false
-	return []Action{Say(""), GiveUp{w.pages[w.at].Solves.GiveUp()}}
+	return []Action{ShowMessage(""), GiveUp{w.pages[w.at].Solves.GiveUp()}}
 }

@@ -11,14 +11,14 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// verdict says whether an answer was right, or a task solved.
-type verdict struct {
+// answerResult says whether an answer was right, or a task solved.
+type answerResult struct {
 	mark rune // theme.Done, theme.Failed, or 0
 	text string
 }
 
-// Span is a part of a row of a page.
-type Span struct {
+// TextSpan is a part of a row of a page.
+type TextSpan struct {
 	Text   string
 	Style  grid.Style
 	choice int // the choice that a click on it picks, from 1; 0: none
@@ -26,13 +26,13 @@ type Span struct {
 
 // pageText lays out the rows of a page.
 type pageText struct {
-	rows    [][]Span
+	rows    [][]TextSpan
 	width   int
 	tall    bool // there is room for lists
 	unsaved bool // the learner has work that is in no file
 }
 
-func (s Stage) layPage(t *pageText, w *Walk, number int) {
+func (s ScreenState) layPage(t *pageText, w *Walk, number int) {
 	p := &w.pages[number]
 	played := number < w.at && !s.Playing && (!s.AtHit || s.Behind())
 	switch {
@@ -68,7 +68,7 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 	if p.printed != nil && s.View.Events() >= p.end {
 		t.gap()
 		for _, line := range p.printed {
-			t.row(Span{Text: line})
+			t.row(TextSpan{Text: line})
 		}
 	}
 	switch last := w.Over() && (s.End || s.AtGoal()) && number == len(w.pages)-1; {
@@ -88,14 +88,14 @@ func (s Stage) layPage(t *pageText, w *Walk, number int) {
 
 // layTask adds a task. Once the learner has begun, the text above it is about the past, so it makes
 // room for what is still missing.
-func (s Stage) layTask(t *pageText, p *page) {
+func (s ScreenState) layTask(t *pageText, p *scenarioPage) {
 	begun := s.Task() != nil && (s.View.Events() != p.end || p.elsewhere)
 	if begun {
 		t.rows = nil
 	}
 	t.paragraph(theme.Strong, "Your task: "+p.Task.Text)
 	if p.Task.Hint != "" {
-		t.item(Span{}, Span{Text: p.Task.Hint})
+		t.item(TextSpan{}, TextSpan{Text: p.Task.Hint})
 	}
 	if !begun {
 		return
@@ -141,12 +141,12 @@ func (w *Walk) farewell(unsaved bool) string {
 }
 
 // Item returns the rows of a text that is wrapped to the right of a mark.
-func Item(width int, mark, s Span) [][]Span {
+func Item(width int, mark, s TextSpan) [][]TextSpan {
 	t := pageText{width: width}
 	t.item(mark, s)
 	return t.rows
 }
-func (t *pageText) row(spans ...Span) { t.rows = append(t.rows, spans) }
+func (t *pageText) row(spans ...TextSpan) { t.rows = append(t.rows, spans) }
 
 func (t *pageText) gap() {
 	if len(t.rows) > 0 {
@@ -156,7 +156,7 @@ func (t *pageText) gap() {
 
 func (t *pageText) paragraph(style grid.Style, text string) {
 	t.gap()
-	t.item(Span{}, Span{Text: text, Style: style})
+	t.item(TextSpan{}, TextSpan{Text: text, Style: style})
 }
 
 // quoted matches a key or a command in a text.
@@ -170,39 +170,39 @@ var (
 
 // item wraps a text to the right of a mark. Keys and commands in `backquotes` are strong, and stay
 // in one row.
-func (t *pageText) item(mark, s Span) {
+func (t *pageText) item(mark, s TextSpan) {
 	text := quoted.ReplaceAllStringFunc(grid.Clean(s.Text), beforeWrap.Replace)
 	indent := grid.Width(mark.Text)
 	for _, line := range grid.Wrap(text, t.width-indent, 100) {
-		row, from := []Span{mark}, 0
+		row, from := []TextSpan{mark}, 0
 		line = afterWrap.Replace(line)
 		for _, at := range quoted.FindAllStringIndex(line, -1) {
-			row = append(row, Span{Text: line[from:at[0]], Style: s.Style}, Span{Text: line[at[0]+1 : at[1]-1], Style: theme.Strong})
+			row = append(row, TextSpan{Text: line[from:at[0]], Style: s.Style}, TextSpan{Text: line[at[0]+1 : at[1]-1], Style: theme.Strong})
 			from = at[1]
 		}
-		t.row(append(row, Span{Text: line[from:], Style: s.Style})...)
+		t.row(append(row, TextSpan{Text: line[from:], Style: s.Style})...)
 		mark.Text = strings.Repeat(" ", indent)
 	}
 }
 
-func (t *pageText) verdict(p *page) {
-	text := Span{Text: p.verdict.text, Style: theme.Strong}
+func (t *pageText) verdict(p *scenarioPage) {
+	text := TextSpan{Text: p.verdict.text, Style: theme.Strong}
 	switch {
 	case p.verdict.mark == theme.Done:
-		t.item(Span{Text: string(theme.Done) + " ", Style: theme.Good}, text)
+		t.item(TextSpan{Text: string(theme.Done) + " ", Style: theme.Good}, text)
 	case p.verdict.mark == theme.Failed:
-		t.item(Span{Text: string(theme.Failed) + " ", Style: theme.Bad}, text)
+		t.item(TextSpan{Text: string(theme.Failed) + " ", Style: theme.Bad}, text)
 	case p.Unsolved():
 		t.paragraph(theme.Strong, "You skipped the task. Press r to try it.")
 	case p.Solves != nil:
 		t.paragraph(theme.Strong, "That was the author's solution. Press r to try your own.")
 	case p.Answers != nil:
-		t.item(Span{}, text)
+		t.item(TextSpan{}, text)
 	}
 }
 
 // choices lists the choices of a question. On a low screen, they share rows.
-func (t *pageText) choices(q *lesson.Question, r reply, focused bool) {
+func (t *pageText) choices(q *lesson.Question, r draftAnswer, focused bool) {
 	t.gap()
 	cursor := func(on bool) (mark string, style grid.Style) {
 		if on && focused {
@@ -212,13 +212,13 @@ func (t *pageText) choices(q *lesson.Question, r reply, focused bool) {
 	}
 	if q.Form == lesson.Number {
 		mark, style := cursor(true)
-		t.row(Span{Text: mark + "Type a number: ", Style: style}, Span{Text: q.Say(r.said) + "_ ", Style: style | theme.Strong})
+		t.row(TextSpan{Text: mark + "Type a number: ", Style: style}, TextSpan{Text: q.Say(r.said) + "_ ", Style: style | theme.Strong})
 	}
 	used := t.width
 	for i, text := range q.Choices {
 		mark, style := cursor(i == r.cursor)
-		key := Span{mark + choiceKeys[i:i+1] + "  ", style | theme.Strong, i + 1}
-		choice := Span{grid.Clean(text) + "  ", style, i + 1}
+		key := TextSpan{mark + choiceKeys[i:i+1] + "  ", style | theme.Strong, i + 1}
+		choice := TextSpan{grid.Clean(text) + "  ", style, i + 1}
 		if slices.Contains(r.said, i) {
 			key.Style, choice.Style = style|theme.Soft, style|theme.Soft
 		}
@@ -230,7 +230,7 @@ func (t *pageText) choices(q *lesson.Question, r reply, focused bool) {
 		row := &t.rows[len(t.rows)-1]
 		*row = append(*row, key, choice)
 		if at := slices.Index(r.said, i); at >= 0 {
-			*row = append(*row, Span{Text: ordinals[at], Style: theme.Strong})
+			*row = append(*row, TextSpan{Text: ordinals[at], Style: theme.Strong})
 		}
 	}
 }
@@ -254,16 +254,16 @@ func (t *pageText) solution(task *lesson.Task, w *Walk, over bool) {
 	}
 	first := max(0, min(next-1, len(steps)-rows))
 	for i := first; i < min(first+rows, len(steps)); i++ {
-		mark, style := Span{Text: "      "}, theme.Soft
+		mark, style := TextSpan{Text: "      "}, theme.Soft
 		switch {
 		case i < next:
-			mark = Span{Text: "   " + string(theme.Done) + "  ", Style: theme.Good}
+			mark = TextSpan{Text: "   " + string(theme.Done) + "  ", Style: theme.Good}
 		case i == next:
-			mark, style = Span{Text: "next  ", Style: theme.Soft}, theme.Strong
+			mark, style = TextSpan{Text: "next  ", Style: theme.Soft}, theme.Strong
 		}
-		t.item(mark, Span{Text: task.StepText(steps[i]), Style: style})
+		t.item(mark, TextSpan{Text: task.StepText(steps[i]), Style: style})
 		if remark := task.Remarks[steps[i].Position()]; remark != "" && i == next {
-			t.item(Span{Text: "      "}, Span{Text: remark})
+			t.item(TextSpan{Text: "      "}, TextSpan{Text: remark})
 		}
 	}
 }

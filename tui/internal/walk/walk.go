@@ -1,7 +1,7 @@
 // Package walk runs a scenario or a lesson, page by page.
 //
 // A Walk knows which pages have run, and what the learner has answered and solved. It runs nothing itself: its methods
-// return Actions, which the cockpit carries out. A Stage is a walk at the moment on the screen, and lays out a Sheet.
+// return Actions, which the cockpit carries out. A ScreenState is a walk at the moment on the screen, and makes a PageLayout.
 package walk
 
 import (
@@ -31,7 +31,7 @@ type Walk struct {
 
 	name  string
 	title string
-	pages []page
+	pages []scenarioPage
 	at    int            // the next page to run
 	open  int            // how many pages were shown
 	done  int            // how many of its commands have run
@@ -49,13 +49,13 @@ type Walk struct {
 	lesson bool // it has questions or tasks, or belongs to a course
 	source *lesson.Lesson
 	course *Course
-	learning
+	learnerState
 }
 
-// learning is the part of a walk that depends on what the learner does.
-type learning struct {
+// learnerState is the part of a walk that depends on what the learner does.
+type learnerState struct {
 	result lesson.Result
-	reply  reply
+	reply  draftAnswer
 
 	events   int    // of the run when the walk last ran a command, or last looked at the goal of a task
 	changed  bool   // the learner has run commands since the checkpoint
@@ -63,22 +63,22 @@ type learning struct {
 	spoiled  string // why the open task can no longer be solved, or empty
 	stepwise bool   // a solution runs one command at a time
 
-	checkpoint checkpoint
-	ahead      int    // the pages before this one run without waiting for the learner
-	errand     Errand // what follows them
+	checkpoint restartPoint
+	ahead      int           // the pages before this one run without waiting for the learner
+	errand     AutoRunReason // what follows them
 }
 
 // change notes that the learner has run commands after the walk's last one.
-func (l *learning) change() {
+func (l *learnerState) change() {
 	if !l.changed {
 		l.changed, l.changes = true, append(l.changes, l.events)
 	}
 }
 
-// page is a text with the commands below it. The text of a scenario explains what its commands
+// scenarioPage is a text with the commands below it. The text of a scenario explains what its commands
 // do, so it appears when they run. It stays until the next page, and comes back when the user
 // goes back to its time.
-type page struct {
+type scenarioPage struct {
 	lesson.Page
 	begin int // number of events when the page appeared
 
@@ -88,7 +88,7 @@ type page struct {
 	clock   sm.Time  // the time at its end
 	subject sm.ID    // what the user had chosen to see then
 	printed []string // what its commands printed, shown below the text
-	show    Show     // its view
+	show    ShowView // its view
 
 	view *grammar.Print  // the print view that makes it a still, or nil
 	note *notes.Note     // the note that it is, or nil
@@ -102,7 +102,7 @@ type page struct {
 	right   lesson.Answer // what the run answered, or nil
 	solved  bool          // the learner has solved its task
 	misfit  int           // its first expectation that failed after the learner's commands, as a command's number from 1; 0: none
-	verdict verdict
+	verdict answerResult
 }
 
 // fits reports whether the text of a page is about this run. An answer also needs the scene in which its question was asked.
@@ -115,10 +115,10 @@ func (w *Walk) fits(number int) bool {
 func (w *Walk) hasLearnersCommands() bool { return w.changed || w.solved() > 0 }
 
 // moment returns the number of events at the moment that the page's text is about.
-func (p *page) moment() int { return cmp.Or(p.goal, p.end) }
+func (p *scenarioPage) moment() int { return cmp.Or(p.goal, p.end) }
 
 // ran notes that the first n commands of a page had run at a moment.
-func (p *page) ran(n, events int) {
+func (p *scenarioPage) ran(n, events int) {
 	for len(p.ends) < n {
 		p.ends = append(p.ends, events)
 	}
@@ -132,7 +132,7 @@ func New(l *lesson.Lesson, name string, c *Course, events int) *Walk {
 	}
 	w.result, w.events = c.From, events
 	for _, p := range l.Pages {
-		w.pages = append(w.pages, page{Page: p})
+		w.pages = append(w.pages, scenarioPage{Page: p})
 	}
 	return w
 }
@@ -223,13 +223,13 @@ func (w *Walk) Turn(events, dir int) []Action {
 	w.read = 0
 	switch {
 	case to < 0:
-		return []Action{Say("this is the first slide")}
+		return []Action{ShowMessage("this is the first slide")}
 	case to < w.at:
 		return w.turnTo(to, w.pages[from].seen, w.IsOnStill())
 	case w.RunsOnTurn():
-		return []Action{ToEnd{}, Next{}}
+		return []Action{ToEnd{}, BeginPage{}}
 	case w.IsOnStill() && w.Over():
-		return []Action{Say("this is the last slide")}
+		return []Action{ShowMessage("this is the last slide")}
 	}
 	return []Action{ToEnd{}}
 }
@@ -242,7 +242,7 @@ func (w *Walk) RunsOnTurn() bool {
 // Return goes from the notes back to the newest page.
 func (w *Walk) Return() []Action {
 	if w.at == 0 {
-		return []Action{ToEnd{}, Show{AfterStill: true}}
+		return []Action{ToEnd{}, ShowView{AfterStill: true}}
 	}
 	return w.turnTo(w.at-1, nil, true)
 }
@@ -257,9 +257,9 @@ func (w *Walk) turnTo(number int, left *place.Waypoint, leavesStill bool) (all [
 	}
 
 	if leavesStill {
-		all = append(all, Show{AfterStill: true})
+		all = append(all, ShowView{AfterStill: true})
 	}
-	back := Revisit{End: p.endOfText(), Subject: p.subject, Seen: p.seen}
+	back := RevisitPage{End: p.endOfText(), Subject: p.subject, Seen: p.seen}
 	if left != nil {
 		back.LeftView = left.View
 	}

@@ -40,24 +40,26 @@ func newDesk(t *testing.T, c *Course) *desk {
 	return &desk{Walk: New(lesson.Of(f), "story", c, 0), last: replay.NewTimeline().View()}
 }
 
-func (d *desk) stage() Stage { return Stage{Walk: d.Walk, View: d.last, Last: d.last, End: true} }
+func (d *desk) stage() ScreenState {
+	return ScreenState{Walk: d.Walk, View: d.last, Last: d.last, End: true}
+}
 
 func (d *desk) do(all ...Action) {
 	for _, a := range all {
 		switch a := a.(type) {
-		case Next:
+		case BeginPage:
 			d.do(d.Begin(0)...)
-		case Continue:
+		case ContinuePage:
 			d.do(d.Continue(d.last, false)...)
-		case Run:
+		case RunCommand:
 			d.done = append(d.done, a.Cmd.String())
 			d.do(d.Ran(a)...)
 		case GiveUp:
 			d.done = append(d.done, "give up")
 			d.do(d.GaveUp(0)...)
-		case Answer:
+		case SubmitAnswer:
 			d.do(d.Answered(a)...)
-		case Finish:
+		case FinishPage:
 			d.do(d.Finish(d.last, 0)...)
 		case Rest:
 			d.do(d.Rest(false)...)
@@ -78,7 +80,7 @@ func (d *desk) want(t *testing.T, done string) {
 
 func (d *desk) text() string {
 	var b strings.Builder
-	for _, row := range d.stage().Sheet(Room{Width: 80, Rows: 20}).Rows {
+	for _, row := range d.stage().Sheet(PageSpace{Width: 80, Rows: 20}).Rows {
 		for _, s := range row {
 			b.WriteString(s.Text)
 		}
@@ -115,10 +117,10 @@ func TestQuestionThenTask(t *testing.T) {
 func TestStoppedPageContinues(t *testing.T) {
 	d := newDesk(t, &Course{})
 	d.Begin(0)
-	d.Ran(d.Continue(d.last, false)[0].(Run))
+	d.Ran(d.Continue(d.last, false)[0].(RunCommand))
 	d.do(d.Continue(d.last, true)...)
 	d.want(t, "")
-	d.do(Next{})
+	d.do(BeginPage{})
 	d.want(t, "step 3")
 }
 

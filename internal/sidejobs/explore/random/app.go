@@ -59,35 +59,35 @@ func (o *Options) configured(drawn grammar.Cluster) grammar.Cluster {
 func forApp(all []Family) []Family {
 	for i, f := range all {
 		if f.Name == crashFamily.Name {
-			all[i].actions = append(f.actions, action{weight: 20, do: (*trial).outage})
+			all[i].actions = append(f.actions, faultAction{weight: 20, do: (*trialRunner).outage})
 		}
 	}
 	return slices.DeleteFunc(all, func(f Family) bool { return f.Name == forgedFamily.Name })
 }
 
 // outage keeps all nodes down, so that they replay their logs much later. That shows what expires by the clock.
-func (t *trial) outage() {
+func (t *trialRunner) outage() {
 	for _, node := range t.nodes {
 		if t.view().Node(node).Up {
 			t.do("crash %s", node)
 		}
 	}
 	began := t.now()
-	t.do("advance %s", t.one("10m", "2h", "2h", "2h"))
+	t.do("advance %s", t.pickWord("10m", "2h", "2h", "2h"))
 	t.down += t.now() - began
 	t.do("start all")
 	t.until(electionTime, "leader")
 }
 
 // fill gives an app some state before the faults begin.
-func (t *trial) fill() {
+func (t *trialRunner) fill() {
 	for range pick(t.rnd, 3, 10, 10, 30) {
 		t.apply(t.leader(), 1, true)
 	}
 }
 
 // apply sends n of the app's commands to a node at once. With wait, it waits for the last answer.
-func (t *trial) apply(node string, n int, wait bool) {
+func (t *trialRunner) apply(node string, n int, wait bool) {
 	for ; n > 0 && node != "" && t.err == nil; n-- {
 		command, err := t.command()
 		if err == nil && (len(command) == 0 || len(command) > grammar.CommandBytesMax) {
@@ -103,8 +103,8 @@ func (t *trial) apply(node string, n int, wait bool) {
 }
 
 // command draws one of the app's commands. The app gets a stream of its own, so the faults do not depend on how much it draws.
-func (t *trial) command() ([]byte, error) {
-	seed, stream := t.rnd.Uint64(), uint64(t.value())
+func (t *trialRunner) command() ([]byte, error) {
+	seed, stream := t.rnd.Uint64(), uint64(t.uniqueValue())
 	if t.opt.app.Next != nil {
 		return t.session.Draw(seed, stream) // the answers are in the cluster's process
 	}
@@ -112,7 +112,7 @@ func (t *trial) command() ([]byte, error) {
 }
 
 // provesVisible reports whether a finished trial has shown that raftscope sees the app's state. A bug in the app also does.
-func (t *trial) provesVisible(result Trial) bool {
+func (t *trialRunner) provesVisible(result Trial) bool {
 	return changesState(t.view()) || slices.ContainsFunc(result.Found, func(d knownbugs.Diagnosis) bool { return d.Class.InApp() })
 }
 

@@ -25,7 +25,7 @@ func shapes() [][]string {
 
 // clusterOf draws the options of a cluster for these actions. The user's options keep their values.
 // If they do not fit the drawn ones, only the seed and the schedule are drawn.
-func clusterOf(rnd *rand.Rand, opt *Options, actions []*action) grammar.Cluster {
+func clusterOf(rnd *rand.Rand, opt *Options, actions []*faultAction) grammar.Cluster {
 	c := grammar.DefaultCluster()
 	for _, of := range shapes() {
 		set(&c, pick(rnd, of...))

@@ -22,8 +22,8 @@ const aftermath = sm.Time(2 * time.Second)
 var rows = sync.OnceValue(scenario.Reachable)
 
 // rowOf has the position of each spot in rows.
-var rowOf = sync.OnceValue(func() map[scenario.Spot]int {
-	m := map[scenario.Spot]int{}
+var rowOf = sync.OnceValue(func() map[scenario.CoveragePoint]int {
+	m := map[scenario.CoveragePoint]int{}
 	for i, s := range rows() {
 		m[s] = i
 	}
@@ -33,7 +33,7 @@ var rowOf = sync.OnceValue(func() map[scenario.Spot]int {
 // faultSet has one bit for each fault.
 type faultSet uint32
 
-func (s faultSet) has(f fault) bool { return s&(1<<f) != 0 }
+func (s faultSet) has(f faultKind) bool { return s&(1<<f) != 0 }
 
 // Coverage is a set of cells. A cell is a state or move of the catalogue, together with a kind of
 // fault. It is covered if a machine entered the state or made the move within two seconds after
@@ -131,7 +131,7 @@ func coverageOf(v replay.View) Coverage {
 		if e.Type == sm.Closed || e.Type == sm.Abandoned {
 			delete(waiting, e.Machine)
 		}
-		for s := range scenario.Spots(t, e) {
+		for s := range scenario.CoveragePoints(t, e) {
 			row, ok := rowOf()[s]
 			for f, end := range ends {
 				if ok && e.At < end {
@@ -150,7 +150,7 @@ func coverageOf(v replay.View) Coverage {
 	return c
 }
 
-func faultOfEvent(t *replay.Timeline, e sm.Event) (f fault, ok bool) {
+func faultOfEvent(t *replay.Timeline, e sm.Event) (f faultKind, ok bool) {
 	switch {
 	case e.Type == sm.Command:
 		return faultOfCommand(t.ParseCommand(e.Text).Typed)

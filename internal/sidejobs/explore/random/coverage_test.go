@@ -11,13 +11,13 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func stateOf(kind *sm.Kind, name string) scenario.Spot {
+func stateOf(kind *sm.Kind, name string) scenario.CoveragePoint {
 	s, _ := kind.State(name)
-	return scenario.Spot{Kind: kind, To: s}
+	return scenario.CoveragePoint{Kind: kind, To: s}
 }
 
 // faultsAt returns the faults that a state has met.
-func faultsAt(c Coverage, s scenario.Spot) (all []fault) {
+func faultsAt(c Coverage, s scenario.CoveragePoint) (all []faultKind) {
 	for f := range faultCount {
 		if c.at(rowOf()[s]).has(f) {
 			all = append(all, f)
@@ -38,11 +38,11 @@ func TestCoverageOfRun(t *testing.T) {
 	for _, want := range []struct {
 		kind   *sm.Kind
 		state  string
-		faults []fault
+		faults []faultKind
 	}{
-		{catalog.Exec, "DONE", []fault{faultSlow}},                        // soon after the fault
-		{catalog.Snapshot, "writing", []fault{faultCrash, faultSnapshot}}, // before the crash, and until it
-		{catalog.Read, "DONE", nil},                                       // too late
+		{catalog.Exec, "DONE", []faultKind{faultSlow}},                        // soon after the fault
+		{catalog.Snapshot, "writing", []faultKind{faultCrash, faultSnapshot}}, // before the crash, and until it
+		{catalog.Read, "DONE", nil},                                           // too late
 	} {
 		if got := faultsAt(c, stateOf(want.kind, want.state)); !slices.Equal(got, want.faults) {
 			t.Errorf("%s %s met %v, expected %v", want.kind.Name(), want.state, got, want.faults)
@@ -58,7 +58,7 @@ func TestCoverageOfRun(t *testing.T) {
 }
 
 // cell returns a coverage with one cell.
-func cell(s scenario.Spot, f fault) Coverage {
+func cell(s scenario.CoveragePoint, f faultKind) Coverage {
 	c := Coverage{make([]faultSet, len(rows()))}
 	c.faults[rowOf()[s]] = 1 << f
 	return c

@@ -9,14 +9,12 @@
 //
 // Each trial uses only a few of all actions. This is swarm testing (Groce and others, ISSTA 2012):
 // a fault that often triggers a known bug is missing in most trials, so it cannot hide other bugs.
-// Some actions stage rare work, and others set traps for it: see occasion. Chores mix an operator's
+// Some actions stage rare work, and others set traps for it: see trapOccasion. Chores mix an operator's
 // requests into any trial: see Family.
 // Trials do not learn from each other, so any split of the seeds gives the same result. TestMutants
 // measures how soon they find a bug.
 //
 // If trials start from servers' files, a server without files stays down until the faults heal, and then starts empty.
 //
-// To add a fault, add an action to a family. Each family has a file, and Families lists them.
-//
-// run.go spends a seed, pool.go runs its trials in parallel, trial.go runs one cluster, and settle.go heals it.
+// To add a fault, add an action to a family. Families lists them.
 package random

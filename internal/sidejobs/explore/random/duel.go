@@ -11,18 +11,18 @@ import (
 // their first entry. Faults at random times hardly do that twice in a row. A duel does: two nodes take the leadership
 // from each other, and each is replaced before its work is done.
 
-// reach is how far a leader gets with its entries.
-type reach int
+// replicationReach is how far a leader gets with its entries.
+type replicationReach int
 
 const (
-	reachNobody reach = iota
-	reachPartly       // followers store one or two batches
-	reachOne          // one follower gets everything
+	reachNobody replicationReach = iota
+	reachPartly                  // followers store one or two batches
+	reachOne                     // one follower gets everything
 )
 
 // duel has the leader and a rival take turns. Each does some work, which mostly reaches nobody, so their logs diverge. The last
 // one gets further.
-func (t *trial) duel(turns int, work func(leader, rival string), last reach) {
+func (t *trialRunner) duel(turns int, work func(leader, rival string), last replicationReach) {
 	t.repairAll()
 	t.until(electionTime, "leader and logs equal")
 	t.do("advance %s", 2*t.cluster.CommitTimeout+t.roundTrip()) // until the followers know what is committed
@@ -32,7 +32,7 @@ func (t *trial) duel(turns int, work func(leader, rival string), last reach) {
 	}
 	for left := turns; left > 0; left-- {
 		r := last
-		if left > 1 && !t.chance(6) {
+		if left > 1 && !t.oneIn(6) {
 			r = reachNobody
 		}
 		t.muffle(leader, rival, r)
@@ -53,13 +53,13 @@ func (t *trial) duel(turns int, work func(leader, rival string), last reach) {
 }
 
 // muffle loses the entries that a leader sends, except for those that its reach allows. The rival gets none.
-func (t *trial) muffle(leader, rival string, r reach) {
+func (t *trialRunner) muffle(leader, rival string, r replicationReach) {
 	deaf := []string{"all"}
 	switch r {
 	case reachPartly:
 		deaf = []string{rival}
 	case reachOne:
-		deaf = without(t.nodes, leader, t.one(without(t.nodes, leader, rival)...))
+		deaf = without(t.nodes, leader, t.pickWord(without(t.nodes, leader, rival)...))
 	}
 	for _, node := range deaf {
 		t.do("drop append-rpc %s>%s", leader, node)
@@ -67,16 +67,16 @@ func (t *trial) muffle(leader, rival string, r reach) {
 }
 
 // interrupt loses what a leader sends after some follower has stored a batch or two.
-func (t *trial) interrupt(leader, rival string) {
-	follower := t.one(without(t.up(), leader, rival)...)
+func (t *trialRunner) interrupt(leader, rival string) {
+	follower := t.pickWord(without(t.runningNodes(), leader, rival)...)
 	for range pick(t.rnd, 1, 1, 2) {
-		t.on(follower, "run until kind:append node:%s state:DONE timeout=1s")
+		t.doOnNode(follower, "run until kind:append node:%s state:DONE timeout=1s")
 	}
 	t.do("drop append-rpc %s>all", leader)
 }
 
 // takeOver makes a node lead, if its log allows that, and waits until its rival knows.
-func (t *trial) takeOver(node, rival string) bool {
+func (t *trialRunner) takeOver(node, rival string) bool {
 	if t.leader() == node {
 		return true
 	}
@@ -84,23 +84,23 @@ func (t *trial) takeOver(node, rival string) bool {
 }
 
 // roundTrip is enough time to store an entry on the leader and then on a follower, and to hear of that.
-func (t *trial) roundTrip() time.Duration { return 3 * (t.cluster.Net.Hi + t.cluster.Disk.Hi) }
+func (t *trialRunner) roundTrip() time.Duration { return 3 * (t.cluster.Net.Hi + t.cluster.Disk.Hi) }
 
 // duelWithWrites is a duel in which clients write to each leader.
-func (t *trial) duelWithWrites() {
+func (t *trialRunner) duelWithWrites() {
 	t.duel(pick(t.rnd, 2, 3, 3, 3, 4), func(leader, _ string) { t.writeOn(leader, pick(t.rnd, 1, 2, 2), false) },
 		pick(t.rnd, reachPartly, reachPartly, reachPartly, reachOne))
 }
 
 // duelWithChanges is a duel in which an operator changes the members on each leader, often to get rid of its rival.
-func (t *trial) duelWithChanges() {
+func (t *trialRunner) duelWithChanges() {
 	t.duel(pick(t.rnd, 1, 2, 2, 2, 3), func(_, rival string) {
 		for range pick(t.rnd, 1, 1, 1, 2) {
 			voters, _ := t.members()
-			if outside := without(t.nodes, voters...); len(outside) > 0 && t.chance(3) {
-				t.on(t.one(outside...), "add voter %s")
+			if outside := without(t.nodes, voters...); len(outside) > 0 && t.oneIn(3) {
+				t.doOnNode(t.pickWord(outside...), "add voter %s")
 			} else {
-				t.on(t.one(rival, rival, t.one(voters...)), t.one("remove %s", "demote %s"))
+				t.doOnNode(t.pickWord(rival, rival, t.pickWord(voters...)), t.pickWord("remove %s", "demote %s"))
 			}
 		}
 	}, pick(t.rnd, reachNobody, reachPartly, reachOne, reachOne))

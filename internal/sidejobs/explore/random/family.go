@@ -13,22 +13,22 @@ import (
 type Family struct {
 	Name    string
 	Doc     string // for the help
-	actions []action
-	chores  []func(*trial) // an operator's everyday requests. Any trial may make them, whatever its actions
-	finale  func(*trial)   // ends each trial that has found no damage, whatever its actions; may be nil
+	actions []faultAction
+	chores  []func(*trialRunner) // an operator's everyday requests. Any trial may make them, whatever its actions
+	finale  func(*trialRunner)   // ends each trial that has found no damage, whatever its actions; may be nil
 }
 
-// action is one kind of trouble. It is general: it must not replay a known bug.
-type action struct {
+// faultAction is one kind of trouble. It is general: it must not replay a known bug.
+type faultAction struct {
 	weight int // how many trials use it, compared to other actions; 2 is usual
 
-	stages occasion // what it brings about; it calls trial.trap right before
-	traps  occasion // what its rule is worth setting for
+	stages trapOccasion // what it brings about; it calls trialRunner.trap right before
+	traps  trapOccasion // what its rule is worth setting for
 
 	// do injects the fault, if the cluster's state allows it. It need not undo it: see repairs. It draws
-	// only from trial.rnd, so that a trial can repeat it with the same choices. It is nil if the
+	// only from trialRunner.rnd, so that a trial can repeat it with the same choices. It is nil if the
 	// action only has a start.
-	do func(*trial)
+	do func(*trialRunner)
 
 	// shape changes the cluster's options so that the action has an effect. It may be nil. The
 	// user's options win, so do and start must work with any cluster.
@@ -36,7 +36,7 @@ type action struct {
 
 	// start prepares the nodes, and starts them. Its cluster has start=off. A trial uses at most one
 	// start. It may be nil.
-	start func(*trial)
+	start func(*trialRunner)
 }
 
 // Families returns all families in the order of the help.
@@ -58,7 +58,7 @@ func Families() []Family {
 }
 
 // actionsOf returns the actions of some families.
-func actionsOf(families []Family) (all []*action) {
+func actionsOf(families []Family) (all []*faultAction) {
 	for _, f := range families {
 		for i := range f.actions {
 			all = append(all, &f.actions[i])
@@ -68,8 +68,8 @@ func actionsOf(families []Family) (all []*action) {
 }
 
 // choresOf returns the chores of some families.
-func choresOf(families []Family) []func(*trial) {
-	all := []func(*trial){(*trial).readAndIdle}
+func choresOf(families []Family) []func(*trialRunner) {
+	all := []func(*trialRunner){(*trialRunner).readAndIdle}
 	for _, f := range families {
 		all = append(all, f.chores...)
 	}
@@ -77,7 +77,7 @@ func choresOf(families []Family) []func(*trial) {
 }
 
 // finalesOf returns the finales of some families.
-func finalesOf(families []Family) (all []func(*trial)) {
+func finalesOf(families []Family) (all []func(*trialRunner)) {
 	for _, f := range families {
 		if f.finale != nil {
 			all = append(all, f.finale)
@@ -92,12 +92,12 @@ const AllFamilies = "all"
 // ParseFamilies reads names that are separated by commas.
 func ParseFamilies(text string) ([]string, error) {
 	names := strings.Split(text, ",")
-	_, err := chosen(names)
+	_, err := familiesNamed(names)
 	return names, err
 }
 
-// chosen returns the families with these names. No names mean AllFamilies.
-func chosen(names []string) ([]Family, error) {
+// familiesNamed returns the families with these names. No names mean AllFamilies.
+func familiesNamed(names []string) ([]Family, error) {
 	var expected []string
 	for _, f := range Families() {
 		expected = append(expected, f.Name)

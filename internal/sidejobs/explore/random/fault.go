@@ -6,11 +6,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// fault is a kind of trouble, and a column of the coverage.
-type fault uint8
+// faultKind is a kind of trouble, and a column of the coverage.
+type faultKind uint8
 
 const (
-	faultCut fault = iota
+	faultCut faultKind = iota
 	faultDrop
 	faultReset
 	faultDelay
@@ -35,7 +35,7 @@ const (
 )
 
 // String returns a word of at most ten letters.
-func (f fault) String() string {
+func (f faultKind) String() string {
 	return [faultCount]string{
 		"cut", "drop", "reset", "delay", "duplicate", "reorder", "crash", "stop", "freeze", "fail", "full", "unreadable",
 		"slow", "hold", "members", "snapshot", "restore", "transfer", "elect", "clock", "forge",
@@ -44,7 +44,7 @@ func (f fault) String() string {
 
 // faultOfCommand returns the fault that a command injects at once. A rule only counts when it hits an
 // operation: see faultOfOperation.
-func faultOfCommand(command grammar.Command) (f fault, ok bool) {
+func faultOfCommand(command grammar.Command) (f faultKind, ok bool) {
 	//raftscope:covers faultCommand
 	//raftscope:except Fault: faultOfOperation counts its hits
 	//raftscope:except Bandwidth Timeout CorruptRaft Truncate: the search does not inject them
@@ -84,7 +84,7 @@ func faultOfCommand(command grammar.Command) (f fault, ok bool) {
 }
 
 // faultOfOperation returns the fault that an operation's attribute catalog.AttrFault describes.
-func faultOfOperation(kind *sm.Kind, attribute string) (f fault, ok bool) {
+func faultOfOperation(kind *sm.Kind, attribute string) (f faultKind, ok bool) {
 	hit, _ := catalog.ParseFault(attribute)
 	//raftscope:covers recordedFault
 	//raftscope:except FaultCorrupted: the search never injects it

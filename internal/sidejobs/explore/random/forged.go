@@ -4,29 +4,29 @@ import "raftscope/replay/grammar"
 
 var forgedFamily = Family{
 	Name: "forged", Doc: "clusters that start with random logs that conflict, as in figure 7 of the raft paper",
-	actions: []action{
-		{weight: 3, start: (*trial).startRandom},                      // start from random logs
-		{weight: 2, start: (*trial).startCompacted, shape: shortLogs}, // start from random logs and snapshots
+	actions: []faultAction{
+		{weight: 3, start: (*trialRunner).startRandom},                      // start from random logs
+		{weight: 2, start: (*trialRunner).startCompacted, shape: shortLogs}, // start from random logs and snapshots
 	},
 }
 
-func (t *trial) startRandom()    { t.startFrom(t.randomPast(), false) }
-func (t *trial) startCompacted() { t.startFrom(t.randomPast(), true) }
+func (t *trialRunner) startRandom()    { t.startFrom(t.randomPast(), false) }
+func (t *trialRunner) startCompacted() { t.startFrom(t.randomPast(), true) }
 
-func (t *trial) randomPast() *past {
+func (t *trialRunner) randomPast() *forgedHistory {
 	voters, others := t.cluster.Members()
-	p := newPast(append(voters, others...), len(voters))
-	p.wander(t.rnd, pick(t.rnd, 2, 3, 5), pick(t.rnd, 1, 3, 3, 8))
+	p := newForgedHistory(append(voters, others...), len(voters))
+	p.electPartialLeaders(t.rnd, pick(t.rnd, 2, 3, 5), pick(t.rnd, 1, 3, 3, 8))
 	return p
 }
 
 // startFrom forges the files of all members, and starts the nodes. Often one member stays down, so that the best log may be missing
 // from the election. Trials forge only here: later, a forged node would forget what it has acknowledged.
-func (t *trial) startFrom(p *past, snapshots bool) {
+func (t *trialRunner) startFrom(p *forgedHistory, snapshots bool) {
 	for i := range p.nodes {
 		t.do("%s", p.nodes[i].forge(t.rnd, snapshots))
 	}
-	if p.voters >= 3 && t.chance(2) {
+	if p.voters >= 3 && t.oneIn(2) {
 		t.do("%s", grammar.Start{Nodes: without(t.nodes, pick(t.rnd, p.nodes...).name)})
 	} else {
 		t.do("start all")

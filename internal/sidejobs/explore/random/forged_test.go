@@ -43,8 +43,8 @@ func TestLogsOfExercisesWork(t *testing.T) {
 	for seed := range seeds {
 		rnd := rand.New(rand.NewPCG(seed, 0))
 		voters := 3 + rnd.IntN(3)
-		p := newPast(seven[:voters], voters)
-		p.wander(rnd, 1+rnd.IntN(3), 2)
+		p := newForgedHistory(seven[:voters], voters)
+		p.electPartialLeaders(rnd, 1+rnd.IntN(3), 2)
 
 		files := fmt.Sprintf("cluster nodes=%d seed=%d start=off", voters, seed+1)
 		logs := files

@@ -10,12 +10,12 @@ import (
 
 var membershipFamily = Family{
 	Name: "membership", Doc: "nodes that are added, promoted, demoted or removed",
-	chores: []func(*trial){(*trial).changeRoles, (*trial).changeRoles, (*trial).move},
-	actions: []action{
-		{weight: 4, stages: onChange, do: (*trial).changeMembers, shape: spareNodes}, // change the members
-		{weight: 4, traps: onAbsence, do: (*trial).changeOthers, shape: spareNodes},  // change the members without a node
-		{weight: 3, traps: onStrand, do: (*trial).changeAny},                         // change the members in vain
-		{weight: 8, do: (*trial).duelWithChanges, shape: evenVoters},                 // interrupt leaders that change the members
+	chores: []func(*trialRunner){(*trialRunner).changeRoles, (*trialRunner).changeRoles, (*trialRunner).move},
+	actions: []faultAction{
+		{weight: 4, stages: onChange, do: (*trialRunner).changeMembers, shape: spareNodes}, // change the members
+		{weight: 4, traps: onAbsence, do: (*trialRunner).changeOthers, shape: spareNodes},  // change the members without a node
+		{weight: 3, traps: onStrand, do: (*trialRunner).changeAny},                         // change the members in vain
+		{weight: 8, do: (*trialRunner).duelWithChanges, shape: evenVoters},                 // interrupt leaders that change the members
 	},
 }
 
@@ -33,15 +33,15 @@ func someNonvoters(rnd *rand.Rand, c *grammar.Cluster) {
 }
 
 // changeMembers removes or demotes a voter, perhaps the leader. Or it adds one.
-func (t *trial) changeMembers() {
+func (t *trialRunner) changeMembers() {
 	t.until(electionTime, "leader")
 	t.trap(onChange, t.leader())
 	voters, _ := t.members()
-	if len(voters) < 2 || len(voters) < len(t.nodes) && t.chance(2) {
+	if len(voters) < 2 || len(voters) < len(t.nodes) && t.oneIn(2) {
 		t.addOne()
 		return
 	}
-	t.request(t.one(voters...), t.one("remove %s", "remove %s", "demote %s"))
+	t.request(t.pickWord(voters...), t.pickWord("remove %s", "remove %s", "demote %s"))
 }
 
 // changes returns a format for each kind of change. Raft gets it even if the members stay the same.
@@ -49,27 +49,27 @@ func changes() []string {
 	return []string{"add voter %s anyway", "add nonvoter %s anyway", "demote %s anyway", "remove %s anyway"}
 }
 
-func (t *trial) changeAny() { t.on(t.one(t.nodes...), t.one(changes()...)) }
+func (t *trialRunner) changeAny() { t.doOnNode(t.pickWord(t.nodes...), t.pickWord(changes()...)) }
 
 // changeRoles makes several changes of one node in a row.
-func (t *trial) changeRoles() {
-	node := t.one(t.up()...)
+func (t *trialRunner) changeRoles() {
+	node := t.pickWord(t.runningNodes()...)
 	for range 4 {
-		if !t.isUp(node) || !t.ask(node, t.one(changes()...)) || !t.writeToAll() {
+		if !t.isUp(node) || !t.callAndWait(node, t.pickWord(changes()...)) || !t.writeToAll() {
 			return
 		}
 	}
 }
 
 // move gives a follower another address. If the leader does not take that, the follower gets the old one back.
-func (t *trial) move() {
+func (t *trialRunner) move() {
 	node := t.successor()
 	restartAt := func(address string) bool {
-		return t.on(node, "crash %s") && t.on(node, "address %s %s", address) && t.on(node, "restart %s")
+		return t.doOnNode(node, "crash %s") && t.doOnNode(node, "address %s %s", address) && t.doOnNode(node, "restart %s")
 	}
 	old := t.view().Address(node)
-	if restartAt(fmt.Sprint("host", t.value())) {
-		t.ask(node, "add voter %s")
+	if restartAt(fmt.Sprint("host", t.uniqueValue())) {
+		t.callAndWait(node, "add voter %s")
 		if _, isWrong := t.view().DetourTo(node); isWrong {
 			restartAt(old)
 		}
@@ -77,29 +77,29 @@ func (t *trial) move() {
 }
 
 // changeOthers makes a change that the last victim misses.
-func (t *trial) changeOthers() {
+func (t *trialRunner) changeOthers() {
 	voters, _ := t.members()
-	if node := t.one(without(t.nodes, voters...)...); node != t.target {
-		t.ask(node, "add voter %s")
+	if node := t.pickWord(without(t.nodes, voters...)...); node != t.target {
+		t.callAndWait(node, "add voter %s")
 	}
 }
 
 // addOne adds a node, or promotes a nonvoter.
-func (t *trial) addOne() {
+func (t *trialRunner) addOne() {
 	voters, others := t.members()
-	if node := t.one(without(t.nodes, voters...)...); slices.Contains(others, node) {
+	if node := t.pickWord(without(t.nodes, voters...)...); slices.Contains(others, node) {
 		t.request(node, "promote %s")
 	} else {
-		t.request(node, t.one("add voter %s", "add voter %s", "add nonvoter %s"))
+		t.request(node, t.pickWord("add voter %s", "add voter %s", "add nonvoter %s"))
 	}
 }
 
 // request asks the leader for something about a node. Half of the time, it does not wait, so that
 // the next fault hits the request.
-func (t *trial) request(node, format string) {
-	if t.chance(2) {
-		t.on(node, format)
+func (t *trialRunner) request(node, format string) {
+	if t.oneIn(2) {
+		t.doOnNode(node, format)
 	} else {
-		t.ask(node, format)
+		t.callAndWait(node, format)
 	}
 }

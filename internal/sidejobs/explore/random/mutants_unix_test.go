@@ -228,7 +228,7 @@ func onUnchangedRaft(t *testing.T, text string) []knownbugs.Diagnosis {
 
 	found := knownbugs.Diagnose(v.Kept.View())
 	if errors.Is(err, engine.ErrDied) {
-		found = append(found, knownbugs.Diagnosis{Class: knownbugs.Class{Rule: knownbugs.ProcessRule}})
+		found = append(found, knownbugs.Diagnosis{Class: knownbugs.ViolationClass{Rule: knownbugs.ProcessRule}})
 	}
 	return found
 }
@@ -243,7 +243,7 @@ func TestMutantGetsNoCreditForUnchangedRaft(t *testing.T) {
 
 	r := Trial{Scenario: string(text)}
 	for _, rule := range []string{rules.LeaderCompleteness, rules.DurableLog} {
-		r.Found = append(r.Found, knownbugs.Diagnosis{Class: knownbugs.Class{Rule: rule}})
+		r.Found = append(r.Found, knownbugs.Diagnosis{Class: knownbugs.ViolationClass{Rule: rule}})
 	}
 	if own, repeated := newViolations(t, r); len(own) != 1 || own[0].Class.Rule != rules.DurableLog || len(repeated) != 1 {
 		t.Errorf("the mutant gets %v, and unchanged raft %v", classes(own), classes(repeated))

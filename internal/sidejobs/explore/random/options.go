@@ -23,8 +23,8 @@ type Options struct {
 	// safe for concurrent use. With nil, the trials run one by one, on the caller's goroutine.
 	Jobs func() int
 
-	app   *app.Registered   // that Cluster names; nil for the built-in store
-	first []grammar.Command // start the nodes from these files; see withFiles
+	app   *app.RegisteredApp // that Cluster names; nil for the built-in store
+	first []grammar.Command  // start the nodes from these files; see withFiles
 }
 
 // Check returns an error if Run would refuse the options. It reads the files in From.
@@ -46,7 +46,7 @@ func (o Options) prepare(ctx context.Context) (Options, error) {
 }
 
 func (o Options) check() error {
-	if _, err := chosen(o.Families); err != nil {
+	if _, err := familiesNamed(o.Families); err != nil {
 		return err
 	}
 	c := o.plainCluster()

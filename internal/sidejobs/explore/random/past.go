@@ -8,18 +8,18 @@ import (
 	"raftscope/replay/grammar"
 )
 
-// past invents what a cluster did before a trial. It only takes the steps of figure 2 in the raft paper, so every state that it
+// forgedHistory invents what a cluster did before a trial. It only takes the steps of figure 2 in the raft paper, so every state that it
 // reaches is one that raft can reach. Arbitrary logs would break the rules without any bug in raft.
-type past struct {
-	nodes  []pastNode
+type forgedHistory struct {
+	nodes  []forgedNode
 	voters int    // the first nodes vote
 	term   uint64 // the highest so far
 	leader int    // of that term; -1 if there is none
 	commit int    // the leader's commit index
 }
 
-// pastNode is what a node has on its disk, and what it knows to be committed.
-type pastNode struct {
+// forgedNode is what a node has on its disk, and what it knows to be committed.
+type forgedNode struct {
 	name     string
 	log      []uint64 // the term of each entry, from index 1
 	term     uint64
@@ -28,17 +28,17 @@ type pastNode struct {
 	commit   int
 }
 
-// newPast returns a cluster in term 1, whose members all have the first configuration.
-func newPast(members []string, voters int) *past {
-	p := &past{voters: voters, term: 1, leader: -1}
+// newForgedHistory returns a cluster in term 1, whose members all have the first configuration.
+func newForgedHistory(members []string, voters int) *forgedHistory {
+	p := &forgedHistory{voters: voters, term: 1, leader: -1}
 	for _, name := range members {
-		p.nodes = append(p.nodes, pastNode{name: name, term: 1, log: []uint64{1}})
+		p.nodes = append(p.nodes, forgedNode{name: name, term: 1, log: []uint64{1}})
 	}
 	return p
 }
 
 // campaign lets a candidate ask some voters for their votes, in a new term. It reports whether the candidate wins.
-func (p *past) campaign(candidate int, asked ...int) bool {
+func (p *forgedHistory) campaign(candidate int, asked ...int) bool {
 	p.term++
 	p.leader = -1
 	c, votes := &p.nodes[candidate], 0
@@ -58,20 +58,20 @@ func (p *past) campaign(candidate int, asked ...int) bool {
 }
 
 // isAheadOf reports whether the node's log is more up to date than the other's (raft paper, section 5.4.1).
-func (n *pastNode) isAheadOf(other *pastNode) bool {
+func (n *forgedNode) isAheadOf(other *forgedNode) bool {
 	mine, theirs := n.log[len(n.log)-1], other.log[len(other.log)-1]
 	return mine > theirs || mine == theirs && len(n.log) > len(other.log)
 }
 
 // write appends entries to the leader's log.
-func (p *past) write(entries int) {
+func (p *forgedHistory) write(entries int) {
 	l := &p.nodes[p.leader]
 	l.log = append(l.log, slices.Repeat([]uint64{p.term}, entries)...)
 	p.advanceCommit()
 }
 
 // send replicates the leader's log up to an index.
-func (p *past) send(index, to int) {
+func (p *forgedHistory) send(index, to int) {
 	n, sent := &p.nodes[to], p.nodes[p.leader].log[:index]
 	if !n.has(sent) {
 		n.log = slices.Clone(sent)
@@ -81,12 +81,12 @@ func (p *past) send(index, to int) {
 }
 
 // has reports whether the node's log begins with these entries.
-func (n *pastNode) has(entries []uint64) bool {
+func (n *forgedNode) has(entries []uint64) bool {
 	return len(n.log) >= len(entries) && slices.Equal(n.log[:len(entries)], entries)
 }
 
 // advanceCommit commits the last entry of the leader's own term that a majority has (raft paper, section 5.4.2).
-func (p *past) advanceCommit() {
+func (p *forgedHistory) advanceCommit() {
 	l := &p.nodes[p.leader]
 	for index := len(l.log); index > p.commit && l.log[index-1] == p.term; index-- {
 		copies := 0
@@ -101,9 +101,9 @@ func (p *past) advanceCommit() {
 	}
 }
 
-// wander elects leaders that reach only some followers, with only some of their entries. A leader writes up to burst entries
+// electPartialLeaders elects leaders that reach only some followers, with only some of their entries. A leader writes up to burst entries
 // at once.
-func (p *past) wander(rnd *rand.Rand, leaders, burst int) {
+func (p *forgedHistory) electPartialLeaders(rnd *rand.Rand, leaders, burst int) {
 	some := func() (nodes []int) {
 		for i := range p.nodes {
 			if rnd.IntN(3) > 0 {
@@ -128,7 +128,7 @@ func (p *past) wander(rnd *rand.Rand, leaders, burst int) {
 
 // forge returns the command that writes the node's files. With snapshots, it may have one of entries that it knows to be committed,
 // and have removed some or all of these from its log.
-func (n *pastNode) forge(rnd *rand.Rand, snapshots bool) grammar.Forge {
+func (n *forgedNode) forge(rnd *rand.Rand, snapshots bool) grammar.Forge {
 	f := grammar.Forge{Nodes: []string{n.name}, Terms: n.log, Term: n.term, Vote: n.vote, VoteTerm: n.voteTerm}
 	if snapshots && n.commit > 1 && rnd.IntN(3) > 0 {
 		f.Snapshot = 2 + rnd.Uint64N(uint64(n.commit)-1)

@@ -17,8 +17,8 @@ func TestForgedStatesAreLegal(t *testing.T) {
 	for seed := range uint64(500) {
 		rnd := rand.New(rand.NewPCG(seed, 0))
 		voters := 1 + rnd.IntN(5)
-		p := newPast(seven[:voters+rnd.IntN(2)], voters)
-		p.wander(rnd, 5, 3)
+		p := newForgedHistory(seven[:voters+rnd.IntN(2)], voters)
+		p.electPartialLeaders(rnd, 5, 3)
 		var all []grammar.Forge
 		for i := range p.nodes {
 			f, ok := grammar.Recorded(p.nodes[i].forge(rnd, true).String()).(grammar.Forge)

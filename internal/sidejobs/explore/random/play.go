@@ -16,25 +16,25 @@ const (
 const troubleEvents = 5000
 
 // play starts the cluster, and alternates between trouble and recovery. Most trials have one round.
-func (t *trial) play() {
+func (t *trialRunner) play() {
 	for _, cmd := range t.opt.first {
 		t.do("%s", cmd)
 	}
-	if a := t.starter(); a != nil && len(t.opt.first) == 0 {
+	if a := t.startAction(); a != nil && len(t.opt.first) == 0 {
 		a.start(t)
 	}
 	t.do("run until leader")
 	if t.opt.app != nil {
 		t.fill()
-	} else if t.chance(2) {
+	} else if t.oneIn(2) {
 		t.write()
 	}
 	if t.opt.serves() {
 		t.seekStaleReads()
 	}
 	for range pick(t.rnd, 1, 1, 1, 1, 1, 1, 1, 2) {
-		if t.chance(10) {
-			t.background()
+		if t.oneIn(10) {
+			t.startClient()
 		}
 		t.trouble()
 		t.settle()
@@ -50,8 +50,8 @@ func (t *trial) play() {
 }
 
 // trouble injects a few faults. They overlap, because only some are repaired in between.
-func (t *trial) trouble() {
-	usable := slices.DeleteFunc(slices.Clone(t.actions), func(a *action) bool { return a.do == nil })
+func (t *trialRunner) trouble() {
+	usable := slices.DeleteFunc(slices.Clone(t.actions), func(a *faultAction) bool { return a.do == nil })
 	if len(usable) == 0 {
 		return
 	}
@@ -71,7 +71,7 @@ func (t *trial) trouble() {
 }
 
 // act runs an action. Sometimes it repeats it with the same choices, as an operator or a script would.
-func (t *trial) act(a *action) {
+func (t *trialRunner) act(a *faultAction) {
 	rnd, seed := t.rnd, t.rnd.Uint64()
 	for range pick(rnd, 1, 1, 1, 1, 1, 1, 1, 2) {
 		t.rnd = rand.New(rand.NewPCG(seed, 0))
@@ -83,8 +83,8 @@ func (t *trial) act(a *action) {
 }
 
 // interlude lets the cluster work between two faults.
-func (t *trial) interlude() {
-	if len(t.chores) > 0 && !t.looping && t.chance(3) {
+func (t *trialRunner) interlude() {
+	if len(t.chores) > 0 && !t.looping && t.oneIn(3) {
 		pick(t.rnd, t.chores...)(t)
 	}
 	for n := t.rnd.IntN(3); n > 0 && !t.looping; n-- {
@@ -94,7 +94,7 @@ func (t *trial) interlude() {
 		case 3:
 			t.until(electionTime, "leader")
 		case 4:
-			t.do("advance %s", t.one("10ms", "100ms", "500ms", "1s", "3s"))
+			t.do("advance %s", t.pickWord("10ms", "100ms", "500ms", "1s", "3s"))
 		case 5:
 			t.read()
 		default:

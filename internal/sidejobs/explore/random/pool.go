@@ -10,8 +10,8 @@ import (
 	"raftscope/internal/explain/knownbugs"
 )
 
-// played is a trial that has ended.
-type played struct {
+// finishedTrial is a trial that has ended.
+type finishedTrial struct {
 	Trial
 	proves bool // see provesVisible
 	err    error
@@ -23,26 +23,26 @@ const aheadPerJob = 4
 // errGoexit is the result of a trial in which the app has called runtime.Goexit.
 var errGoexit = errors.New("a function of the app has ended its goroutine, as t.Fatal does")
 
-// pool runs trials ahead of their turn, and hands them out in order. Only one goroutine may use it.
-type pool struct {
+// trialPool runs trials ahead of their turn, and hands them out in order. Only one goroutine may use it.
+type trialPool struct {
 	ctx  context.Context
 	stop context.CancelFunc
 	jobs func() int // see Options.Jobs
-	play func(ctx context.Context, number int) played
+	play func(ctx context.Context, number int) finishedTrial
 
 	started  int // the number of the last trial that has started
 	running  int
-	ended    chan played
-	finished map[int]played // by number, until they are taken
+	ended    chan finishedTrial
+	finished map[int]finishedTrial // by number, until they are taken
 }
 
-func newPool(ctx context.Context, jobs func() int, play func(context.Context, int) played) *pool {
+func newPool(ctx context.Context, jobs func() int, play func(context.Context, int) finishedTrial) *trialPool {
 	ctx, stop := context.WithCancel(ctx)
-	return &pool{ctx: ctx, stop: stop, jobs: jobs, play: play, ended: make(chan played), finished: map[int]played{}}
+	return &trialPool{ctx: ctx, stop: stop, jobs: jobs, play: play, ended: make(chan finishedTrial), finished: map[int]finishedTrial{}}
 }
 
 // take waits for the next trial, which has this number. length is what the seed has left before that trial.
-func (p *pool) take(number int, length time.Duration) played {
+func (p *trialPool) take(number int, length time.Duration) finishedTrial {
 	if p.jobs == nil {
 		return p.play(p.ctx, number)
 	}
@@ -63,14 +63,14 @@ func (p *pool) take(number int, length time.Duration) played {
 }
 
 // hasRoom reports whether the limits allow another trial.
-func (p *pool) hasRoom() bool {
+func (p *trialPool) hasRoom() bool {
 	jobs := p.jobs()
 	return p.running < jobs && p.running+len(p.finished) < aheadPerJob*jobs
 }
 
 // mayNeedMore reports whether the caller may get past the trials that have started. An error ends the seed, and a new
 // violation usually does. A wrong guess only costs time, because take always starts the trial that it waits for.
-func (p *pool) mayNeedMore(length time.Duration) bool {
+func (p *trialPool) mayNeedMore(length time.Duration) bool {
 	length -= time.Duration(p.running) * Trial{}.cost()
 	for _, result := range p.finished {
 		foundNew := slices.ContainsFunc(result.Found, func(d knownbugs.Diagnosis) bool { return d.Class.New() })
@@ -83,27 +83,27 @@ func (p *pool) mayNeedMore(length time.Duration) bool {
 }
 
 // start starts the next trial.
-func (p *pool) start() {
+func (p *trialPool) start() {
 	p.started++
 	p.running++
 
 	number := p.started
 	go func() {
-		result := played{Number: number, err: errGoexit}
+		result := finishedTrial{Number: number, err: errGoexit}
 		defer func() { p.ended <- result }()
 		result = p.play(p.ctx, number)
 	}()
 }
 
 // await waits until any trial ends.
-func (p *pool) await() {
+func (p *trialPool) await() {
 	result := <-p.ended
 	p.running--
 	p.finished[result.Number] = result
 }
 
 // close stops the running trials, and waits until their clusters are gone.
-func (p *pool) close() {
+func (p *trialPool) close() {
 	p.stop()
 	for p.running > 0 {
 		p.await()
@@ -111,7 +111,7 @@ func (p *pool) close() {
 }
 
 // complete returns the trials that have run to their end, but were not taken, in order.
-func (p *pool) complete() []Trial {
+func (p *trialPool) complete() []Trial {
 	var complete []Trial
 	for _, number := range slices.Sorted(maps.Keys(p.finished)) {
 		if result := p.finished[number]; result.err == nil {

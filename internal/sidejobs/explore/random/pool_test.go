@@ -23,11 +23,11 @@ type modelTrials struct {
 
 var errModel = errors.New("this computer cannot run a cluster")
 
-func (m *modelTrials) play(ctx context.Context, number int) played {
+func (m *modelTrials) play(ctx context.Context, number int) finishedTrial {
 	m.count(1)
 	defer m.count(-1)
 
-	result := played{Number: number, Virtual: 10 * time.Second}
+	result := finishedTrial{Number: number, Virtual: 10 * time.Second}
 	select {
 	case <-ctx.Done():
 		result.err = ctx.Err()

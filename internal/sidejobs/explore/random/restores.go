@@ -2,15 +2,15 @@ package random
 
 var restoresFamily = Family{
 	Name: "restores", Doc: "backups that a leader restores, also under load",
-	chores: []func(*trial){(*trial).restore},
-	actions: []action{
-		{weight: 4, stages: onInstall, do: (*trial).restore, shape: shortLogs}, // restore a backup
+	chores: []func(*trialRunner){(*trialRunner).restore},
+	actions: []faultAction{
+		{weight: 4, stages: onInstall, do: (*trialRunner).restore, shape: shortLogs}, // restore a backup
 	},
 }
 
-func (t *trial) restore() {
+func (t *trialRunner) restore() {
 	node := t.backup()
-	if t.chance(3) {
+	if t.oneIn(3) {
 		t.writeOn(t.leader(), pick(t.rnd, 1, batch), false)
 	}
 	t.trap(onInstall, t.leader())
@@ -18,7 +18,7 @@ func (t *trial) restore() {
 }
 
 // backup draws a node that has a snapshot. If there is none, the leader takes one, and a write makes it old.
-func (t *trial) backup() string {
+func (t *trialRunner) backup() string {
 	var have []string
 	for _, node := range t.nodes {
 		if t.view().Node(node).Snapshot > 0 {
@@ -26,10 +26,10 @@ func (t *trial) backup() string {
 		}
 	}
 	if len(have) > 0 {
-		return t.one(have...)
+		return t.pickWord(have...)
 	}
 	node := t.leader()
-	t.ask(node, "snapshot %s")
+	t.callAndWait(node, "snapshot %s")
 	t.writeToAll()
 	return node
 }

@@ -56,8 +56,8 @@ func Repeat(ctx context.Context, seed uint64, number int, opt Options) (Trial, e
 }
 
 // player returns the function that runs the trials of a seed. The options must be prepared.
-func player(seed uint64, opt *Options) func(ctx context.Context, number int) played {
-	families, _ := chosen(opt.Families) // prepare has looked at them
+func player(seed uint64, opt *Options) func(ctx context.Context, number int) finishedTrial {
+	families, _ := familiesNamed(opt.Families) // prepare has looked at them
 	if opt.app != nil {
 		families = forApp(families)
 	}
@@ -65,17 +65,17 @@ func player(seed uint64, opt *Options) func(ctx context.Context, number int) pla
 		families = append(families, callsFamily)
 	}
 
-	return func(ctx context.Context, number int) played {
+	return func(ctx context.Context, number int) finishedTrial {
 		t := newTrial(ctx, opt, families, rand.New(rand.NewPCG(seed, uint64(number))))
 		t.lingers = opt.serves() && number%lingerEvery == 1
 		result, err := t.run()
 		result.Number = number
-		return played{Trial: result, err: err, proves: err == nil && opt.app != nil && t.provesVisible(result)}
+		return finishedTrial{Trial: result, err: err, proves: err == nil && opt.app != nil && t.provesVisible(result)}
 	}
 }
 
 // spend takes trials in their order until they have used up length, and then closes the pool.
-func (p *pool) spend(length time.Duration, opt *Options, each func(Trial)) (err error) {
+func (p *trialPool) spend(length time.Duration, opt *Options, each func(Trial)) (err error) {
 	defer func() {
 		interrupted := err != nil && p.ctx.Err() != nil
 		p.close()

@@ -54,7 +54,7 @@ func TestSameSeedSameTrials(t *testing.T) {
 }
 
 // trialWith returns a trial with all families and these options of the cluster.
-func trialWith(t *testing.T, seed uint64, options string) *trial {
+func trialWith(t *testing.T, seed uint64, options string) *trialRunner {
 	opt := Options{Cluster: grammar.DefaultCluster()}
 	set(&opt.Cluster, options)
 	for word := range strings.FieldsSeq(options) {
@@ -65,12 +65,12 @@ func trialWith(t *testing.T, seed uint64, options string) *trial {
 }
 
 // scripted runs a trial whose only action does this once, in a cluster with only these options.
-func scripted(t *testing.T, options string, do func(*trial)) (*trial, Trial) {
+func scripted(t *testing.T, options string, do func(*trialRunner)) (*trialRunner, Trial) {
 	tr := trialWith(t, 1, "")
 	tr.cluster, tr.chores = grammar.DefaultCluster(), nil
 	set(&tr.cluster, options)
 	tr.nodes, tr.cluster.Start = tr.cluster.NodeNames(), false
-	tr.actions = []*action{{start: func(tr *trial) {
+	tr.actions = []*faultAction{{start: func(tr *trialRunner) {
 		tr.do("start all")
 		tr.do("run until leader")
 		do(tr)
@@ -131,7 +131,7 @@ func classes(found []knownbugs.Diagnosis) (all []string) {
 }
 
 func TestScriptOfFailedCommands(t *testing.T) {
-	tr, _ := scripted(t, "", func(tr *trial) {
+	tr, _ := scripted(t, "", func(tr *trialRunner) {
 		tr.do("restart n1")
 		tr.until(time.Second, "leader")
 		tr.until(time.Second, "not leader")
@@ -148,7 +148,7 @@ func TestScriptOfFailedCommands(t *testing.T) {
 func TestFindsConsequence(t *testing.T) {
 	tier.Slow(t)
 	needsSameSchedule(t)
-	tr, r := scripted(t, "", func(tr *trial) {
+	tr, r := scripted(t, "", func(tr *trialRunner) {
 		old := tr.leader()
 		tr.cut([]string{old}, "|", without(tr.nodes, old))
 		tr.do("write %s set x 1 x3", old)
@@ -173,10 +173,10 @@ func TestFindsConsequence(t *testing.T) {
 func TestLeavesLoopEarly(t *testing.T) {
 	tier.Slow(t)
 	needsSameSchedule(t)
-	tr, r := scripted(t, "TrailingLogs=2", func(tr *trial) {
+	tr, r := scripted(t, "TrailingLogs=2", func(tr *trialRunner) {
 		leader, node := tr.leader(), tr.follower()
 		tr.do("crash %s", node)
-		tr.outrun()
+		tr.writePastSnapshot()
 		tr.do("restart %s", node)
 		tr.until(electionTime, "states equal and idle")
 		tr.do("drop append-rpc %s>%s answers count=1", leader, node)
@@ -195,7 +195,7 @@ func TestLeavesLoopEarly(t *testing.T) {
 func TestElectsWithoutLogs(t *testing.T) {
 	tier.Slow(t)
 	for options, want := range map[string]bool{"TrailingLogs=0": true, "TrailingLogs=1": false} {
-		tr, r := scripted(t, options, func(*trial) {})
+		tr, r := scripted(t, options, func(*trialRunner) {})
 		if got := electionsWithoutLogs(tr.view()); got > 0 != want || len(r.Found) > 0 {
 			t.Errorf("%s: got %d such elections and %v from\n%s", options, got, r.Found, tr.scenario())
 		}
@@ -230,7 +230,7 @@ func TestNoFalseAlarms(t *testing.T) {
 }
 
 func TestReportsDeadProcess(t *testing.T) {
-	tr, r := scripted(t, "", func(tr *trial) { tr.session.Kill() })
+	tr, r := scripted(t, "", func(tr *trialRunner) { tr.session.Kill() })
 	if !errors.Is(tr.err, engine.ErrDied) || len(r.Found) != 1 || r.Found[0].Class.Rule != knownbugs.ProcessRule || r.Scenario == "" {
 		t.Errorf("got %v after %v", r.Found, tr.err)
 	}
@@ -243,7 +243,7 @@ func TestActionsInAnyCluster(t *testing.T) {
 		tr := trialWith(t, 1, "nodes=1 voters=0 nonvoters=0")
 		all := actionsOf(Families())
 		tr.cluster.Start = false
-		tr.actions = []*action{{start: func(tr *trial) {
+		tr.actions = []*faultAction{{start: func(tr *trialRunner) {
 			for _, a := range all {
 				tr.repairAll()
 				if tr.do("%s", before); a.do != nil {

@@ -11,21 +11,21 @@ import (
 )
 
 // servesAgain is recover for a handler of the user's. Its errors may be right, so the cluster says which ones are worth waiting for.
-func (t *trial) servesAgain() bool {
+func (t *trialRunner) servesAgain() bool {
 	if !t.await("leader") {
 		return false
 	}
 	for range 2 {
 		t.insist(t.leader)
 	}
-	if follower := t.successor(); t.chance(3) {
+	if follower := t.successor(); t.oneIn(3) {
 		t.insist(func() string { return follower })
 	}
 	return t.answered() && t.await("states equal")
 }
 
 // insist sends a request to a node, and repeats it while its failure may break a rule.
-func (t *trial) insist(node func() string) {
+func (t *trialRunner) insist(node func() string) {
 	before := t.view().LastExec()
 	t.apply(node(), 1, true)
 	request, drawn := t.drawn, t.view().LastExec().Machine != before.Machine
@@ -42,8 +42,8 @@ func (t *trial) insist(node func() string) {
 	}
 	// A leader may refuse writes until it has had its time. For the rule write-commits, the second one decides.
 	isRefused := func() bool { return node() == t.leader() && hasFailedInRaft(t.view(), t.view().LastExec()) }
-	if isRefused() && again(t.patience()) && isRefused() {
-		t.do("advance %s", t.patience())
+	if isRefused() && again(t.livenessTimeout()) && isRefused() {
+		t.do("advance %s", t.livenessTimeout())
 	}
 	for _, pause := range []time.Duration{time.Second, 5 * time.Second, app.Grace} {
 		if !t.isSuspect() || !again(pause) {
@@ -52,7 +52,7 @@ func (t *trial) insist(node func() string) {
 	}
 }
 
-func (t *trial) isSuspect() bool {
+func (t *trialRunner) isSuspect() bool {
 	return t.view().LastExec().Text(catalog.AttrUnchecked) == app.Suspect
 }
 
@@ -62,7 +62,7 @@ func hasFailedInRaft(v replay.View, call replay.MachineView) bool {
 }
 
 // answered waits for all calls, until a handler that hangs has been reported.
-func (t *trial) answered() bool {
+func (t *trialRunner) answered() bool {
 	if len(t.view().Unfinished(catalog.Exec)) == 0 { // an admin's request may be stuck for good
 		return t.err == nil
 	}
@@ -73,7 +73,7 @@ func (t *trial) answered() bool {
 const lingerEvery = 25
 
 // linger makes many calls, and lets the cluster idle until the goroutines that these or earlier servers leak have been reported.
-func (t *trial) linger() {
+func (t *trialRunner) linger() {
 	for range 4 * app.LeaksMin / burst {
 		t.apply(t.leader(), burst, true)
 	}

@@ -10,33 +10,33 @@ import (
 
 // settle ends all faults, and waits until the cluster works again. If it does not, the liveness
 // rules say so.
-func (t *trial) settle() {
+func (t *trialRunner) settle() {
 	if t.view().RunningClients() > 0 {
 		t.do("client stop")
 	}
-	if !t.chance(3) && !t.looping {
+	if !t.oneIn(3) && !t.looping {
 		t.reconnect()
 		t.endure()
 	}
-	if t.opt.app == nil && t.chance(2) {
+	if t.opt.app == nil && t.oneIn(2) {
 		t.limp()
 	}
 	t.repairAll()
-	if t.recover() && len(t.chores) == 0 && t.chance(2) {
+	if t.recover() && len(t.chores) == 0 && t.oneIn(2) {
 		t.rotate()
 	}
 }
 
 // limp ends all faults, but lets a majority work before the other nodes restart. Then each vote counts.
-func (t *trial) limp() {
-	if down := len(t.nodes) - len(t.up()); down > 0 && t.view().TooFewVoters() == "" {
+func (t *trialRunner) limp() {
+	if down := len(t.nodes) - len(t.runningNodes()); down > 0 && t.view().TooFewVoters() == "" {
 		t.repair(down)
 		t.recover()
 	}
 }
 
 // checkUp gives a healed cluster some chores. The write before each shows that it has no excuse: see knownbugs.healthyRule.
-func (t *trial) checkUp() {
+func (t *trialRunner) checkUp() {
 	t.actions = nil // so chores set no traps
 	for range min(3, len(t.chores)) {
 		pick(t.rnd, t.chores...)(t)
@@ -49,7 +49,7 @@ func (t *trial) checkUp() {
 }
 
 // reconnect brings all nodes back while the rules for faults still apply. So these hit the recovery.
-func (t *trial) reconnect() {
+func (t *trialRunner) reconnect() {
 	if !slices.ContainsFunc(t.session.Status().Rules, isActive) {
 		return
 	}
@@ -60,7 +60,7 @@ func (t *trial) reconnect() {
 }
 
 // endure lets an operation hang for as long as the cluster may take to work around it.
-func (t *trial) endure() {
+func (t *trialRunner) endure() {
 	if len(t.view().Held()) > 0 && !t.looping {
 		t.await("answered")
 	}
@@ -69,7 +69,7 @@ func (t *trial) endure() {
 // recover reports whether the cluster commits a write on all its members. That takes milliseconds,
 // unless something is wrong. A leader may refuse writes until it has had its time, so the second
 // write decides.
-func (t *trial) recover() bool {
+func (t *trialRunner) recover() bool {
 	if t.opt.serves() {
 		return t.servesAgain()
 	}
@@ -77,7 +77,7 @@ func (t *trial) recover() bool {
 		if !t.await("leader") {
 			return false
 		}
-		t.call(t.leader(), "write %s set x %d wait", t.value())
+		t.call(t.leader(), "write %s set x %d wait", t.uniqueValue())
 		if !t.view().LastExec().Known() { // the cluster has refused the command
 			return false
 		}
@@ -87,35 +87,35 @@ func (t *trial) recover() bool {
 		if t.view().LastExec().StateName() == catalog.Done {
 			return t.await("states equal")
 		}
-		t.do("advance %s", t.patience())
+		t.do("advance %s", t.livenessTimeout())
 	}
 	return false
 }
 
 // rotate lets each voter lead once. Some damage only shows in a leader.
-func (t *trial) rotate() {
+func (t *trialRunner) rotate() {
 	voters, _ := t.members()
 	next := without(voters, t.leader())
 	if t.opt.serves() && len(next) > 0 {
 		next = append(next, t.leader()) // a leader loop may not survive its first term
 	}
 	for _, node := range next {
-		if !t.ask(node, "transfer %s") || !t.recover() {
+		if !t.callAndWait(node, "transfer %s") || !t.recover() {
 			return
 		}
 	}
 }
 
 // await waits for a condition, but no longer than the liveness rules allow.
-func (t *trial) await(cond string) bool {
+func (t *trialRunner) await(cond string) bool {
 	if !t.looping && t.until(answer, "%s", cond) { // the usual case gets a plain command
 		return true
 	}
-	return t.until(t.patience(), "%s or violation %s", cond, rules.FollowerCatchesUp) && t.err == nil
+	return t.until(t.livenessTimeout(), "%s or violation %s", cond, rules.FollowerCatchesUp) && t.err == nil
 }
 
-// patience returns how long a healed cluster may take, rounded up to the next check of the liveness rules.
-func (t *trial) patience() time.Duration {
+// livenessTimeout returns how long a healed cluster may take, rounded up to the next check of the liveness rules.
+func (t *trialRunner) livenessTimeout() time.Duration {
 	const round = 5 * time.Second
-	return (t.view().Patience() + 2*time.Second + round).Truncate(round)
+	return (t.view().LivenessDeadline() + 2*time.Second + round).Truncate(round)
 }

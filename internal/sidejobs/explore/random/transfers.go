@@ -9,13 +9,13 @@ import (
 
 var transfersFamily = Family{
 	Name: "transfers", Doc: "leadership transfers under load or to nodes that do not answer, and forced elections",
-	chores: []func(*trial){(*trial).transfer},
-	actions: []action{
-		{weight: 3, do: (*trial).transfer},
-		{weight: 3, do: (*trial).transferAway, shape: patientRPCs},  // transfer to an unreachable node
-		{weight: 4, do: (*trial).transferCut, shape: someNonvoters}, // cut the leader off during a transfer
-		{weight: 3, do: onVictim("elect %s")},                       // force an election
-		{weight: 3, do: (*trial).electAlone, shape: noSpareVote},    // force elections on an isolated node
+	chores: []func(*trialRunner){(*trialRunner).transfer},
+	actions: []faultAction{
+		{weight: 3, do: (*trialRunner).transfer},
+		{weight: 3, do: (*trialRunner).transferAway, shape: patientRPCs},  // transfer to an unreachable node
+		{weight: 4, do: (*trialRunner).transferCut, shape: someNonvoters}, // cut the leader off during a transfer
+		{weight: 3, do: onVictim("elect %s")},                             // force an election
+		{weight: 3, do: (*trialRunner).electAlone, shape: noSpareVote},    // force elections on an isolated node
 	},
 }
 
@@ -25,16 +25,16 @@ func patientRPCs(rnd *rand.Rand, c *grammar.Cluster) {
 }
 
 // successor draws a voter that does not lead, or returns "".
-func (t *trial) successor() string {
+func (t *trialRunner) successor() string {
 	voters, _ := t.members()
-	return t.one(without(voters, t.leader())...)
+	return t.pickWord(without(voters, t.leader())...)
 }
 
-func (t *trial) transfer() {
-	if t.chance(4) {
+func (t *trialRunner) transfer() {
+	if t.oneIn(4) {
 		t.writeOn(t.leader(), batch, false)
 	}
-	if t.chance(2) {
+	if t.oneIn(2) {
 		t.do("transfer")
 	} else {
 		t.request(t.successor(), "transfer %s")
@@ -42,7 +42,7 @@ func (t *trial) transfer() {
 }
 
 // transferAway transfers to a node that the leader cannot reach, and retries. Then it may give up and force an election.
-func (t *trial) transferAway() {
+func (t *trialRunner) transferAway() {
 	leader, node := t.leader(), t.successor()
 	if node == "" || !t.view().IsCut(leader, node) && !t.do("cut %s | %s", leader, node) {
 		return
@@ -50,15 +50,15 @@ func (t *trial) transferAway() {
 	t.target = leader
 	t.write()
 	for range pick(t.rnd, 1, 3, 4, 5) {
-		t.ask(node, "transfer %s")
+		t.callAndWait(node, "transfer %s")
 	}
-	if !t.chance(3) && t.on(t.one(without(t.up(), leader, node)...), "elect %s") {
+	if !t.oneIn(3) && t.doOnNode(t.pickWord(without(t.runningNodes(), leader, node)...), "elect %s") {
 		t.until(electionTime, "not leader %s", leader)
 	}
 }
 
 // electAlone leaves a node with the highest term and an old log.
-func (t *trial) electAlone() {
+func (t *trialRunner) electAlone() {
 	node := t.successor()
 	if !t.cutOff(node) {
 		return
@@ -80,12 +80,12 @@ func noSpareVote(rnd *rand.Rand, c *grammar.Cluster) {
 
 // transferCut strands the leader while its successor campaigns. So two nodes lead until the lease of
 // the old one ends, and clients use both.
-func (t *trial) transferCut() {
+func (t *trialRunner) transferCut() {
 	next := t.successor()
-	if !t.on(next, "transfer %s") || !t.until(time.Second, "state %s candidate", next) {
+	if !t.doOnNode(next, "transfer %s") || !t.until(time.Second, "state %s candidate", next) {
 		return
 	}
-	if old, _ := t.strand(); old != "" && t.until(time.Second, "leader %s", next) {
+	if old, _ := t.strandLeader(); old != "" && t.until(time.Second, "leader %s", next) {
 		t.writeOn(next, 1, true)
 		t.call(old, "read %s get x")
 	}

@@ -18,20 +18,20 @@ import (
 	"raftscope/sm"
 )
 
-// trial is the life of one cluster. Only one goroutine may use it.
-type trial struct {
+// trialRunner is the life of one cluster. Only one goroutine may use it.
+type trialRunner struct {
 	ctx     context.Context
 	opt     *Options
 	rnd     *rand.Rand
-	actions []*action      // the few that this trial uses
-	chores  []func(*trial) // none in half of the trials, and with an app
-	finales []func(*trial)
+	actions []*faultAction       // the few that this trial uses
+	chores  []func(*trialRunner) // none in half of the trials, and with an app
+	finales []func(*trialRunner)
 	cluster grammar.Cluster
 	nodes   []string
 	session *engine.Session
 
 	script   []grammar.Command // repeats the trial so far
-	undo     []func()          // see later
+	undo     []func()          // see addRepair
 	upgraded []string          // nodes that run App.New instead of App.Old
 	target   string            // the last victim
 	aimed    bool              // the next victim must be target
@@ -51,27 +51,27 @@ var errDamaged = errors.New("an invariant is broken")
 // script does not need it.
 const loopBreak = "break count install DONE >= 15 or count append-follower REJECTED >= 200 once"
 
-func newTrial(ctx context.Context, opt *Options, families []Family, rnd *rand.Rand) *trial {
-	t := &trial{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actionsOf(families)), finales: finalesOf(families)}
-	if opt.app == nil && t.chance(2) {
+func newTrial(ctx context.Context, opt *Options, families []Family, rnd *rand.Rand) *trialRunner {
+	t := &trialRunner{ctx: ctx, opt: opt, rnd: rnd, actions: swarm(rnd, actionsOf(families)), finales: finalesOf(families)}
+	if opt.app == nil && t.oneIn(2) {
 		t.chores = choresOf(families)
 	}
 	t.cluster = clusterOf(rnd, opt, t.actions)
-	t.cluster.Start = t.starter() == nil && len(opt.first) == 0
+	t.cluster.Start = t.startAction() == nil && len(opt.first) == 0
 	t.nodes = t.cluster.NodeNames()
 	return t
 }
 
-// starter returns the action that starts the nodes, or nil if they start by themselves.
-func (t *trial) starter() *action {
-	if i := slices.IndexFunc(t.actions, func(a *action) bool { return a.start != nil }); i >= 0 {
+// startAction returns the action that starts the nodes, or nil if they start by themselves.
+func (t *trialRunner) startAction() *faultAction {
+	if i := slices.IndexFunc(t.actions, func(a *faultAction) bool { return a.start != nil }); i >= 0 {
 		return t.actions[i]
 	}
 	return nil
 }
 
 // run plays the trial. It fails if ctx ends, or if this computer cannot run the cluster.
-func (t *trial) run() (Trial, error) {
+func (t *trialRunner) run() (Trial, error) {
 	session, err := engine.Start(t.cluster, engine.SessionOptions{Reads: t.opt.From, Whole: true})
 	if err != nil {
 		return Trial{}, err
@@ -90,7 +90,7 @@ func (t *trial) run() (Trial, error) {
 	return t.result(), closed
 }
 
-func (t *trial) result() Trial {
+func (t *trialRunner) result() Trial {
 	v := t.view()
 	r := Trial{Virtual: t.now() - t.down, Events: v.Events(), Coverage: coverageOf(v), Found: knownbugs.Diagnose(v)}
 	if t.opt.Runs {
@@ -107,19 +107,19 @@ func (t *trial) result() Trial {
 }
 
 // scenario returns the script as text. It expects its violations.
-func (t *trial) scenario() string {
+func (t *trialRunner) scenario() string {
 	afterCluster := slices.Concat(t.script[1:], scenario.Expectations(t.view()))
 	return scenario.ClusterLine(t.cluster) + "\n" + grammar.TypedLines(afterCluster)
 }
 
 // now returns the virtual time.
-func (t *trial) now() time.Duration { return time.Duration(t.session.Status().At) }
+func (t *trialRunner) now() time.Duration { return time.Duration(t.session.Status().At) }
 
-func (t *trial) view() replay.View { return t.session.Timeline().View() }
+func (t *trialRunner) view() replay.View { return t.session.Timeline().View() }
 
 // do runs a command, and reports whether it succeeded. A command may be refused or time out: the
 // script then gets only the effect that it had. After the trial has ended, do does nothing.
-func (t *trial) do(format string, args ...any) bool {
+func (t *trialRunner) do(format string, args ...any) bool {
 	if t.err != nil {
 		return false
 	}
@@ -150,15 +150,15 @@ func (t *trial) do(format string, args ...any) bool {
 	return err == nil
 }
 
-// on runs a command about a node, which is the first argument of the format. It does nothing if
+// doOnNode runs a command about a node, which is the first argument of the format. It does nothing if
 // the node is "".
-func (t *trial) on(node, format string, args ...any) bool {
+func (t *trialRunner) doOnNode(node, format string, args ...any) bool {
 	return node != "" && t.do(format, append([]any{node}, args...)...)
 }
 
 // until waits for a condition, and reports whether it holds. If it holds already, the script gets
 // no command.
-func (t *trial) until(timeout time.Duration, format string, args ...any) bool {
+func (t *trialRunner) until(timeout time.Duration, format string, args ...any) bool {
 	line := fmt.Sprintf("run until %s timeout=%s", fmt.Sprintf(format, args...), grammar.FormatDuration(timeout))
 	if run, ok := grammar.Recorded(line).(grammar.RunUntil); ok && t.view().Holds(run.Cond) {
 		return t.err == nil

@@ -7,7 +7,7 @@ import (
 )
 
 // outdated returns the nodes that still run App.Old, including those outside the cluster.
-func (t *trial) outdated() []string {
+func (t *trialRunner) outdated() []string {
 	if t.opt.app == nil || t.opt.app.Old == nil {
 		return nil
 	}
@@ -15,15 +15,15 @@ func (t *trial) outdated() []string {
 }
 
 // continueUpgrade upgrades a few nodes, with whatever faults are active.
-func (t *trial) continueUpgrade() {
-	for len(t.outdated()) > 0 && !t.looping && t.chance(2) {
+func (t *trialRunner) continueUpgrade() {
+	for len(t.outdated()) > 0 && !t.looping && t.oneIn(2) {
 		t.upgradeOne()
 	}
 }
 
 // finishUpgrade usually upgrades the other nodes of a healed cluster. Like an operator, it waits for each one to recover.
-func (t *trial) finishUpgrade() {
-	if len(t.outdated()) == 0 || t.chance(4) {
+func (t *trialRunner) finishUpgrade() {
+	if len(t.outdated()) == 0 || t.oneIn(4) {
 		return
 	}
 	for range t.outdated() {
@@ -38,13 +38,13 @@ func (t *trial) finishUpgrade() {
 }
 
 // upgradeOne restarts a node with App.New, and then runs commands under a leader of either release.
-func (t *trial) upgradeOne() {
-	node := t.one(t.outdated()...)
+func (t *trialRunner) upgradeOne() {
+	node := t.pickWord(t.outdated()...)
 	if t.isUp(node) {
-		if t.chance(2) {
-			t.ask(node, "snapshot %s") // otherwise, App.New replays the log
+		if t.oneIn(2) {
+			t.callAndWait(node, "snapshot %s") // otherwise, App.New replays the log
 		}
-		t.do(t.one("stop %s", "crash %s"), node)
+		t.do(t.pickWord("stop %s", "crash %s"), node)
 	}
 	if !t.restart(grammar.Restart{Node: node, Upgraded: true}) {
 		return
@@ -52,23 +52,23 @@ func (t *trial) upgradeOne() {
 	t.upgraded = append(t.upgraded, node)
 	t.until(electionTime, "leader")
 	t.write()
-	if voters, _ := t.members(); slices.Contains(voters, node) && t.chance(2) {
+	if voters, _ := t.members(); slices.Contains(voters, node) && t.oneIn(2) {
 		t.leadUpgraded(node)
 	}
 }
 
 // leadUpgraded lets an upgraded node lead. Half of the time, it must send its snapshot to a node that is not upgraded.
-func (t *trial) leadUpgraded(node string) {
-	t.ask(node, "transfer %s")
+func (t *trialRunner) leadUpgraded(node string) {
+	t.callAndWait(node, "transfer %s")
 	t.until(electionTime, "leader")
 	t.write()
-	old := t.one(without(t.up(), t.upgraded...)...)
-	if t.leader() != node || t.chance(2) || !t.on(old, "crash %s") {
+	old := t.pickWord(without(t.runningNodes(), t.upgraded...)...)
+	if t.leader() != node || t.oneIn(2) || !t.doOnNode(old, "crash %s") {
 		return
 	}
 	t.apply(node, 3, true)
 	t.do("reload %s TrailingLogs=0", node)
-	t.ask(node, "snapshot %s")
+	t.callAndWait(node, "snapshot %s")
 	t.do("reload %s TrailingLogs=%d", node, t.cluster.TrailingLogs)
 	t.revive(old)
 	t.until(answer, "logs equal")

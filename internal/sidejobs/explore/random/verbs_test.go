@@ -17,7 +17,7 @@ func TestEveryVerbOfAFaultIsInTheSearch(t *testing.T) {
 		if a.do == nil {
 			continue
 		}
-		tr, _ := scripted(t, "", func(tr *trial) {
+		tr, _ := scripted(t, "", func(tr *trialRunner) {
 			a.do(tr)
 			tr.err = errDamaged // ends the trial
 		})

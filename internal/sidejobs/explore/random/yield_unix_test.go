@@ -74,7 +74,7 @@ func printTrial(t *testing.T, seed uint64, r Trial, opt Options) {
 	if !*yieldTrials {
 		return
 	}
-	families, _ := chosen(opt.Families) // Run has accepted them
+	families, _ := familiesNamed(opt.Families) // Run has accepted them
 	var names []string
 	for _, a := range newTrial(t.Context(), &opt, families, rand.New(rand.NewPCG(seed, uint64(r.Number)))).actions {
 		names = append(names, nameOf(a))
@@ -104,7 +104,7 @@ func processorTime() (sum time.Duration) {
 }
 
 // nameOf returns the family of an action, and its row there from 1.
-func nameOf(a *action) string {
+func nameOf(a *faultAction) string {
 	for _, f := range Families() {
 		if i := slices.Index(actionsOf([]Family{f}), a); i >= 0 {
 			return fmt.Sprint(f.Name, "/", i+1)

@@ -68,11 +68,11 @@ func (t Task) Count(workers []Task) (n int) {
 
 // Found is one bug: a new class of violations, or a known finding with all classes that it explains.
 type Found struct {
-	Name    string            // unique; the finding's name if it is known
-	New     bool              // no finding explains it
-	Classes []knownbugs.Class // exactly one if it is new
-	Count   int               // clusters that showed it
-	Seed    uint64            // the first seed that showed it
+	Name    string                     // unique; the finding's name if it is known
+	New     bool                       // no finding explains it
+	Classes []knownbugs.ViolationClass // exactly one if it is new
+	Count   int                        // clusters that showed it
+	Seed    uint64                     // the first seed that showed it
 
 	Sentence string // what went wrong in the scenario
 	File     string // the scenario's path, including Dir

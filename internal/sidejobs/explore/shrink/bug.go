@@ -14,13 +14,13 @@ import (
 
 // classOfBug runs a file, and returns the last class that a known bug explains. Earlier ones only lead up to the damage.
 // If the process dies without showing one, the death may be the bug. The zero class then leaves the choice to the first run.
-func classOfBug(ctx context.Context, file *grammar.File, bug string) (knownbugs.Class, error) {
+func classOfBug(ctx context.Context, file *grammar.File, bug string) (knownbugs.ViolationClass, error) {
 	v, err := scenario.Judge(ctx, file, scenario.Options{Whole: true})
 	if ctx.Err() != nil {
-		return knownbugs.Class{}, ctx.Err()
+		return knownbugs.ViolationClass{}, ctx.Err()
 	}
 	if v.Kept == nil || errors.Is(err, engine.ErrHost) {
-		return knownbugs.Class{}, err
+		return knownbugs.ViolationClass{}, err
 	}
 
 	for _, d := range slices.Backward(knownbugs.Diagnose(v.Kept.View())) {
@@ -28,8 +28,8 @@ func classOfBug(ctx context.Context, file *grammar.File, bug string) (knownbugs.
 			return d.Class, nil
 		}
 	}
-	if fatal(err) {
-		return knownbugs.Class{}, nil
+	if endsCluster(err) {
+		return knownbugs.ViolationClass{}, nil
 	}
-	return knownbugs.Class{}, fmt.Errorf("%w: %s does not show the known bug %s", ErrNotBroken, file.Name, bug)
+	return knownbugs.ViolationClass{}, fmt.Errorf("%w: %s does not show the known bug %s", ErrNotBroken, file.Name, bug)
 }

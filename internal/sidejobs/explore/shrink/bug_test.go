@@ -35,13 +35,13 @@ func TestKeepsTheNamedBug(t *testing.T) {
 	}
 	t.Parallel()
 	for bug, want := range map[string]bool{"": false, "leader-overwrites": true} {
-		r, err := Shrink(t.Context(), twoViolations, knownbugs.Class{}, Options{Bug: bug, Budget: 1})
+		r, err := Shrink(t.Context(), twoViolations, knownbugs.ViolationClass{}, Options{Bug: bug, Budget: 1})
 		if err != nil || slices.Contains(r.Diagnosis.Class.Findings, "leader-overwrites") != want {
 			t.Errorf("with the bug %q: got %s, %v", bug, r.Diagnosis.Class, err)
 		}
 	}
 
-	if _, err := Shrink(t.Context(), twoViolations, knownbugs.Class{}, Options{Bug: "torn-vote"}); !errors.Is(err, ErrNotBroken) {
+	if _, err := Shrink(t.Context(), twoViolations, knownbugs.ViolationClass{}, Options{Bug: "torn-vote"}); !errors.Is(err, ErrNotBroken) {
 		t.Errorf("with a bug that it does not show: got %v", err)
 	}
 }

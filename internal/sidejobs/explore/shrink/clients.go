@@ -14,8 +14,8 @@ func (s *shrinker) replaceClients() {
 	if s.best.cluster.App != "" || !slices.ContainsFunc(s.best.steps, is[grammar.Client]) {
 		return
 	}
-	other := &shrinker{lab: s.lab, ctx: s.ctx, best: s.best, tried: s.tried, limit: s.limit}
-	if other.try(withWrites(s.best), func(*outcome) bool { return true }) {
+	other := &shrinker{scriptTester: s.scriptTester, ctx: s.ctx, best: s.best, tried: s.tried, limit: s.limit}
+	if other.try(withWrites(s.best), func(*reproduction) bool { return true }) {
 		if other.shorten(); other.best.size() <= s.best.size() {
 			s.keep(other.best)
 		}
@@ -27,26 +27,26 @@ func (s *shrinker) replaceClients() {
 
 // withWrites drops all clients. Before each step that takes time, it sends as many writes as the nodes got
 // during that step. For a step that brings a new leader, those to the new one come afterward.
-func withWrites(o *outcome) script {
+func withWrites(o *reproduction) editableScript {
 	nodes := o.cluster.NodeNames()
-	s := o.script
+	s := o.editableScript
 	s.steps = nil
-	last := step{to: o.view.Events(), at: o.end} // stands for the ending
+	last := scriptStep{to: o.view.Events(), at: o.end} // stands for the ending
 	if n := len(o.steps); n > 0 {
 		last.from, last.at = o.steps[n-1].to, o.steps[n-1].at+o.steps[n-1].took
 	}
 	for _, st := range append(slices.Clone(o.steps), last) {
-		var before, after []step
+		var before, after []scriptStep
 		for n, node := range nodes {
 			count := backgroundWrites(o, st, node)
-			write := step{at: st.at, cmd: writes(node, count)}
+			write := scriptStep{at: st.at, cmd: writes(node, count)}
 			switch {
 			case count == 0:
 			case st.cmd == nil || st.before[n].leads:
 				write.before = st.before
 				before = append(before, write)
 			default:
-				write.before = sceneOf(o.view.Timeline().At(st.to), nodes, nil)
+				write.before = clusterStateOf(o.view.Timeline().At(st.to), nodes, nil)
 				after = append(after, write, write.advance(o.cluster.ElectionTimeout))
 			}
 		}
@@ -68,7 +68,7 @@ func writes(node string, count int) grammar.Write {
 }
 
 // backgroundWrites counts the writes that background clients sent to a node during a step.
-func backgroundWrites(o *outcome, st step, node string) (n int) {
+func backgroundWrites(o *reproduction, st scriptStep, node string) (n int) {
 	for i := st.from; i < min(st.to, o.view.Events()); i++ {
 		if e := o.view.Timeline().Event(i); e.Type == sm.Born && e.Node == node {
 			if m := o.view.Machine(e.Machine); m.Kind().Model() == catalog.Exec && o.view.Client(m.Machine) > 0 {

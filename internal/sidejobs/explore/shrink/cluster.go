@@ -15,10 +15,10 @@ func (s *shrinker) dropNodes() {
 	for {
 		idle := idleFirst(s.best)
 		extra := len(idle) - grammar.DefaultCluster().Nodes
-		var all []script
+		var all []editableScript
 		for _, n := range []int{2, 1} {
 			for i := 0; n <= extra && i < triesMax && i+n <= len(idle); i++ {
-				all = append(all, withoutNodes(s.best.script, idle[i:i+n]))
+				all = append(all, withoutNodes(s.best.editableScript, idle[i:i+n]))
 			}
 		}
 		if !slices.ContainsFunc(all, s.noLonger) {
@@ -28,7 +28,7 @@ func (s *shrinker) dropNodes() {
 }
 
 // idleFirst returns the nodes, beginning with those that the commands and the violation name the least.
-func idleFirst(o *outcome) []string {
+func idleFirst(o *reproduction) []string {
 	nodes, uses := o.cluster.NodeNames(), map[string]int{}
 	for _, node := range o.diagnosis.Violation.Nodes {
 		uses[node] += 2
@@ -48,7 +48,7 @@ func idleFirst(o *outcome) []string {
 }
 
 // withoutNodes removes nodes and the commands about them. The others move up.
-func withoutNodes(s script, gone []string) script {
+func withoutNodes(s editableScript, gone []string) editableScript {
 	old := s.cluster.NodeNames()
 	voters, nonvoters := s.cluster.Members()
 	var kept []int
@@ -76,7 +76,7 @@ func withoutNodes(s script, gone []string) script {
 		names[left[i]] = node
 	}
 	s.cluster.Leader = names[s.cluster.Leader]
-	s = s.without(func(st step) bool { _, ok := renamed(st.cmd, names); return !ok })
+	s = s.without(func(st scriptStep) bool { _, ok := renamed(st.cmd, names); return !ok })
 	for i, st := range s.steps {
 		s.steps[i].cmd, _ = renamed(st.cmd, names)
 		s.steps[i].before = st.before.only(kept)
@@ -105,7 +105,7 @@ func (s *shrinker) resetOptions() {
 }
 
 func (s *shrinker) resetGroups(groups [][]grammar.Option) {
-	if len(groups) == 0 || s.noLonger(withDefaults(s.best.script, slices.Concat(groups...))) || len(groups) == 1 {
+	if len(groups) == 0 || s.noLonger(withDefaults(s.best.editableScript, slices.Concat(groups...))) || len(groups) == 1 {
 		return
 	}
 	s.resetGroups(groups[:len(groups)/2])
@@ -118,7 +118,7 @@ func (s *shrinker) lowerOptions() {
 		o, _ := grammar.OptionNamed(name)
 		now, _ := strconv.Atoi(o.Value(s.best.cluster))
 		for _, lower := range []int{0, 1, 2, 5, 10} {
-			c := s.best.script
+			c := s.best.editableScript
 			if o.Value(c.cluster) == o.Default || lower >= now || o.Set(&c.cluster, strconv.Itoa(lower)) == nil && s.noLonger(c) {
 				break
 			}
@@ -127,7 +127,7 @@ func (s *shrinker) lowerOptions() {
 }
 
 // withDefaults resets options. If that makes elections slower, the waits get longer too.
-func withDefaults(s script, options []grammar.Option) script {
+func withDefaults(s editableScript, options []grammar.Option) editableScript {
 	before := s.cluster.ElectionTimeout
 	for _, o := range options {
 		o.Set(&s.cluster, o.Value(grammar.DefaultCluster())) // a default is valid
@@ -151,7 +151,7 @@ func withDefaults(s script, options []grammar.Option) script {
 // plainSeed looks for a seed with one digit.
 func (s *shrinker) plainSeed() {
 	for seed := uint64(1); seed < min(s.best.cluster.Seed, 10); seed++ {
-		c := s.best.script
+		c := s.best.editableScript
 		c.cluster.Seed = seed
 		s.noLonger(c)
 	}

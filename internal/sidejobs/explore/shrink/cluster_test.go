@@ -12,7 +12,7 @@ func TestFirstLeaderMovesUp(t *testing.T) {
 		{"cluster nodes=5 leader=n2", "n2", "cluster nodes=4"},
 		{"cluster names=a,b,c,d leader=d", "a", "cluster names=b,c,d leader=d"},
 	} {
-		s := withoutNodes(script{cluster: enginetest.Cluster(t, c.cluster)}, []string{c.gone})
+		s := withoutNodes(editableScript{cluster: enginetest.Cluster(t, c.cluster)}, []string{c.gone})
 		if got := s.cluster.String(); got != c.want {
 			t.Errorf("%s without %s: got %s, want %s", c.cluster, c.gone, got, c.want)
 		}

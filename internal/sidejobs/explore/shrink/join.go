@@ -7,7 +7,7 @@ import (
 )
 
 // joinSteps returns the ways in which an earlier step can also do the work of step i.
-func joinSteps(o *outcome, i int) (all []script) {
+func joinSteps(o *reproduction, i int) (all []editableScript) {
 	st := o.steps[i]
 	if cmd := waitingForAnswer(st.cmd); cmd != nil {
 		if i+1 < len(o.steps) && o.steps[i+1].waits() {
@@ -20,11 +20,11 @@ func joinSteps(o *outcome, i int) (all []script) {
 	}
 	switch c := st.cmd.(type) {
 	case grammar.Write:
-		all = append(all, joinWrites(o.script, i, c)...)
+		all = append(all, joinWrites(o.editableScript, i, c)...)
 	case grammar.Clear:
-		all = append(all, limitRule(o.script, i, c)...)
+		all = append(all, limitRule(o.editableScript, i, c)...)
 	case grammar.Crash:
-		all = append(all, transferInstead(o.script, i, c)...)
+		all = append(all, transferInstead(o.editableScript, i, c)...)
 	}
 	return all
 }
@@ -38,7 +38,7 @@ func waitingForAnswer(cmd grammar.Command) grammar.Command {
 }
 
 // joinWrites sends the write at i together with the one before it that goes to the same node.
-func joinWrites(s script, i int, w grammar.Write) []script {
+func joinWrites(s editableScript, i int, w grammar.Write) []editableScript {
 	for j, st := range slices.Backward(s.steps[:i]) {
 		earlier, ok := st.cmd.(grammar.Write)
 		if !ok || earlier.Node != w.Node || w.Op == grammar.ApplyOp && earlier.Key != w.Key {
@@ -46,14 +46,14 @@ func joinWrites(s script, i int, w grammar.Write) []script {
 		}
 		times := min(max(1, earlier.Times)+max(1, w.Times), grammar.TimesMax)
 		earlier.Times, w.Times = times, times
-		return []script{s.set(i, w).replace(j, j+1), s.set(j, earlier).replace(i, i+1)}
+		return []editableScript{s.set(i, w).replace(j, j+1), s.set(j, earlier).replace(i, i+1)}
 	}
 	return nil
 }
 
 // limitRule replaces the clear at i by a count in its rule.
-func limitRule(s script, i int, c grammar.Clear) (all []script) {
-	j := slices.IndexFunc(s.steps, func(st step) bool { return isRule(st.cmd) && (c.All || st.number == c.Rule) })
+func limitRule(s editableScript, i int, c grammar.Clear) (all []editableScript) {
+	j := slices.IndexFunc(s.steps, func(st scriptStep) bool { return isRule(st.cmd) && (c.All || st.number == c.Rule) })
 	if j < 0 || j > i {
 		return nil
 	}
@@ -69,9 +69,9 @@ func limitRule(s script, i int, c grammar.Clear) (all []script) {
 }
 
 // transferInstead replaces the crash of a leader by a transfer, which needs no restart.
-func transferInstead(s script, i int, c grammar.Crash) []script {
+func transferInstead(s editableScript, i int, c grammar.Crash) []editableScript {
 	if leader := s.steps[i].before.leader(); leader < 0 || s.cluster.NodeNames()[leader] != c.Node {
 		return nil
 	}
-	return []script{s.set(i, grammar.Transfer{Wait: true})}
+	return []editableScript{s.set(i, grammar.Transfer{Wait: true})}
 }

@@ -35,24 +35,24 @@ const (
 	workIfStuck        = DefaultBudget / 3
 )
 
-// lab runs scripts, and says whether they show the class.
-type lab struct {
-	base    string          // the folder in which relative paths begin
-	class   knownbugs.Class // zero: any, until the first run has shown one
-	death   string          // for knownbugs.ProcessRule: how the process must die, see manner
-	ofWrite bool            // a new violation must be about a lost write, not just a no-op, since the first one was
-	failure string          // of the first command that failed in the last run
-	excused bool            // a run has broken rules, but not through raft's fault
+// scriptTester runs scripts, and says whether they show the class.
+type scriptTester struct {
+	base    string                   // the folder in which relative paths begin
+	class   knownbugs.ViolationClass // zero: any, until the first run has shown one
+	death   string                   // for knownbugs.ProcessRule: how the process must die, see manner
+	ofWrite bool                     // a new violation must be about a lost write, not just a no-op, since the first one was
+	failure string                   // of the first command that failed in the last run
+	excused bool                     // a run has broken rules, but not through raft's fault
 	runs    int
 	spent   Work
 }
 
-func newLab(file *grammar.File, class knownbugs.Class) *lab {
-	return &lab{base: filepath.Dir(file.Name), class: class}
+func newScriptTester(file *grammar.File, class knownbugs.ViolationClass) *scriptTester {
+	return &scriptTester{base: filepath.Dir(file.Name), class: class}
 }
 
 // first runs a file as it is, and settles which class to look for.
-func (l *lab) first(ctx context.Context, file *grammar.File) (*outcome, error) {
+func (l *scriptTester) first(ctx context.Context, file *grammar.File) (*reproduction, error) {
 	if file.Cluster.Wall {
 		return nil, fmt.Errorf("%s has clock=wall, so its runs differ. Expected the virtual clock", file.Name)
 	}
@@ -88,15 +88,15 @@ func losesWrite(v replay.View, broken rules.Violation) bool {
 }
 
 // run runs a script. The outcome is nil if the class does not show. Errors are those of ctx and of this computer.
-func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
+func (l *scriptTester) run(ctx context.Context, s editableScript, m adaptMode) (*reproduction, error) {
 	session, err := engine.Start(s.cluster, engine.SessionOptions{Base: l.base, Reads: grammar.FilesRead(s.commands()), Whole: true})
 	if err != nil {
 		return nil, err
 	}
 	defer session.Close()
 	defer context.AfterFunc(ctx, session.Kill)()
-	r := &runner{
-		lab: l, session: session, plan: s, mode: m, nodes: s.cluster.NodeNames(), cast: newCast(s.cluster.Nodes),
+	r := &scriptRunner{
+		tester: l, session: session, plan: s, mode: m, nodes: s.cluster.NodeNames(), mapping: newNodeMapping(s.cluster.Nodes),
 		rules: map[int]int{}, clients: map[int]int{},
 	}
 	o := r.run()
@@ -115,7 +115,7 @@ func (l *lab) run(ctx context.Context, s script, m mode) (*outcome, error) {
 }
 
 // diagnose returns the violation of the class in a run, if there is one.
-func (l *lab) diagnose(v replay.View) (d knownbugs.Diagnosis, ok bool) {
+func (l *scriptTester) diagnose(v replay.View) (d knownbugs.Diagnosis, ok bool) {
 	verdict := history.CheckRun(context.Background(), v)
 	all := knownbugs.Explain(v, verdict)
 	l.excused = len(all) == 0 && (v.CountBroken("") > 0 || !verdict.OK())
@@ -130,7 +130,7 @@ func (l *lab) diagnose(v replay.View) (d knownbugs.Diagnosis, ok bool) {
 }
 
 // wantsDeath reports whether a process that has died for a reason shows the class.
-func (l *lab) wantsDeath(reason string) bool {
+func (l *scriptTester) wantsDeath(reason string) bool {
 	wanted := l.class.Rule == "" || l.class.Rule == knownbugs.ProcessRule
 	return wanted && (l.death == "" || l.death == manner(reason))
 }
@@ -145,7 +145,7 @@ func manner(reason string) string {
 var errUnlike = errors.New("the scenario gives another run")
 
 // check runs a text like "raftscope run" does. name says where its relative paths begin.
-func (l *lab) check(ctx context.Context, text, name string) error {
+func (l *scriptTester) check(ctx context.Context, text, name string) error {
 	file, err := grammar.ParseFile(name, strings.NewReader(text))
 	if err != nil {
 		return err
@@ -154,7 +154,7 @@ func (l *lab) check(ctx context.Context, text, name string) error {
 	switch {
 	case v.Kept == nil || errors.Is(err, engine.ErrHost):
 		return err
-	case l.class.Rule == knownbugs.ProcessRule && fatal(err):
+	case l.class.Rule == knownbugs.ProcessRule && endsCluster(err):
 		return nil
 	}
 	if _, ok := l.diagnose(v.Kept.View()); !ok || err != nil || !v.OK() {
@@ -163,7 +163,7 @@ func (l *lab) check(ctx context.Context, text, name string) error {
 	return nil
 }
 
-// fatal reports whether an error of a command means that the cluster has ended.
-func fatal(err error) bool {
+// endsCluster reports whether an error of a command means that the cluster has ended.
+func endsCluster(err error) bool {
 	return errors.Is(err, engine.ErrDied) || errors.Is(err, engine.ErrStuck) || errors.Is(err, engine.ErrBroken)
 }

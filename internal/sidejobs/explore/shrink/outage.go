@@ -11,12 +11,12 @@ import (
 // wait takes minutes of processor time.
 
 // isOutage reports whether no node runs.
-func (s scene) isOutage() bool {
-	return len(s) > 0 && !slices.ContainsFunc(s, func(r role) bool { return r.up })
+func (s clusterState) isOutage() bool {
+	return len(s) > 0 && !slices.ContainsFunc(s, func(r nodeRole) bool { return r.up })
 }
 
 // uptime returns the virtual time so far, without an app's outages.
-func (r *runner) uptime() time.Duration {
+func (r *scriptRunner) uptime() time.Duration {
 	up := r.now()
 	for _, st := range r.done {
 		if r.plan.cluster.App != "" && st.waits() && st.before.isOutage() {
@@ -26,8 +26,8 @@ func (r *runner) uptime() time.Duration {
 	return up
 }
 
-// affordable shortens a wait to about the uptime of the plan's own run.
-func (r *runner) affordable(d time.Duration) time.Duration {
+// limitWait shortens a wait to about the uptime of the plan's own run.
+func (r *scriptRunner) limitWait(d time.Duration) time.Duration {
 	if r.plan.cluster.App == "" {
 		return d
 	}
@@ -35,8 +35,8 @@ func (r *runner) affordable(d time.Duration) time.Duration {
 }
 
 // adaptAdvance keeps a long advance only during an outage.
-func (r *runner) adaptAdvance(c grammar.Advance) grammar.Advance {
-	if d := r.affordable(c.Duration); d < c.Duration && !r.scene().isOutage() {
+func (r *scriptRunner) adaptAdvance(c grammar.Advance) grammar.Advance {
+	if d := r.limitWait(c.Duration); d < c.Duration && !r.clusterState().isOutage() {
 		c.Duration, r.rewritten = d, true
 	}
 	return c

@@ -11,7 +11,7 @@ import (
 )
 
 // plainerCommands returns the ways to say step i with fewer options, the plainest first.
-func plainerCommands(o *outcome, i int) (all []script) {
+func plainerCommands(o *reproduction, i int) (all []editableScript) {
 	var others []grammar.Command
 	switch c := o.steps[i].cmd.(type) {
 	case grammar.Write:
@@ -66,7 +66,7 @@ func plainerClients(c grammar.Client) (all []grammar.Command) {
 	all = append(all, plain)
 	plain.Rate, plain.Concurrency = c.Rate, c.Concurrency
 	all = append(all, plain)
-	plain.Node, plain.Calls, plain.Mix = c.Node, c.Calls, grammar.Mix{Set: 1}
+	plain.Node, plain.Calls, plain.Mix = c.Node, c.Calls, grammar.CallMix{Set: 1}
 	all = append(all, plain)
 	if c.Size > 0 || c.Timeout > 0 {
 		plain.Size, plain.Timeout = c.Size, c.Timeout
@@ -98,7 +98,7 @@ func plainerFaults(f grammar.Fault) (all []grammar.Command) {
 }
 
 // conditionsForWait returns the ways to say what the advance at i waits for.
-func conditionsForWait(o *outcome, i int) (all []script) {
+func conditionsForWait(o *reproduction, i int) (all []editableScript) {
 	st := o.steps[i]
 	if !is[grammar.Advance](st) {
 		return nil
@@ -122,7 +122,7 @@ func conditionsForWait(o *outcome, i int) (all []script) {
 }
 
 // roundNumbers returns step i with rounder times, the roundest first.
-func roundNumbers(o *outcome, i int) (all []script) {
+func roundNumbers(o *reproduction, i int) (all []editableScript) {
 	switch c := o.steps[i].cmd.(type) {
 	case grammar.Advance:
 		others := rounded(c.Duration)
@@ -134,7 +134,7 @@ func roundNumbers(o *outcome, i int) (all []script) {
 		}
 	case grammar.Fault:
 		for _, d := range rounded((c.By.Lo + c.By.Hi) / 2) {
-			c.By = grammar.Range{Lo: d, Hi: d}
+			c.By = grammar.DelayRange{Lo: d, Hi: d}
 			all = append(all, o.set(i, c))
 		}
 	}
@@ -161,7 +161,7 @@ func rounded(d time.Duration) (all []time.Duration) {
 }
 
 // plainValues makes all writes of the built-in store set x, to 1, 2 and so on.
-func plainValues(s script) script {
+func plainValues(s editableScript) editableScript {
 	n := 0
 	for i, st := range s.steps {
 		if w, ok := st.cmd.(grammar.Write); ok && w.Op != grammar.ApplyOp {

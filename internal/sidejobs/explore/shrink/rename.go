@@ -55,7 +55,7 @@ func holdsNodes(of reflect.Type, field string) bool {
 	case "Node", "Nodes", "Left", "Right", "Peer", "Peers", "Vote":
 		return true
 	case "From", "To": // elsewhere, these are paths, indexes and states
-		return of == reflect.TypeFor[grammar.Ops]() || of == reflect.TypeFor[grammar.Restore]()
+		return of == reflect.TypeFor[grammar.OpSelector]() || of == reflect.TypeFor[grammar.Restore]()
 	}
 	return false
 }

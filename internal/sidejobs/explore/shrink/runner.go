@@ -16,24 +16,24 @@ import (
 	"raftscope/sm"
 )
 
-// mode says how much a run adapts its script.
-type mode int
+// adaptMode says how much a run adapts its script.
+type adaptMode int
 
 const (
-	strict   mode = iota // it runs the commands as they are, and no more
-	adaptive             // see the package's documentation
+	strict   adaptMode = iota // it runs the commands as they are, and no more
+	adaptive                  // see the package's documentation
 )
 
-// runner runs one script, and notes what it really did.
-type runner struct {
-	lab     *lab
+// scriptRunner runs one script, and notes what it really did.
+type scriptRunner struct {
+	tester  *scriptTester
 	session *engine.Session
-	plan    script
-	mode    mode
+	plan    editableScript
+	mode    adaptMode
 	nodes   []string
-	cast    cast
+	mapping nodeMapping
 
-	done      []step
+	done      []scriptStep
 	begun     []int       // for each command of the plan, the position of its first event
 	rules     map[int]int // the number of each rule, by its number in the plan
 	clients   map[int]int // the same for clients
@@ -46,18 +46,18 @@ type runner struct {
 	found     bool
 }
 
-func (r *runner) now() time.Duration { return time.Duration(r.session.Status().At) }
+func (r *scriptRunner) now() time.Duration { return time.Duration(r.session.Status().At) }
 
-func (r *runner) view() replay.View { return r.session.Timeline().View() }
+func (r *scriptRunner) view() replay.View { return r.session.Timeline().View() }
 
 // over reports whether the run has a result, or has become much more expensive than the plan's own run.
-func (r *runner) over() bool {
+func (r *scriptRunner) over() bool {
 	const eventsMin = 5000
 	return r.found || r.err != nil || r.mode == adaptive && r.view().Events() > 2*r.plan.events+eventsMin
 }
 
 // run returns nil if the class does not show.
-func (r *runner) run() *outcome {
+func (r *scriptRunner) run() *reproduction {
 	for _, st := range r.plan.steps {
 		if r.over() {
 			break
@@ -72,21 +72,21 @@ func (r *runner) run() *outcome {
 	if r.mode == adaptive && !r.over() {
 		r.awaitViolation()
 	}
-	if !r.found && (r.broken > 0 || !rules.Known(r.lab.class.Rule)) {
-		r.diagnosis, r.found = r.lab.diagnose(r.view())
+	if !r.found && (r.broken > 0 || !rules.Known(r.tester.class.Rule)) {
+		r.diagnosis, r.found = r.tester.diagnose(r.view())
 	}
 	if !r.found && (r.session.Death() != nil || r.err != nil) {
 		r.diagnosis = scenario.Death(r.session, r.err)
-		r.found = r.lab.wantsDeath(r.diagnosis.Violation.Sentence)
+		r.found = r.tester.wantsDeath(r.diagnosis.Violation.Sentence)
 	}
 	if !r.found {
 		return nil
 	}
-	return r.outcome()
+	return r.reproduction()
 }
 
 // doAsTyped runs a step as a scenario does. Later runs get its standard form.
-func (r *runner) doAsTyped(st step) {
+func (r *scriptRunner) doAsTyped(st scriptStep) {
 	all, err := resolve.Command(r.view(), st.cmd)
 	r.noteFailure(st.cmd, err)
 	for _, cmd := range all {
@@ -96,19 +96,19 @@ func (r *runner) doAsTyped(st step) {
 	}
 }
 
-func (r *runner) noteFailure(cmd grammar.Command, err error) {
+func (r *scriptRunner) noteFailure(cmd grammar.Command, err error) {
 	if err != nil && r.failure == "" {
 		r.failure = fmt.Sprintf("Line %d failed: %v", cmd.Position().Line, err)
 	}
 }
 
 // adapt returns the command that does in this run what a step did in its own. ok is false if there is none.
-func (r *runner) adapt(st step) (cmd grammar.Command, ok bool) {
+func (r *scriptRunner) adapt(st scriptStep) (cmd grammar.Command, ok bool) {
 	if st.before.leader() >= 0 && !st.waits() {
 		r.awaitLeader()
 	}
-	r.cast.fit(st.before, r.scene())
-	cmd, _ = renamed(st.cmd, r.cast.names(r.nodes))
+	r.mapping.fit(st.before, r.clusterState())
+	cmd, _ = renamed(st.cmd, r.mapping.names(r.nodes))
 	switch c := cmd.(type) {
 	case grammar.Advance:
 		return r.adaptAdvance(c), true
@@ -123,57 +123,57 @@ func (r *runner) adapt(st step) (cmd grammar.Command, ok bool) {
 	return cmd, true
 }
 
-func (r *runner) scene() scene {
+func (r *scriptRunner) clusterState() clusterState {
 	var faults []grammar.Command
 	for _, rule := range r.session.Status().Rules {
 		if cmd := grammar.Recorded(rule.Text); cmd != nil && !rule.Spent {
 			faults = append(faults, cmd)
 		}
 	}
-	return sceneOf(r.view(), r.nodes, faults)
+	return clusterStateOf(r.view(), r.nodes, faults)
 }
 
 // awaitLeader makes the last advance longer, until there is a leader.
-func (r *runner) awaitLeader() {
+func (r *scriptRunner) awaitLeader() {
 	const triesMax = 8 // four election timeouts are enough for a split vote
 	for range triesMax {
 		v := r.view()
 		possible := slices.ContainsFunc(r.nodes, func(node string) bool { return reachesMajority(v, node) })
-		if r.over() || len(r.done) == 0 || !is[grammar.Advance](r.done[len(r.done)-1]) || !possible || r.scene().leader() >= 0 {
+		if r.over() || len(r.done) == 0 || !is[grammar.Advance](r.done[len(r.done)-1]) || !possible || r.clusterState().leader() >= 0 {
 			return
 		}
-		r.do(step{}, grammar.Advance{Duration: r.plan.cluster.ElectionTimeout / 2})
+		r.do(scriptStep{}, grammar.Advance{Duration: r.plan.cluster.ElectionTimeout / 2})
 		r.rewritten = true
 	}
 }
 
 // awaitViolation runs the cluster for a bit longer than the violation took after the plan's last step.
-func (r *runner) awaitViolation() {
+func (r *scriptRunner) awaitViolation() {
 	const othersMax = 10 // other classes can break the same rule many times
 	took := r.plan.end
 	if n := len(r.plan.steps); n > 0 {
 		took -= r.plan.steps[n-1].at
 	}
-	if rules.IsLiveness(r.lab.class.Rule) {
-		took = max(took, min(r.view().Patience(), r.plan.end)) // some show much sooner
+	if rules.IsLiveness(r.tester.class.Rule) {
+		took = max(took, min(r.view().LivenessDeadline(), r.plan.end)) // some show much sooner
 	}
-	took = r.affordable(took)
+	took = r.limitWait(took)
 	end := r.now() + took + took/4 + settleTime(r.plan.cluster)
 	rewritten, others := r.rewritten, r.broken+othersMax
 	for !r.over() && end-r.now() >= grammar.DurationMin {
 		slice := min(end-r.now(), r.plan.cluster.ElectionTimeout) // so that a busy run can be given up
-		if rule := r.lab.class.Rule; rules.Known(rule) && r.broken < others {
-			r.do(step{took: slice}, grammar.RunUntil{Cond: violations(rule, r.broken+1), Timeout: slice})
+		if rule := r.tester.class.Rule; rules.Known(rule) && r.broken < others {
+			r.do(scriptStep{took: slice}, grammar.RunUntil{Cond: violationCondition(rule, r.broken+1), Timeout: slice})
 		} else {
-			r.do(step{}, grammar.Advance{Duration: slice})
+			r.do(scriptStep{}, grammar.Advance{Duration: slice})
 		}
 	}
 	r.rewritten = rewritten // these waits become the ending
 }
 
 // do runs a command for a step of the plan, and notes its effect.
-func (r *runner) do(planned step, cmd grammar.Command) {
-	st := step{cmd: cmd, before: r.scene(), at: r.now(), from: r.view().Events()}
+func (r *scriptRunner) do(planned scriptStep, cmd grammar.Command) {
+	st := scriptStep{cmd: cmd, before: r.clusterState(), at: r.now(), from: r.view().Events()}
 	breaks := len(r.session.Breaks()) > 0
 	err := r.send(planned, cmd)
 	st.took, st.to = r.now()-st.at, r.view().Events()
@@ -197,27 +197,27 @@ func (r *runner) do(planned step, cmd grammar.Command) {
 }
 
 // send runs a command. One that waits for something gives up when it has taken much longer than planned.
-func (r *runner) send(planned step, cmd grammar.Command) error {
+func (r *scriptRunner) send(planned scriptStep, cmd grammar.Command) error {
 	if _, advance := cmd.(grammar.Advance); advance || r.mode == strict {
 		return r.session.Do(cmd)
 	}
-	limit := r.now() + 2*r.affordable(planned.took) + 5*r.plan.cluster.ElectionTimeout
+	limit := r.now() + 2*r.limitWait(planned.took) + 5*r.plan.cluster.ElectionTimeout
 	return r.session.DoUntil(cmd, engine.Moment{At: sm.Time(limit)})
 }
 
 // hadEffect reports whether a scenario needs a command that has succeeded.
-func hadEffect(st step) bool {
+func hadEffect(st scriptStep) bool {
 	if grammar.AboutBreakpoints(st.cmd) {
 		return false // the commands that they stop become advances
 	}
 	if c, ok := st.cmd.(grammar.Heal); ok {
-		return len(c.Left) > 0 || slices.ContainsFunc(st.before, func(r role) bool { return slices.Contains(r.cut[:], true) })
+		return len(c.Left) > 0 || slices.ContainsFunc(st.before, func(r nodeRole) bool { return slices.Contains(r.cut[:], true) })
 	}
 	return !st.waits() || st.took > 0 || st.to > st.from+1
 }
 
 // unfinished notes a command that timed out or was stopped.
-func (r *runner) unfinished(st step) {
+func (r *scriptRunner) unfinished(st scriptStep) {
 	r.rewritten = true
 	for _, cmd := range scenario.Unfinished(st.cmd, st.took) {
 		part := st.with(cmd)
@@ -232,7 +232,7 @@ func (r *runner) unfinished(st step) {
 }
 
 // note appends a step to those that are done. It adds up advances.
-func (r *runner) note(st step) {
+func (r *scriptRunner) note(st scriptStep) {
 	if n := len(r.done); n > 0 && is[grammar.Advance](st) && is[grammar.Advance](r.done[n-1]) && r.done[n-1].took+st.took <= grammar.DurationMax {
 		r.done[n-1] = r.done[n-1].advance(r.done[n-1].took + st.took)
 		r.done[n-1].to = st.to
@@ -242,7 +242,7 @@ func (r *runner) note(st step) {
 }
 
 // number returns the number of the rule or the client that a command has started, or 0.
-func (r *runner) number(planned step, cmd grammar.Command) (n int) {
+func (r *scriptRunner) number(planned scriptStep, cmd grammar.Command) (n int) {
 	if all := r.session.Status().Rules; isRule(cmd) {
 		n = all[len(all)-1].N
 		r.rules[planned.number] = n
@@ -259,15 +259,15 @@ func (r *runner) number(planned step, cmd grammar.Command) (n int) {
 }
 
 // look notes which rules for faults have matched, and diagnoses new violations.
-func (r *runner) look() {
+func (r *scriptRunner) look() {
 	if active := r.session.Status().Rules; len(active) > 0 {
 		for i, st := range r.done {
 			fired := func(rule engine.RuleState) bool { return rule.N == st.number && rule.Fired > 0 }
 			r.done[i].fired = st.fired || isRule(st.cmd) && slices.ContainsFunc(active, fired)
 		}
 	}
-	if n := r.view().CountBroken(r.lab.class.Rule); n > r.broken {
+	if n := r.view().CountBroken(r.tester.class.Rule); n > r.broken {
 		r.broken = n
-		r.diagnosis, r.found = r.lab.diagnose(r.view())
+		r.diagnosis, r.found = r.tester.diagnose(r.view())
 	}
 }

@@ -10,10 +10,10 @@ import (
 )
 
 // started returns the first run of a scenario.
-func started(t *testing.T, text string) (*lab, *outcome) {
+func started(t *testing.T, text string) (*scriptTester, *reproduction) {
 	t.Helper()
 	file := parse(t, "scenario", text)
-	l := newLab(file, knownbugs.Class{})
+	l := newScriptTester(file, knownbugs.ViolationClass{})
 	o, err := l.first(t.Context(), file)
 	if err != nil {
 		t.Fatal(err)
@@ -23,7 +23,7 @@ func started(t *testing.T, text string) (*lab, *outcome) {
 
 func TestRunFollowsTheRoles(t *testing.T) {
 	l, first := started(t, "cluster seed=2\nadvance 1100ms\nfail append n3 count=1\nremove n1 wait")
-	c := first.script
+	c := first.editableScript
 	c.cluster.Seed = 1 // n2 leads instead of n3
 	if o, err := l.run(t.Context(), c, strict); o != nil || err != nil {
 		t.Fatalf("the seed makes no difference: %v", err)
@@ -47,7 +47,7 @@ run until state n2 alone timeout=100ms
 break kind:append-rpc once ; write n3 set x 1 ; run ; advance 1s
 clear 1 ; clear 2
 fail append n3 count=1 ; remove n1 ; advance 1s ; advance 1s ; crash n2`)
-	o, err := l.run(t.Context(), first.without(func(st step) bool { return verb(st) == "delay" || verb(st) == "crash" }), adaptive)
+	o, err := l.run(t.Context(), first.without(func(st scriptStep) bool { return verb(st) == "delay" || verb(st) == "crash" }), adaptive)
 	if o == nil {
 		t.Fatalf("the class does not show: %v", err)
 	}
@@ -94,7 +94,7 @@ func TestRenamed(t *testing.T) {
 func TestReplaceClients(t *testing.T) {
 	tier.FullOnly(t)
 	l, first := started(t, "cluster\nrun until leader\nclient rate=5\nhold append n2\nadvance 1m")
-	s := &shrinker{lab: l, ctx: t.Context(), best: first, tried: map[string]bool{}, limit: DefaultBudget / 50}
+	s := &shrinker{scriptTester: l, ctx: t.Context(), best: first, tried: map[string]bool{}, limit: DefaultBudget / 50}
 	s.replaceClients()
 	if got := s.best.String(); strings.Contains(got, "client") || !strings.Contains(got, "write n2 set x 1") || s.err != nil {
 		t.Errorf("got (%v)\n%swant a write instead of the client", s.err, got)

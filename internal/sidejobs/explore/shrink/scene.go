@@ -8,11 +8,11 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// scene is the state of the cluster before a command.
-type scene []role // by node
+// clusterState is the state of the cluster before a command.
+type clusterState []nodeRole // by node
 
-// role is what makes a node the target of a command.
-type role struct {
+// nodeRole is what makes a node the target of a command.
+type nodeRole struct {
 	up, frozen bool
 	leads      bool // in any term
 	inCharge   bool // it leads in the highest term, and reaches a majority
@@ -22,8 +22,8 @@ type role struct {
 	cut        [grammar.NodesMax]bool // from it to other nodes
 }
 
-// sceneOf looks at a cluster. faults are the rules that still apply.
-func sceneOf(v replay.View, nodes []string, faults []grammar.Command) scene {
+// clusterStateOf looks at a cluster. faults are the rules that still apply.
+func clusterStateOf(v replay.View, nodes []string, faults []grammar.Command) clusterState {
 	states := make([]replay.NodeState, len(nodes))
 	var lastTerm, leaderTerm uint64
 	for i, name := range nodes {
@@ -33,10 +33,10 @@ func sceneOf(v replay.View, nodes []string, faults []grammar.Command) scene {
 			leaderTerm = max(leaderTerm, states[i].Term)
 		}
 	}
-	s := make(scene, len(nodes))
+	s := make(clusterState, len(nodes))
 	for i, n := range states {
 		full, unreadable := v.BadDisk(nodes[i])
-		r := role{up: n.Up, frozen: n.Frozen, leads: n.Role == catalog.Leader, stale: n.LastTerm < lastTerm, suffrage: v.Suffrage(nodes[i])}
+		r := nodeRole{up: n.Up, frozen: n.Frozen, leads: n.Role == catalog.Leader, stale: n.LastTerm < lastTerm, suffrage: v.Suffrage(nodes[i])}
 		r.inCharge = r.leads && n.Term == leaderTerm && reachesMajority(v, nodes[i])
 		r.faulty = full || unreadable != "" || slices.ContainsFunc(faults, func(f grammar.Command) bool { return mentions(f, nodes[i]) })
 		for j, other := range nodes {
@@ -54,12 +54,12 @@ func reachesMajority(v replay.View, node string) bool {
 }
 
 // leader returns the position of the leader that reaches a majority, or -1.
-func (s scene) leader() int {
-	return slices.IndexFunc(s, func(r role) bool { return r.inCharge })
+func (s clusterState) leader() int {
+	return slices.IndexFunc(s, func(r nodeRole) bool { return r.inCharge })
 }
 
 // only returns the scene of some nodes, in the given order.
-func (s scene) only(nodes []int) (fewer scene) {
+func (s clusterState) only(nodes []int) (fewer clusterState) {
 	if s == nil {
 		return s
 	}
@@ -74,11 +74,11 @@ func (s scene) only(nodes []int) (fewer scene) {
 	return fewer
 }
 
-// cast says which node of a run plays each node of a script.
-type cast []int
+// nodeMapping says which node of a run plays each node of a script.
+type nodeMapping []int
 
-func newCast(nodes int) cast {
-	c := make(cast, nodes)
+func newNodeMapping(nodes int) nodeMapping {
+	c := make(nodeMapping, nodes)
 	for i := range c {
 		c[i] = i
 	}
@@ -86,7 +86,7 @@ func newCast(nodes int) cast {
 }
 
 // fit swaps nodes as long as that makes the present scene more like the wanted one.
-func (c cast) fit(want, now scene) {
+func (c nodeMapping) fit(want, now clusterState) {
 	for better := len(want) == len(c); better; {
 		better = false
 		for a := range c {
@@ -104,7 +104,7 @@ func (c cast) fit(want, now scene) {
 
 // distance says how much two scenes differ. Faults weigh most, because the command that ends a fault
 // must go to the node that has it.
-func (c cast) distance(want, now scene) (sum int) {
+func (c nodeMapping) distance(want, now clusterState) (sum int) {
 	add := func(differs bool, weight int) {
 		if differs {
 			sum += weight
@@ -127,7 +127,7 @@ func (c cast) distance(want, now scene) (sum int) {
 }
 
 // names returns the cast as a map for renamed.
-func (c cast) names(nodes []string) map[string]string {
+func (c nodeMapping) names(nodes []string) map[string]string {
 	names := map[string]string{}
 	for i, j := range c {
 		names[nodes[i]] = nodes[j]

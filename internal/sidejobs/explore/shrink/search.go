@@ -9,17 +9,17 @@ import (
 
 // shrinker searches for a better script.
 type shrinker struct {
-	*lab
+	*scriptTester
 	ctx      context.Context
 	dir      string // see Options
-	progress func(Step)
+	progress func(Intermediate)
 
-	best     *outcome
-	versions []script        // all that were the best
-	tried    map[string]bool // candidates, as text
-	limit    Work            // the search pauses when this much is spent
-	dice     int             // above 0: candidates get other random timeouts, see rolled
-	err      error           // ends the search
+	best     *reproduction
+	versions []editableScript // all that were the best
+	tried    map[string]bool  // candidates, as text
+	limit    Work             // the search pauses when this much is spent
+	dice     int              // above 0: candidates get other random timeouts, see rolled
+	err      error            // ends the search
 }
 
 // roundsMax is how often all edits may fail with other random timeouts before the search ends.
@@ -53,7 +53,7 @@ func (s *shrinker) shorten() {
 		s.shorter(withoutIdleRules(s.best))
 		s.dropBeginning()
 		if s.dice == 0 {
-			s.simpler(hurried(s.best.script))
+			s.simpler(withShorterWaits(s.best.editableScript))
 			s.dropByKind()
 			s.dropNodes()
 		}
@@ -81,12 +81,12 @@ func (s *shrinker) polish() {
 	s.plainSeed()
 	s.eachStep(s.simplerWithAnySeed, conditionsForWait)
 	s.eachStep(s.simpler, roundNumbers)
-	s.simpler(plainValues(s.best.script))
+	s.simpler(plainValues(s.best.editableScript))
 }
 
 // eachStep tries the edits of each step, until one of them is accepted. It begins with the last step,
 // because an edit there leaves most of the run as it was.
-func (s *shrinker) eachStep(accept func(script) bool, edits func(o *outcome, i int) []script) {
+func (s *shrinker) eachStep(accept func(editableScript) bool, edits func(o *reproduction, i int) []editableScript) {
 	for i := len(s.best.steps) - 1; i >= 0 && !s.stopped(); i = min(i, len(s.best.steps)) - 1 {
 		for _, c := range edits(s.best, i) {
 			if accept(c) {
@@ -99,17 +99,19 @@ func (s *shrinker) eachStep(accept func(script) bool, edits func(o *outcome, i i
 func (s *shrinker) stopped() bool { return s.err != nil || s.spent >= s.limit }
 
 // shorter keeps a candidate if it shows the class with fewer commands.
-func (s *shrinker) shorter(c script) bool {
-	return s.try(c, func(o *outcome) bool { return o.size() < s.best.size() })
+func (s *shrinker) shorter(c editableScript) bool {
+	return s.try(c, func(o *reproduction) bool { return o.size() < s.best.size() })
 }
 
 // simpler also keeps a candidate with as many commands, if its run did not have to rewrite them.
-func (s *shrinker) simpler(c script) bool {
-	return s.try(c, func(o *outcome) bool { return o.size() < s.best.size() || o.size() == s.best.size() && !o.rewritten })
+func (s *shrinker) simpler(c editableScript) bool {
+	return s.try(c, func(o *reproduction) bool {
+		return o.size() < s.best.size() || o.size() == s.best.size() && !o.rewritten
+	})
 }
 
 // simplerWithAnySeed is simpler, and also tries a few other seeds.
-func (s *shrinker) simplerWithAnySeed(c script) bool {
+func (s *shrinker) simplerWithAnySeed(c editableScript) bool {
 	const seedsMax = 5
 	for seed := range uint64(seedsMax) {
 		if s.simpler(c) {
@@ -121,11 +123,11 @@ func (s *shrinker) simplerWithAnySeed(c script) bool {
 }
 
 // noLonger keeps any candidate that shows the class without more commands.
-func (s *shrinker) noLonger(c script) bool {
-	return s.try(c, func(o *outcome) bool { return o.size() <= s.best.size() })
+func (s *shrinker) noLonger(c editableScript) bool {
+	return s.try(c, func(o *reproduction) bool { return o.size() <= s.best.size() })
 }
 
-func (s *shrinker) try(c script, better func(*outcome) bool) bool {
+func (s *shrinker) try(c editableScript, better func(*reproduction) bool) bool {
 	if s.stopped() || c.String() == s.best.String() || c.cluster.Check() != nil {
 		return false
 	}
@@ -135,7 +137,7 @@ func (s *shrinker) try(c script, better func(*outcome) bool) bool {
 		return false
 	}
 	s.tried[text] = true
-	var o *outcome
+	var o *reproduction
 	if o, s.err = s.run(s.ctx, c, adaptive); o == nil || !better(o) {
 		return false
 	}
@@ -143,19 +145,19 @@ func (s *shrinker) try(c script, better func(*outcome) bool) bool {
 	return true
 }
 
-func (s *shrinker) keep(o *outcome) {
-	s.best, s.versions = o, append(s.versions, o.script)
+func (s *shrinker) keep(o *reproduction) {
+	s.best, s.versions = o, append(s.versions, o.editableScript)
 	if s.progress == nil {
 		return
 	}
 	if text, err := write(o, s.base, s.dir); err == nil { // the result reports the error
-		s.progress(Step{Scenario: text, Commands: o.size(), Runs: s.runs})
+		s.progress(Intermediate{Scenario: text, Commands: o.size(), Runs: s.runs})
 	}
 }
 
 // rolled gives a candidate other random timeouts. Raft draws them from the seed and the time. So a slightly
 // longer wait before the edit is enough, and keeps the luck of the run up to there.
-func (s *shrinker) rolled(c script) script {
+func (s *shrinker) rolled(c editableScript) editableScript {
 	if s.dice == 0 {
 		return c
 	}

@@ -32,11 +32,11 @@ type Options struct {
 	// Deadline ends the runs that check the result. They continue after the context has ended. Zero means none.
 	Deadline time.Time
 	// Progress gets the scenario up to its violation, and then each better version. It may be nil.
-	Progress func(Step)
+	Progress func(Intermediate)
 }
 
-// Step is a version of the scenario on the way to the result.
-type Step struct {
+// Intermediate is a version of the scenario on the way to the result.
+type Intermediate struct {
 	Scenario string // like Result's, but it has not been run as a file
 	Commands int    // see Result.After
 	Runs     int    // so far
@@ -57,7 +57,7 @@ type Result struct {
 //
 // When ctx ends, Shrink returns the context's error together with the best result so far. That result
 // is empty if the first run had not finished, or if the deadline has passed.
-func Shrink(ctx context.Context, scenario string, class knownbugs.Class, opt Options) (Result, error) {
+func Shrink(ctx context.Context, scenario string, class knownbugs.ViolationClass, opt Options) (Result, error) {
 	opt.Name = cmp.Or(opt.Name, "scenario")
 	file, err := grammar.ParseFile(opt.Name, strings.NewReader(scenario))
 	if err != nil {
@@ -70,7 +70,7 @@ func Shrink(ctx context.Context, scenario string, class knownbugs.Class, opt Opt
 		}
 	}
 
-	s := &shrinker{lab: newLab(file, class), ctx: ctx, dir: opt.Dir, progress: opt.Progress, tried: map[string]bool{}}
+	s := &shrinker{scriptTester: newScriptTester(file, class), ctx: ctx, dir: opt.Dir, progress: opt.Progress, tried: map[string]bool{}}
 	first, err := s.first(ctx, file)
 	if err != nil {
 		return Result{}, err

@@ -56,9 +56,9 @@ func runsAlone(t *testing.T, name string, r Result) {
 func TestShrink(t *testing.T) {
 	tier.FullOnly(t)
 	var sizes []int
-	r, err := Shrink(t.Context(), read(t, "testdata/noisy.txt"), knownbugs.Class{}, Options{
+	r, err := Shrink(t.Context(), read(t, "testdata/noisy.txt"), knownbugs.ViolationClass{}, Options{
 		Budget:   DefaultBudget / 12,
-		Progress: func(s Step) { sizes = append(sizes, s.Commands) },
+		Progress: func(s Intermediate) { sizes = append(sizes, s.Commands) },
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -94,7 +94,7 @@ func TestKeepsTheClass(t *testing.T) {
 // A stale read breaks none of the rules, so only its own expectation lets the result end with status 0.
 func TestExpectsAStaleRead(t *testing.T) {
 	tier.Slow(t)
-	r, err := Shrink(t.Context(), read(t, findings+"late-answer.txt"), knownbugs.Class{}, Options{Budget: DefaultBudget / 100})
+	r, err := Shrink(t.Context(), read(t, findings+"late-answer.txt"), knownbugs.ViolationClass{}, Options{Budget: DefaultBudget / 100})
 	if err != nil || r.Diagnosis.Class.Rule != knownbugs.HistoryRule || !strings.HasSuffix(r.Scenario, "\nexpect violation linearizability\n") {
 		t.Fatalf("got %s (%v):\n%s", r.Diagnosis.Class, err, r.Scenario)
 	}
@@ -112,7 +112,7 @@ advance 2s
 hold disk n2
 write n2 set x 2
 run until violation write-commits timeout=1m
-`, knownbugs.Class{}, Options{Budget: 1})
+`, knownbugs.ViolationClass{}, Options{Budget: 1})
 	text := strings.ReplaceAll(r.Scenario, "\n# ", " ")
 	for _, want := range []string{"n2 takes a snapshot.", "Raft takes snapshots on its own.", "disk hangs. Clients write to"} {
 		if !strings.Contains(text, want) || strings.Contains(text, "n1 takes a snapshot") {
@@ -126,7 +126,7 @@ func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var sizes []int
-	r, err := Shrink(ctx, read(t, findings+"stuck-follower.txt"), knownbugs.Class{}, Options{Progress: func(s Step) {
+	r, err := Shrink(ctx, read(t, findings+"stuck-follower.txt"), knownbugs.ViolationClass{}, Options{Progress: func(s Intermediate) {
 		if sizes = append(sizes, s.Commands); len(sizes) == 2 {
 			cancel()
 		}
@@ -139,16 +139,16 @@ func TestInterrupted(t *testing.T) {
 
 func TestNothingToShrink(t *testing.T) {
 	tier.Slow(t)
-	other := knownbugs.Class{Rule: rules.OneVote}
+	other := knownbugs.ViolationClass{Rule: rules.OneVote}
 	for _, c := range []struct {
 		text  string
-		class knownbugs.Class
+		class knownbugs.ViolationClass
 		want  string
 	}{
-		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", knownbugs.Class{},
+		{"cluster nodes=1 fsm=disk\nrun until leader; write n1 add n wait; crash n1; restart n1; run until leader; advance 1s", knownbugs.ViolationClass{},
 			"nothing to shrink: scenario shows no bug in raft. To see what breaks its invariants, run it"},
-		{"run until leader", knownbugs.Class{}, "nothing to shrink: scenario breaks no invariant"},
-		{"write leader set x 1", knownbugs.Class{}, "nothing to shrink: scenario breaks no invariant. Line 1 failed: " + grammar.ErrNoLeader.Error()},
+		{"run until leader", knownbugs.ViolationClass{}, "nothing to shrink: scenario breaks no invariant"},
+		{"write leader set x 1", knownbugs.ViolationClass{}, "nothing to shrink: scenario breaks no invariant. Line 1 failed: " + grammar.ErrNoLeader.Error()},
 		{read(t, findings+"stuck-follower.txt"), other, "nothing to shrink: scenario does not show one-vote"},
 	} {
 		if _, err := Shrink(t.Context(), c.text, c.class, Options{}); !errors.Is(err, ErrNotBroken) || err.Error() != c.want {
@@ -167,7 +167,7 @@ fail append all after count=1
 write leader set x 1 wait
 `
 	dir := t.TempDir()
-	r, err := Shrink(t.Context(), text, knownbugs.Class{}, Options{Name: repo.Root + "/testdata/stores/long.txt", Dir: dir, Budget: 1})
+	r, err := Shrink(t.Context(), text, knownbugs.ViolationClass{}, Options{Name: repo.Root + "/testdata/stores/long.txt", Dir: dir, Budget: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -189,7 +189,7 @@ func TestDeadlineEndsTheLastRuns(t *testing.T) {
 	text := read(t, findings+"late-answer.txt")
 	for _, deadline := range []time.Time{{}, time.Now()} {
 		ctx, cancel := context.WithCancel(t.Context())
-		r, err := Shrink(ctx, text, knownbugs.Class{}, Options{Deadline: deadline, Progress: func(Step) { cancel() }})
+		r, err := Shrink(ctx, text, knownbugs.ViolationClass{}, Options{Deadline: deadline, Progress: func(Intermediate) { cancel() }})
 		if hasResult := r.Scenario != ""; err == nil || hasResult != deadline.IsZero() {
 			t.Errorf("with the deadline %s: got %v and\n%s", deadline, err, r.Scenario)
 		}
@@ -197,8 +197,8 @@ func TestDeadlineEndsTheLastRuns(t *testing.T) {
 }
 
 // count runs a scenario, and counts its commands as Result.After does.
-func count(ctx context.Context, file *grammar.File, class knownbugs.Class) (int, error) {
-	first, err := newLab(file, class).first(ctx, file)
+func count(ctx context.Context, file *grammar.File, class knownbugs.ViolationClass) (int, error) {
+	first, err := newScriptTester(file, class).first(ctx, file)
 	if err != nil {
 		return 0, err
 	}

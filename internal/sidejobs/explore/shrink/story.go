@@ -21,7 +21,7 @@ import (
 const sentencesMax = 12
 
 // explanation returns the title for a class, and paragraphs about its cause.
-func explanation(class knownbugs.Class) (title string, why []string) {
+func explanation(class knownbugs.ViolationClass) (title string, why []string) {
 	ofRule := "A run that breaks " + class.Rule
 	switch {
 	case class.NearMiss:
@@ -44,14 +44,14 @@ func explanation(class knownbugs.Class) (title string, why []string) {
 }
 
 // story says who leads, which faults hit, and what breaks.
-func story(o *outcome) string {
+func story(o *reproduction) string {
 	v := o.diagnosis.Violation
 	what := sentences(o.view, 0, o.view.Events(), outlineClause)
-	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), broken(v.Rule, v.Sentence, v.Reason.Entry))), " ")
+	return strings.Join(append(what, fmt.Sprintf("After %s, the invariant %s", human.Rounded(v.At, 1), violationText(v.Rule, v.Sentence, v.Reason.Entry))), " ")
 }
 
-// broken says how a rule is broken, and explains the position of an entry, unless that is zero.
-func broken(rule, sentence string, entry catalog.Position) string {
+// violationText says how a rule is broken, and explains the position of an entry, unless that is zero.
+func violationText(rule, sentence string, entry catalog.Position) string {
 	text := rule + " is broken: " + strings.TrimSuffix(sentence, ".") + "."
 	if entry.Index > 0 {
 		text += fmt.Sprintf(" %s means term %d, index %d.", entry, entry.Term, entry.Index)

@@ -38,20 +38,20 @@ func TestEveryVerbShrinks(t *testing.T) {
 				parse(t, "an edit of "+first.steps[i].cmd.String(), edited.String())
 			}
 		}
-		at := slices.IndexFunc(first.steps, func(st step) bool { return st.cmd.String() == c.String() })
+		at := slices.IndexFunc(first.steps, func(st scriptStep) bool { return st.cmd.String() == c.String() })
 		if at < 0 {
 			t.Fatalf("%s is lost. If World.do carries it out, correct hadEffect in internal/sidejobs/explore/shrink/runner.go:\n%s", c, first)
 		}
-		s := &shrinker{lab: l, ctx: t.Context(), best: first, tried: map[string]bool{}, limit: DefaultBudget}
+		s := &shrinker{scriptTester: l, ctx: t.Context(), best: first, tried: map[string]bool{}, limit: DefaultBudget}
 		if !slices.ContainsFunc(dropStep(first, at), s.shorter) {
-			t.Errorf("%s cannot be dropped (%v). Correct runner.adapt in internal/sidejobs/explore/shrink/runner.go:\n%s", c, s.err, first)
+			t.Errorf("%s cannot be dropped (%v). Correct scriptRunner.adapt in internal/sidejobs/explore/shrink/runner.go:\n%s", c, s.err, first)
 		}
 	})
 }
 
 func TestTimedClientHasANumber(t *testing.T) {
 	l, first := started(t, enginetest.Stage+"client get=1 for=1s ; client get=2 ; client stop 2 ; fail append n1 count=1 ; demote n3 wait")
-	if o, err := l.run(t.Context(), first.script, adaptive); o == nil || !strings.Contains(o.String(), "client stop 2") {
+	if o, err := l.run(t.Context(), first.editableScript, adaptive); o == nil || !strings.Contains(o.String(), "client stop 2") {
 		t.Errorf("the second client does not stop (%v):\n%v", err, o)
 	}
 }

@@ -19,7 +19,7 @@ const (
 )
 
 // write returns the text of an outcome. Its relative paths begin in base, and must begin in dir.
-func write(o *outcome, base, dir string) (string, error) {
+func write(o *reproduction, base, dir string) (string, error) {
 	var b strings.Builder
 	b.WriteString(head(o.diagnosis.Class, story(o)))
 	commands := o.commands()
@@ -42,9 +42,9 @@ func write(o *outcome, base, dir string) (string, error) {
 }
 
 // Unshrunk returns the first comment for a scenario that is still as it was found. sentence is its violation's.
-func Unshrunk(class knownbugs.Class, sentence string) string {
+func Unshrunk(class knownbugs.ViolationClass, sentence string) string {
 	named := catalog.ParseEntries(catalog.Broken{Rule: class.Rule, Sentence: sentence}) // the folder of a search only stores the text
-	return head(class, "The invariant "+broken(class.Rule, sentence, cmp.Or(named...)), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
+	return head(class, "The invariant "+violationText(class.Rule, sentence, cmp.Or(named...)), "This scenario is not shrunk. To shorten it, type: raftscope shrink FILE")
 }
 
 // MarkPartly adds to the first comment of a known bug's result that a small budget has left it longer than necessary.
@@ -62,7 +62,7 @@ func MarkPartly(scenario, bug string) string {
 }
 
 // head returns the first comment: a title, the paragraphs that say what happens, and why it does.
-func head(class knownbugs.Class, what ...string) string {
+func head(class knownbugs.ViolationClass, what ...string) string {
 	title, why := explanation(class)
 	all := comment(title)
 	for _, text := range slices.Concat(what, why) {
@@ -95,7 +95,7 @@ func comment(text string) string {
 
 // paragraphs returns the steps with which a new paragraph begins. The first paragraph starts the
 // cluster. Each of the others begins with a fault or another action, after a wait.
-func paragraphs(steps []step) (starts []int) {
+func paragraphs(steps []scriptStep) (starts []int) {
 	last := -paragraphMin
 	for i := 1; i < len(steps); i++ {
 		writes := is[grammar.Write](steps[i]) || is[grammar.Read](steps[i]) || is[grammar.Client](steps[i])

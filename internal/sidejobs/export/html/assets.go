@@ -25,17 +25,17 @@ var (
 	pageJS string
 )
 
-// assets are the same in every page.
-type assets struct {
+// pageAssets are the same in every page.
+type pageAssets struct {
 	Style  template.CSS
 	Script template.JS
 	Policy string // allows Style and Script, and nothing else
 }
 
-func loadAssets() (*template.Template, assets, error) {
+func loadAssets() (*template.Template, pageAssets, error) {
 	style := colors(draw.Light) + "\n@media screen and (prefers-color-scheme:dark){" + colors(draw.Dark) + draw.Dark.Rules() + "}\n" + unindent(pageCSS+treeCSS)
 	script := unindent(pageJS)
-	a := assets{Style: template.CSS(style), Script: template.JS(script)}
+	a := pageAssets{Style: template.CSS(style), Script: template.JS(script)}
 	a.Policy = fmt.Sprintf("default-src 'none'; style-src %s; script-src %s; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'",
 		hash(style), hash(script))
 	funcs := template.FuncMap{"number": human.Thousands, "count": human.Count, "list": human.JoinAnd}

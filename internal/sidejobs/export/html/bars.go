@@ -11,9 +11,9 @@ import (
 	"raftscope/sm"
 )
 
-// axis is the time that a tree shows.
-type axis struct {
-	latency.Axis
+// timeAxis is the time that a tree shows.
+type timeAxis struct {
+	latency.TimeAxis
 	Ticks []axisTick // at equal distances; the end of the axis has none
 	Note  string
 }
@@ -27,12 +27,12 @@ type axisTick struct {
 const ticksMax = 8
 
 // axisOf returns the axis for the rows of a tree.
-func (b *builder) axisOf(rows []*row) axis {
+func (b *pageBuilder) axisOf(rows []*treeRow) timeAxis {
 	var machines []replay.MachineView
 	for _, r := range rows {
 		machines = append(machines, r.m)
 	}
-	a := axis{Axis: latency.AxisOf(b.v, machines)}
+	a := timeAxis{TimeAxis: latency.AxisOf(b.v, machines)}
 	if a.Sections != nil {
 		for _, s := range a.Sections {
 			a.Ticks = append(a.Ticks, axisTick{a.Label(s), s.Pause})
@@ -49,10 +49,10 @@ func (b *builder) axisOf(rows []*row) axis {
 	return a
 }
 
-func (a axis) at(t sm.Time) percent { return percent(100 * min(max(a.Place(t), 0), 1)) }
+func (a timeAxis) at(t sm.Time) percent { return percent(100 * min(max(a.Place(t), 0), 1)) }
 
-// piece is the part of a bar in which a machine was in one state.
-type piece struct {
+// barSegment is the part of a bar in which a machine was in one state.
+type barSegment struct {
 	X, Width percent
 	Class    string
 	State    string
@@ -60,18 +60,18 @@ type piece struct {
 }
 
 // End returns the right edge.
-func (p piece) End() percent { return p.X + p.Width }
+func (p barSegment) End() percent { return p.X + p.Width }
 
 // Caption returns the state, if it fits into the piece on a wide screen. It only adds a duration that also fits on a phone.
-func (p piece) Caption() string {
+func (p barSegment) Caption() string {
 	return cmp.Or(fitting(p.State+" "+p.Took, p.Width, 2.3), fitting(p.State, p.Width, 1.25))
 }
 
 // IsWide reports whether the caption also fits on a phone.
-func (p piece) IsWide() bool { return fitting(p.State, p.Width, 2.3) != "" }
+func (p barSegment) IsWide() bool { return fitting(p.State, p.Width, 2.3) != "" }
 
 // IsLine reports whether the piece is a message on its way, with room for an arrow.
-func (p piece) IsLine() bool {
+func (p barSegment) IsLine() bool {
 	return p.Class == classes[latency.Network] && p.Width >= arrowMin || p.Class == classLost || p.Class == classFlying
 }
 
@@ -98,18 +98,18 @@ const (
 )
 
 // piecesOf returns the bar of a machine, and its class if it reaches beyond the axis.
-func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond string) {
+func (b *pageBuilder) piecesOf(m replay.MachineView, a timeAxis) (all []barSegment, beyond string) {
 	_, end := latency.BarEnd(b.v, m, a.From)
 	if m.Born()-a.From > a.Length {
 		return nil, beginsLater
 	}
 
-	var losses []piece // they come last, so that the sender's wait does not cover them
+	var losses []barSegment // they come last, so that the sender's wait does not cover them
 	latency.SpansOf(b.v, m, end, func(s latency.BarSpan) {
-		p := piece{a.at(s.From), a.at(s.To) - a.at(s.From), classes[s.Class], short(s.Word(m)), human.Duration(s.To - s.From)}
+		p := barSegment{a.at(s.From), a.at(s.To) - a.at(s.From), classes[s.Class], cleanLabel(s.Word(m)), human.Duration(s.To - s.From)}
 		endsOnAxis := s.To-a.From <= a.Length
 		if s.Tip.IsLost() && endsOnAxis {
-			losses = append(losses, piece{p.End() - workMin, workMin, classLost, "lost after", p.Took})
+			losses = append(losses, barSegment{p.End() - workMin, workMin, classLost, "lost after", p.Took})
 		}
 		if p.Width <= 0 || len(all) == listMax {
 			return
@@ -127,7 +127,7 @@ func (b *builder) piecesOf(m replay.MachineView, a axis) (all []piece, beyond st
 	all = append(all, losses...)
 
 	if len(all) == 0 { // it was over too soon to be seen
-		all = []piece{{a.at(m.Born()), workMin, classBrief, short(states.Name(m.Kind(), m.State())), human.Duration(end - m.Born())}}
+		all = []barSegment{{a.at(m.Born()), workMin, classBrief, cleanLabel(states.Name(m.Kind(), m.State())), human.Duration(end - m.Born())}}
 	}
 	if end-a.From > a.Length {
 		beyond = endsLater

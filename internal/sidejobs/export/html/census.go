@@ -15,25 +15,25 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// root is a machine that may get a tree. A long run has millions, so it is small, and holds no timeline.
-type root struct {
+// treeRoot is a machine that may get a tree. A long run has millions, so it is small, and holds no timeline.
+type treeRoot struct {
 	kind   string
 	id     sm.ID
 	born   uint32 // a position
-	traits traits
+	traits rootTraits
 }
 
-func rootOf(m *replay.Machine) root {
-	return root{kind: m.Kind().Name(), id: m.ID(), born: uint32(m.BornEvent())}
+func rootOf(m *replay.Machine) treeRoot {
+	return treeRoot{kind: m.Kind().Name(), id: m.ID(), born: uint32(m.BornEvent())}
 }
 
-func (r root) ref() cond.Ref { return cond.Ref{Form: cond.ByID, Kind: r.kind, ID: uint64(r.id)} }
+func (r treeRoot) ref() cond.Ref { return cond.Ref{Form: cond.ByID, Kind: r.kind, ID: uint64(r.id)} }
 
-// traits say which groups a machine belongs in.
-type traits uint16
+// rootTraits say which groups a machine belongs in.
+type rootTraits uint16
 
 const (
-	isWrite traits = 1 << iota // also an attempt that was retried
+	isWrite rootTraits = 1 << iota // also an attempt that was retried
 	isLost
 	gotError
 	isUnanswered
@@ -48,7 +48,7 @@ const (
 )
 
 // plainKinds has the traits that only depend on the kind of a machine.
-var plainKinds = map[traits][]*sm.Kind{
+var plainKinds = map[rootTraits][]*sm.Kind{
 	isRead:     {catalog.Read},
 	isElection: {catalog.Election, catalog.LoggedElection},
 	isRemoval:  catalog.WithAliases(catalog.Truncate),
@@ -56,7 +56,7 @@ var plainKinds = map[traits][]*sm.Kind{
 	isSnapshot: {catalog.Snapshot, catalog.Restore, catalog.InstallRPC},
 }
 
-func traitsOfKind(k *replay.Kind) (all traits) {
+func traitsOfKind(k *replay.Kind) (all rootTraits) {
 	for trait, kinds := range plainKinds {
 		if slices.Contains(kinds, k.Model()) {
 			all |= trait
@@ -69,9 +69,9 @@ func traitsOfKind(k *replay.Kind) (all traits) {
 }
 
 // traitsOfCourse returns the traits that depend on what has become of a machine.
-func traitsOfCourse(v replay.View, machine *replay.Machine) (all traits) {
+func traitsOfCourse(v replay.View, machine *replay.Machine) (all rootTraits) {
 	m := v.Of(machine)
-	add := func(trait traits, has bool) {
+	add := func(trait rootTraits, has bool) {
 		if has {
 			all |= trait
 		}
@@ -106,14 +106,14 @@ func mayChange(v replay.View, m *replay.Machine) bool {
 	return false
 }
 
-// census lists the machines that people ask about, part by part.
-type census struct {
-	from      int    // see Source
-	roots     []root // in order of birth
+// rootCensus lists the machines that people ask about, part by part.
+type rootCensus struct {
+	from      int        // see Source
+	roots     []treeRoot // in order of birth
 	unsettled []cond.Ref
 }
 
-func (c *census) read(p window.Part) {
+func (c *rootCensus) read(p window.Part) {
 	c.settle(p)
 
 	old := len(c.roots)
@@ -131,11 +131,11 @@ func (c *census) read(p window.Part) {
 			}
 		}
 	}
-	slices.SortFunc(c.roots[old:], func(x, y root) int { return cmp.Compare(x.born, y.born) })
+	slices.SortFunc(c.roots[old:], func(x, y treeRoot) int { return cmp.Compare(x.born, y.born) })
 }
 
 // settle asks a part about the machines that were unsettled after the one before. It only knows enough of those that were still open.
-func (c *census) settle(p window.Part) {
+func (c *rootCensus) settle(p window.Part) {
 	t := p.Timeline()
 	c.unsettled = slices.DeleteFunc(c.unsettled, func(ref cond.Ref) bool {
 		m := p.Find(ref)
@@ -148,7 +148,7 @@ func (c *census) settle(p window.Part) {
 }
 
 // shown yields those of some machines that a part adds to the page. The first part also adds those that are open when it begins.
-func (c *census) shown(p window.Part, all []*replay.Machine) iter.Seq[*replay.Machine] {
+func (c *rootCensus) shown(p window.Part, all []*replay.Machine) iter.Seq[*replay.Machine] {
 	if p.From > c.from {
 		return slices.Values(p.Born(all))
 	}
@@ -167,7 +167,7 @@ func hadEnded(t *replay.Timeline, m *replay.Machine, position int) bool {
 }
 
 // finish asks again about the machines on which their parts did not have the last word. It fails like window.Scan.
-func (c *census) finish(ctx context.Context, end replay.View, o *outcome.Outcome) error {
+func (c *rootCensus) finish(ctx context.Context, end replay.View, o *outcome.Outcome) error {
 	if o.Has(outcome.Lost) { // the loss can come any time after the write was settled
 		writes := func(p window.Part) []*replay.Machine { return slices.Collect(c.shown(p, p.ByKind(catalog.Exec))) }
 		if err := facts.EachFinal(ctx, end, c.from, writes, c.update); err != nil {
@@ -177,16 +177,16 @@ func (c *census) finish(ctx context.Context, end replay.View, o *outcome.Outcome
 	return window.VisitMachines(ctx, end, c.unsettled, c.update)
 }
 
-func (c *census) update(v replay.View, m *replay.Machine) {
-	i, found := slices.BinarySearchFunc(c.roots, m.BornEvent(), func(r root, born int) int { return cmp.Compare(int(r.born), born) })
+func (c *rootCensus) update(v replay.View, m *replay.Machine) {
+	i, found := slices.BinarySearchFunc(c.roots, m.BornEvent(), func(r treeRoot, born int) int { return cmp.Compare(int(r.born), born) })
 	if found {
 		c.roots[i].traits = traitsOfKind(m.Kind()) | traitsOfCourse(v, m)
 	}
 }
 
 // with yields the roots that have a trait.
-func (c *census) with(trait traits) iter.Seq[root] {
-	return func(yield func(root) bool) {
+func (c *rootCensus) with(trait rootTraits) iter.Seq[treeRoot] {
+	return func(yield func(treeRoot) bool) {
 		for _, r := range c.roots {
 			if r.traits&trait != 0 && !yield(r) {
 				return
@@ -195,7 +195,7 @@ func (c *census) with(trait traits) iter.Seq[root] {
 	}
 }
 
-func (c *census) count(trait traits) (n int) {
+func (c *rootCensus) count(trait rootTraits) (n int) {
 	for range c.with(trait) {
 		n++
 	}

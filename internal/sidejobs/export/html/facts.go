@@ -21,11 +21,11 @@ const (
 const namesMax = 28
 
 // describe says what run this is.
-func (b *builder) describe(c *content, n *run, src Source) {
-	c.Name, c.Files = short(src.Name), clean(src.Files)
+func (b *pageBuilder) describe(c *pageContent, n *runScan, src Source) {
+	c.Name, c.Files = cleanLabel(src.Name), clean(src.Files)
 	c.Origin = "This file is from raftscope, a debugger for raft."
 	if b.v.Events() > 0 {
-		c.Origin = clean(report.Origin(b.v, report.Source{Versions: src.Header.Versions, Copies: src.Copies}))
+		c.Origin = clean(report.Origin(b.v, report.RunSource{Versions: src.Header.Versions, Copies: src.Copies}))
 	}
 	warnings := src.Warnings
 	if j := b.t.Join(); j != nil {
@@ -39,13 +39,13 @@ func (b *builder) describe(c *content, n *run, src Source) {
 	}
 	names := slices.Sorted(maps.Keys(src.Header.Versions))
 	for _, name := range atMost(versionsMax, names) {
-		c.Versions = append(c.Versions, pair{short(name), short(src.Header.Versions[name])})
+		c.Versions = append(c.Versions, namedValue{cleanLabel(name), cleanLabel(src.Header.Versions[name])})
 	}
-	c.Facts = slices.DeleteFunc(b.facts(n, src), func(p pair) bool { return p.Value == "" })
+	c.Facts = slices.DeleteFunc(b.facts(n, src), func(p namedValue) bool { return p.Value == "" })
 	c.LongNames = slices.ContainsFunc(b.v.Roster(), func(node string) bool { return len(node) > 4 })
 }
 
-func (b *builder) facts(n *run, src Source) []pair {
+func (b *pageBuilder) facts(n *runScan, src Source) []namedValue {
 	nodes := strings.Join(b.v.Roster(), ", ")
 	if len(nodes) > namesMax {
 		nodes = human.Thousands(len(b.v.Roster()))
@@ -54,22 +54,22 @@ func (b *builder) facts(n *run, src Source) []pair {
 	if b.t.Records().Roles {
 		length = b.moment(b.v.Now()) // as at the end of the overview
 	}
-	all := []pair{{"nodes", clean(nodes)}, {"length", length}, {"events", human.Thousands(b.v.Events())}}
+	all := []namedValue{{"nodes", clean(nodes)}, {"length", length}, {"events", human.Thousands(b.v.Events())}}
 	if n.Outcome.Counts.All() > 0 {
-		all = append(all, pair{"writes", human.Thousands(n.Outcome.Counts.All())})
+		all = append(all, namedValue{"writes", human.Thousands(n.Outcome.Counts.All())})
 	}
 	if reads := n.census.count(isLastRead); reads > 0 {
-		all = append(all, pair{"reads", human.Thousands(reads)})
+		all = append(all, namedValue{"reads", human.Thousands(reads)})
 	}
 	if b.t.Records().Dates {
-		all = append(all, pair{"began", sentences(b.t.Calendar().Full(0), b.t.Calendar().Zone())})
+		all = append(all, namedValue{"began", sentences(b.t.Calendar().Full(0), b.t.Calendar().Zone())})
 	} else if b.t.Records().Roles && len(b.v.Commands()) > 0 {
-		all = append(all, pair{"seed", strconv.FormatUint(src.Header.Seed, 10)})
+		all = append(all, namedValue{"seed", strconv.FormatUint(src.Header.Seed, 10)})
 	}
 	if j := b.t.Join(); j != nil {
-		all = append(all, pair{"clocks", clean(narrate.ClockMargin(j))})
+		all = append(all, namedValue{"clocks", clean(narrate.ClockMargin(j))})
 	}
-	return append(all, pair{"payload", short(src.Header.Payload)})
+	return append(all, namedValue{"payload", cleanLabel(src.Header.Payload)})
 }
 
 // rulesMax is how many fault rules a page lists.
@@ -77,9 +77,9 @@ const rulesMax = 40
 
 // rules lists the faults that sentences call by their numbers. It also has those before the part that the page shows, because they
 // can still have an effect.
-func (b *builder) rules() (all []pair) {
+func (b *pageBuilder) rules() (all []namedValue) {
 	for _, rule := range atMost(rulesMax, b.v.Injected().Rules()) {
-		all = append(all, pair{"rule " + strconv.Itoa(rule.Rule) + ":", short(b.t.Event(rule.Event).Text)})
+		all = append(all, namedValue{"rule " + strconv.Itoa(rule.Rule) + ":", cleanLabel(b.t.Event(rule.Event).Text)})
 	}
 	return all
 }

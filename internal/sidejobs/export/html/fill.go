@@ -18,24 +18,24 @@ import (
 //	second load               b1          b2
 //	third load                      c1
 
-// candidate is a root that may get a tree.
-type candidate struct {
-	root
-	group *group
+// treeCandidate is a root that may get a tree.
+type treeCandidate struct {
+	treeRoot
+	group *treeGroup
 	place int // in the group
 	round int // lower ones come first
 
 	isTried bool
-	tree    *tree // nil if it is not made yet, or has no room
+	tree    *machineTree // nil if it is not made yet, or has no room
 	bytes   int
-	read    int // see builder.read
+	read    int // see pageBuilder.read
 }
 
 // newCandidate returns the next candidate of a group. First come those that the top of the page links to. Then the groups take
 // turns, so that a thousand failed writes do not crowd out the elections.
-func newCandidate(r root, g *group, isLinked bool) *candidate {
+func newCandidate(r treeRoot, g *treeGroup, isLinked bool) *treeCandidate {
 	const last = 1 << 30
-	c := &candidate{root: r, group: g, place: g.total, round: g.total}
+	c := &treeCandidate{treeRoot: r, group: g, place: g.total, round: g.total}
 	switch {
 	case isLinked:
 		c.round = -1
@@ -45,13 +45,13 @@ func newCandidate(r root, g *group, isLinked bool) *candidate {
 	return c
 }
 
-func (c *candidate) isFeatured() bool {
+func (c *treeCandidate) isFeatured() bool {
 	return c.round < 0 || c.place < groupFeatured && !c.group.routine
 }
 
 // loadsWith reports whether two trees are loaded together. A restore can have more effects than a load has room for, so it must not
 // be among hundreds of calls, which would have to be tried again and again.
-func (c *candidate) loadsWith(other *candidate, run *window.Run) bool {
+func (c *treeCandidate) loadsWith(other *treeCandidate, run *window.Run) bool {
 	const isCall = isWrite | isRead
 	areAlike := c.kind == other.kind || c.traits&isCall != 0 && other.traits&isCall != 0
 	return !run.Long() || areAlike && run.AreNear(int(c.born), int(other.born))
@@ -60,21 +60,21 @@ func (c *candidate) loadsWith(other *candidate, run *window.Run) bool {
 // frameBytes is kept free for what the page has around the trees.
 const frameBytes = 10_000
 
-// readMax limits builder.read. A machine with a million moves can be in every tree.
+// readMax limits pageBuilder.read. A machine with a million moves can be in every tree.
 const readMax = 1 << 23
 
 // loadedMax is how many trees are loaded at a time.
 const loadedMax = 256
 
-// queue has the candidates in the order in which they get room.
-type queue struct {
-	all         []*candidate
+// candidateQueue has the candidates in the order in which they get room.
+type candidateQueue struct {
+	all         []*treeCandidate
 	bytes, read int // what all trees may take together
 }
 
 // fitting yields the candidates that may get room, given the trees so far. A tree that the caller makes meanwhile counts too.
-func (q *queue) fitting() iter.Seq[*candidate] {
-	return func(yield func(*candidate) bool) {
+func (q *candidateQueue) fitting() iter.Seq[*treeCandidate] {
+	return func(yield func(*treeCandidate) bool) {
 		bytes, read := q.bytes, q.read
 		for _, c := range q.all {
 			if read < 0 || c.bytes > bytes || !yield(c) {
@@ -86,7 +86,7 @@ func (q *queue) fitting() iter.Seq[*candidate] {
 }
 
 // next returns the first candidate that still needs a tree, and later ones that load with it.
-func (q *queue) next(run *window.Run, most int) (some []*candidate) {
+func (q *candidateQueue) next(run *window.Run, most int) (some []*treeCandidate) {
 	for c := range q.fitting() {
 		if !c.isTried && len(some) < most && (some == nil || c.loadsWith(some[0], run)) {
 			some = append(some, c)
@@ -96,9 +96,9 @@ func (q *queue) next(run *window.Run, most int) (some []*candidate) {
 }
 
 // fill gives the groups trees, until room bytes are used. It fails like window.WithLifetime.
-func (b *builder) fill(ctx context.Context, s *grouping, room int, p *Page) error {
-	q := queue{all: s.candidates, bytes: room - frameBytes, read: readMax + b.v.Events()}
-	slices.SortStableFunc(q.all, func(x, y *candidate) int { return cmp.Compare(x.round, y.round) })
+func (b *pageBuilder) fill(ctx context.Context, s *rootGrouper, room int, p *Page) error {
+	q := candidateQueue{all: s.candidates, bytes: room - frameBytes, read: readMax + b.v.Events()}
+	slices.SortStableFunc(q.all, func(x, y *treeCandidate) int { return cmp.Compare(x.round, y.round) })
 
 	for most := loadedMax; ; {
 		some := q.next(window.RunOf(b.t), most)
@@ -125,7 +125,7 @@ func (b *builder) fill(ctx context.Context, s *grouping, room int, p *Page) erro
 		q.all = slices.Collect(q.fitting()) // this frees the trees that have lost their room
 	}
 
-	for _, c := range slices.SortedFunc(q.fitting(), func(x, y *candidate) int { return cmp.Compare(x.place, y.place) }) {
+	for _, c := range slices.SortedFunc(q.fitting(), func(x, y *treeCandidate) int { return cmp.Compare(x.place, y.place) }) {
 		if c.tree != nil {
 			c.group.Trees = append(c.group.Trees, c.tree)
 		}
@@ -135,7 +135,7 @@ func (b *builder) fill(ctx context.Context, s *grouping, room int, p *Page) erro
 
 // makeTrees makes and measures the trees of some loaded candidates, as long as they may fit. whole says that all their
 // effects are loaded.
-func (b *builder) makeTrees(ctx context.Context, q *queue, some []*candidate, whole bool, p *Page) (err error) {
+func (b *pageBuilder) makeTrees(ctx context.Context, q *candidateQueue, some []*treeCandidate, whole bool, p *Page) (err error) {
 	for c := range q.fitting() {
 		if len(some) == 0 || c != some[0] {
 			continue

@@ -18,20 +18,20 @@ const (
 
 // kindEntry explains a kind of machine and its states, in the words of the recording.
 type kindEntry struct {
-	term
-	States []term
+	stateEntry
+	States []stateEntry
 }
 
-type term struct{ ID, Name, Doc string }
+type stateEntry struct{ ID, Name, Doc string }
 
 // kinds returns the kinds in the glossary.
-func (b *builder) kinds() []*replay.Kind {
+func (b *pageBuilder) kinds() []*replay.Kind {
 	used := slices.DeleteFunc(slices.Clone(b.t.Kinds()), func(k *replay.Kind) bool { return k.Machines() == 0 })
 	return atMost(kindsMax, used)
 }
 
 // glossary also fills b.kindIDs.
-func (b *builder) glossary() (all []kindEntry) {
+func (b *pageBuilder) glossary() (all []kindEntry) {
 	b.kindIDs = make(map[string]string)
 	room := docsMax
 	doc := func(text string) string {
@@ -43,9 +43,9 @@ func (b *builder) glossary() (all []kindEntry) {
 	}
 	for i, k := range b.kinds() {
 		b.kindIDs[k.Name()] = fmt.Sprint("k", i)
-		entry := kindEntry{term: term{b.kindIDs[k.Name()], short(k.Name()), doc(k.Doc())}}
+		entry := kindEntry{stateEntry: stateEntry{b.kindIDs[k.Name()], cleanLabel(k.Name()), doc(k.Doc())}}
 		for s, spec := range atMost(statesMax, k.States()) {
-			entry.States = append(entry.States, term{b.stateID(k, sm.State(s)), short(states.Name(k, sm.State(s))), doc(spec.Doc)})
+			entry.States = append(entry.States, stateEntry{b.stateID(k, sm.State(s)), cleanLabel(states.Name(k, sm.State(s))), doc(spec.Doc)})
 		}
 		all = append(all, entry)
 	}
@@ -53,7 +53,7 @@ func (b *builder) glossary() (all []kindEntry) {
 }
 
 // stateID returns the id of a state in the glossary, or "".
-func (b *builder) stateID(k *replay.Kind, s sm.State) string {
+func (b *pageBuilder) stateID(k *replay.Kind, s sm.State) string {
 	if b.kindIDs[k.Name()] == "" || int(s) >= min(len(k.States()), statesMax) {
 		return ""
 	}

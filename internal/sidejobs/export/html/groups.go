@@ -11,10 +11,10 @@ import (
 	"raftscope/sm"
 )
 
-// group is a list of trees.
-type group struct {
+// treeGroup is a list of trees.
+type treeGroup struct {
 	Title   string
-	Trees   []*tree
+	Trees   []*machineTree
 	noun    string // of one root
 	total   int    // roots
 	routine bool   // it only gets the room that the other groups leave
@@ -28,21 +28,21 @@ const (
 )
 
 // Total counts the roots, Missing those without a tree.
-func (g *group) Total() int   { return g.total }
-func (g *group) Missing() int { return g.total - len(g.Trees) }
+func (g *treeGroup) Total() int   { return g.total }
+func (g *treeGroup) Missing() int { return g.total - len(g.Trees) }
 
 // Open reports whether the list is visible at first.
-func (g *group) Open() bool { return len(g.Trees) <= groupOpen }
+func (g *treeGroup) Open() bool { return len(g.Trees) <= groupOpen }
 
-// grouping sorts roots into groups. A machine is only in the first group that it is offered to.
-type grouping struct {
+// rootGrouper sorts roots into groups. A machine is only in the first group that it is offered to.
+type rootGrouper struct {
 	linked     map[sm.ID]bool // by the top of the page
 	taken      map[sm.ID]bool
-	groups     []*group
-	candidates []*candidate
+	groups     []*treeGroup
+	candidates []*treeCandidate
 }
 
-func (s *grouping) add(g *group, roots iter.Seq[root]) {
+func (s *rootGrouper) add(g *treeGroup, roots iter.Seq[treeRoot]) {
 	for r := range roots {
 		if s.taken[r.id] {
 			continue
@@ -59,10 +59,10 @@ func (s *grouping) add(g *group, roots iter.Seq[root]) {
 }
 
 // group sorts what people ask about into groups, the worst first. It fails like window.Scan.
-func (b *builder) group(ctx context.Context, n *run, linked map[sm.ID]bool) (*grouping, error) {
-	s := &grouping{linked: linked, taken: make(map[sm.ID]bool)}
-	add := func(title, noun string, routine bool, roots iter.Seq[root]) {
-		s.add(&group{Title: title, noun: noun, routine: routine}, roots)
+func (b *pageBuilder) group(ctx context.Context, n *runScan, linked map[sm.ID]bool) (*rootGrouper, error) {
+	s := &rootGrouper{linked: linked, taken: make(map[sm.ID]bool)}
+	add := func(title, noun string, routine bool, roots iter.Seq[treeRoot]) {
+		s.add(&treeGroup{Title: title, noun: noun, routine: routine}, roots)
 	}
 	with := n.census.with
 
@@ -84,7 +84,7 @@ func (b *builder) group(ctx context.Context, n *run, linked map[sm.ID]bool) (*gr
 	}
 	if periods.Join(n.table.Periods...).Retried > 0 {
 		add("Attempts to write", "attempt", true, with(isWrite))
-	} else if slices.ContainsFunc(n.census.roots, func(r root) bool { return r.traits&isWrite != 0 && s.taken[r.id] }) {
+	} else if slices.ContainsFunc(n.census.roots, func(r treeRoot) bool { return r.traits&isWrite != 0 && s.taken[r.id] }) {
 		add("Other writes", "other write", true, with(isWrite))
 	} else {
 		add("Writes", "write", true, with(isWrite))
@@ -100,9 +100,9 @@ func (b *builder) group(ctx context.Context, n *run, linked map[sm.ID]bool) (*gr
 		return s, nil
 	}
 
-	others := &group{Title: "Other operations", noun: "other operation", routine: true}
+	others := &treeGroup{Title: "Other operations", noun: "other operation", routine: true}
 	return s, window.ScanBetween(ctx, b.v, b.from, b.v.Events(), func(p window.Part) error {
-		var uncaused []root
+		var uncaused []treeRoot
 		for m := range n.census.shown(p, p.Machines()) {
 			if len(p.Of(m).Causes()) == 0 {
 				uncaused = append(uncaused, rootOf(m))
@@ -114,8 +114,8 @@ func (b *builder) group(ctx context.Context, n *run, linked map[sm.ID]bool) (*gr
 }
 
 // rootsOf yields some machines of the builder's view, without those that had ended before the part of the page.
-func (b *builder) rootsOf(machines []*replay.Machine) iter.Seq[root] {
-	return func(yield func(root) bool) {
+func (b *pageBuilder) rootsOf(machines []*replay.Machine) iter.Seq[treeRoot] {
+	return func(yield func(treeRoot) bool) {
 		for _, m := range machines {
 			if m != nil && !hadEnded(b.t, m, b.from) && !yield(rootOf(m)) {
 				return
@@ -125,7 +125,7 @@ func (b *builder) rootsOf(machines []*replay.Machine) iter.Seq[root] {
 }
 
 // linked returns the machines that the top of the page links to. first is the one to look at first.
-func (c *content) linked(first sm.ID) map[sm.ID]bool {
+func (c *pageContent) linked(first sm.ID) map[sm.ID]bool {
 	all := map[sm.ID]bool{first: true}
 	for _, f := range c.Findings {
 		for _, l := range f.Links {

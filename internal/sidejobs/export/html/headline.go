@@ -10,7 +10,7 @@ import (
 )
 
 // headline returns the worst item of the outcome, what led to it, and the totals. It has at least one text.
-func (b *builder) headline(n *run) []string {
+func (b *pageBuilder) headline(n *runScan) []string {
 	if text := b.soleHeadline(n); text != "" {
 		return append([]string{clean(text)}, n.Outcome.Omissions.Texts()...)
 	}
@@ -27,7 +27,7 @@ func (b *builder) headline(n *run) []string {
 }
 
 // soleHeadline returns the headline of a run whose writes are not recorded, or else "".
-func (b *builder) soleHeadline(n *run) string {
+func (b *pageBuilder) soleHeadline(n *runScan) string {
 	switch unrecorded := health.Unrecorded(b.v, n.Writes.OK).Line; {
 	case b.v.Events() == 0:
 		return "This recording has no events."

@@ -13,11 +13,11 @@ import (
 // printedMax is how many of raft's own warnings and errors a page has.
 const printedMax = 200
 
-// logs is what the nodes have at the end of a run, and what their rafts have printed.
-type logs struct {
-	Picture      picture
+// logsSection is what the nodes have at the end of a run, and what their rafts have printed.
+type logsSection struct {
+	Picture      inlineSVG
 	Nodes        []nodeRow
-	Printed      []printed // the first warnings and errors
+	Printed      []raftLogLine // the first warnings and errors
 	PrintedTotal int
 }
 
@@ -26,21 +26,21 @@ type nodeRow struct {
 	Term, Last, Commit, Applied uint64
 }
 
-type printed struct{ At, Node, Level, Text string }
+type raftLogLine struct{ At, Node, Level, Text string }
 
-func (b *builder) logs(n *run) *logs {
+func (b *pageBuilder) logs(n *runScan) *logsSection {
 	if !b.hasCluster() {
 		return nil
 	}
-	l := &logs{Picture: inline(draw.Logs([]replay.View{b.v}, b.pictureOfRun("The logs at the end of the run")))}
+	l := &logsSection{Picture: inline(draw.Logs([]replay.View{b.v}, b.pictureOfRun("The logs at the end of the run")))}
 	nodes := b.v.Roster()
 	for _, name := range atMost(lanesMax, nodes) {
 		node := b.v.Node(name)
-		role := cmp.Or(narrate.Down(b.v, node), short(node.Role)) + narrate.Around(", ", narrate.FaultOn(b.v, node), "")
-		l.Nodes = append(l.Nodes, nodeRow{short(name), role, node.Term, node.Last, node.Commit, node.Applied})
+		role := cmp.Or(narrate.DownWords(b.v, node), cleanLabel(node.Role)) + narrate.Around(", ", narrate.FaultOn(b.v, node), "")
+		l.Nodes = append(l.Nodes, nodeRow{cleanLabel(name), role, node.Term, node.Last, node.Commit, node.Applied})
 	}
 	for _, e := range n.printed.first {
-		l.Printed = append(l.Printed, printed{b.moment(e.At), short(e.Node), e.Key, clean(e.Text)})
+		l.Printed = append(l.Printed, raftLogLine{b.moment(e.At), cleanLabel(e.Node), e.Key, clean(e.Text)})
 	}
 	l.PrintedTotal = n.printed.total
 	return l

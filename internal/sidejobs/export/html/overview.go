@@ -20,45 +20,45 @@ const (
 	phoneRoom = 14 // and on a phone
 )
 
-// lanes show the whole run, with a lane for each node.
-type lanes struct {
-	Lanes []lane
-	Ticks []tick
+// overviewChart show the whole run, with a lane for each node.
+type overviewChart struct {
+	Lanes []overviewLane
+	Ticks []overviewTick
 }
 
-type lane struct {
+type overviewLane struct {
 	Node  string // empty for what happens to the whole cluster
-	Spans []span
+	Spans []laneSpan
 	Marks []laneMark
 }
 
-// span is a time in which a node had the same role, or a slow period.
-type span struct {
+// laneSpan is a time in which a node had the same role, or a slow period.
+type laneSpan struct {
 	X, Width percent
-	status
+	laneStatus
 }
 
-// pin is an event of the table that the overview marks.
-type pin struct {
+// overviewPin is an event of the table that the overview marks.
+type overviewPin struct {
 	Row      string // its ID
 	At, Text string
-	Mark     mark
+	Mark     signClass
 	event    int
 	time     sm.Time
 	node     string
 }
 
 // pinOrder is the order in which pins get room in a lane.
-var pinOrder = []mark{markBad, markFault, markRemoved, markWarning}
+var pinOrder = []signClass{markBad, markFault, markRemoved, markWarning}
 
 type laneMark struct {
 	X percent
-	pin
+	overviewPin
 	Crowded bool // a phone has no room for it
 	column  int
 }
 
-type tick struct {
+type overviewTick struct {
 	X    percent
 	Text string // empty if there is no room
 }
@@ -66,20 +66,20 @@ type tick struct {
 func atColumn(c int) percent { return percent(100 * float64(c) / columns) }
 
 // overview returns nil if the run has no time or no roles.
-func (b *builder) overview(n *run, pins []pin) *lanes {
+func (b *pageBuilder) overview(n *runScan, pins []overviewPin) *overviewChart {
 	if n.statuses == nil {
 		return nil
 	}
 	scale, nodes := n.statuses.ruler, n.statuses.nodes
-	o := &lanes{Lanes: make([]lane, len(nodes)+1)}
+	o := &overviewChart{Lanes: make([]overviewLane, len(nodes)+1)}
 	for i, node := range nodes {
-		o.Lanes[i].Node = short(node)
+		o.Lanes[i].Node = cleanLabel(node)
 		for c := range columns {
 			o.Lanes[i].extend(c, n.statuses.at(c, i))
 		}
 	}
 	o.Ticks = b.ticks(scale)
-	slices.SortStableFunc(pins, func(x, y pin) int { return slices.Index(pinOrder, x.Mark) - slices.Index(pinOrder, y.Mark) })
+	slices.SortStableFunc(pins, func(x, y overviewPin) int { return slices.Index(pinOrder, x.Mark) - slices.Index(pinOrder, y.Mark) })
 	for _, p := range pins {
 		i := slices.Index(nodes, p.node)
 		if i < 0 {
@@ -91,27 +91,27 @@ func (b *builder) overview(n *run, pins []pin) *lanes {
 		o.Lanes = o.Lanes[:len(nodes)]
 	}
 	if slow := slowSpans(scale, &n.table); len(slow) > 0 {
-		o.Lanes = append(o.Lanes, lane{Node: "writes", Spans: slow})
+		o.Lanes = append(o.Lanes, overviewLane{Node: "writes", Spans: slow})
 	}
 	return o
 }
 
 // slowSpans returns the slow periods of a table, each with what its writes waited for.
-func slowSpans(scale *overview.Ruler, t *periods.Table) (all []span) {
+func slowSpans(scale *overview.Ruler, t *periods.Table) (all []laneSpan) {
 	for i := range t.Periods {
 		p := &t.Periods[i]
 		if !p.Slow {
 			continue
 		}
 		from, to := scale.Column(p.From), scale.Column(p.To)
-		text := short(cmp.Or(t.CellsOf(p).Waits, "slow"))
-		all = append(all, span{atColumn(from), atColumn(max(to-from, 1)), status{Class: "slow", Text: text, Brief: mainWait(p)}})
+		text := cleanLabel(cmp.Or(t.CellsOf(p).Waits, "slow"))
+		all = append(all, laneSpan{atColumn(from), atColumn(max(to-from, 1)), laneStatus{Class: "slow", Text: text, Brief: mainWait(p)}})
 	}
 	return all
 }
 
 // ticks returns a tick at each round time. Their uneven distances show that the scale is not linear.
-func (b *builder) ticks(scale *overview.Ruler) []tick {
+func (b *pageBuilder) ticks(scale *overview.Ruler) []overviewTick {
 	end := b.v.Now()
 	step := human.Step(min(end/timesMax+1, math.MaxInt64/100))
 	text := b.moment
@@ -119,7 +119,7 @@ func (b *builder) ticks(scale *overview.Ruler) []tick {
 		text = func(at sm.Time) string { return human.UnitOf(end).Tick(at, step) }
 	}
 	room := func(text string) int { return 2*len(text) + 3 } // in columns
-	all, free := []tick{{0, text(0)}}, room(text(0))
+	all, free := []overviewTick{{0, text(0)}}, room(text(0))
 	for i := sm.Time(1); i <= min((end-1)/step, timesMax); i++ {
 		c, label := scale.Column(i*step), text(i*step)
 		if half := room(label) / 2; c-half < free || c+half > columns-room(b.moment(end)) {
@@ -127,22 +127,22 @@ func (b *builder) ticks(scale *overview.Ruler) []tick {
 		} else {
 			free = c + half
 		}
-		all = append(all, tick{atColumn(c), label})
+		all = append(all, overviewTick{atColumn(c), label})
 	}
-	return append(all, tick{100, b.moment(end)})
+	return append(all, overviewTick{100, b.moment(end)})
 }
 
 // extend adds a column to a lane.
-func (l *lane) extend(column int, s status) {
-	if last := len(l.Spans) - 1; last < 0 || l.Spans[last].status != s {
-		l.Spans = append(l.Spans, span{X: atColumn(column), status: s})
+func (l *overviewLane) extend(column int, s laneStatus) {
+	if last := len(l.Spans) - 1; last < 0 || l.Spans[last].laneStatus != s {
+		l.Spans = append(l.Spans, laneSpan{X: atColumn(column), laneStatus: s})
 	}
 	last := &l.Spans[len(l.Spans)-1]
 	last.Width = atColumn(column+1) - last.X
 }
 
 // mark adds the sign of a pin, if there is room.
-func (l *lane) mark(column int, of pin) {
+func (l *overviewLane) mark(column int, of overviewPin) {
 	crowded := false
 	for _, m := range l.Marks {
 		distance := max(column-m.column, m.column-column)
@@ -156,15 +156,15 @@ func (l *lane) mark(column int, of pin) {
 }
 
 // Has reports whether a class or a mark occurs, so that the legend must explain it.
-func (o *lanes) Has(class string) bool {
-	return slices.ContainsFunc(o.Lanes, func(l lane) bool {
-		return slices.ContainsFunc(l.Spans, func(s span) bool { return s.Class == class || s.Cut && class == "cut" }) ||
-			slices.ContainsFunc(l.Marks, func(m laneMark) bool { return m.Mark == mark(class) })
+func (o *overviewChart) Has(class string) bool {
+	return slices.ContainsFunc(o.Lanes, func(l overviewLane) bool {
+		return slices.ContainsFunc(l.Spans, func(s laneSpan) bool { return s.Class == class || s.Cut && class == "cut" }) ||
+			slices.ContainsFunc(l.Marks, func(m laneMark) bool { return m.Mark == signClass(class) })
 	})
 }
 
 // Caption returns the words that fit into a span on a wide screen.
-func (s span) Caption() string {
+func (s laneSpan) Caption() string {
 	if s.Class == "follows" {
 		return ""
 	}
@@ -184,5 +184,5 @@ func mainWait(p *periods.Period) string {
 	if len(p.Waits) == 0 {
 		return ""
 	}
-	return short(p.Waits[0].Awaited())
+	return cleanLabel(p.Waits[0].Awaited())
 }

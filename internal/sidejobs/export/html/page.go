@@ -38,45 +38,45 @@ type Source struct {
 // Page is a run as it is shown.
 type Page struct {
 	template *template.Template
-	content  content
+	content  pageContent
 }
 
-// content is what the templates get.
-type content struct {
-	assets
+// pageContent is what the templates get.
+type pageContent struct {
+	pageAssets
 	Name, Files string
 	Headline    string
 	Subheads    []string // the rest of the headline
 	Origin      string
 	Warnings    []string
-	Facts       []pair
-	Versions    []pair
-	Overview    *lanes
+	Facts       []namedValue
+	Versions    []namedValue
+	Overview    *overviewChart
 	Periods     *periodTable
 	AllPeriods  *periodTable // nil if Periods has all rows
-	Findings    []finding
-	Notes       []pair // by time
-	First       *first
-	Messages    picture
-	Logs        *logs
-	Times       *times
-	Groups      []*group
-	Rules       []pair
+	Findings    []findingLine
+	Notes       []namedValue // by time
+	First       *featuredSection
+	Messages    inlineSVG
+	Logs        *logsSection
+	Times       *latencySection
+	Groups      []*treeGroup
+	Rules       []namedValue
 	LongNames   bool // of nodes
 	Kinds       []kindEntry
 	LeftOut     []string
 	Steps       int // machines in the trees; one that is in several counts once
 }
 
-// pair is a line of a list of names and values.
-type pair struct{ Name, Value string }
+// namedValue is a line of a list of names and values.
+type namedValue struct{ Name, Value string }
 
-// builder has what the parts of a page share while they are made.
-type builder struct {
+// pageBuilder has what the parts of a page share while they are made.
+type pageBuilder struct {
 	v       replay.View // always the end of the run, but a long run has it in one timeline after another
 	t       *replay.Timeline
 	from    int // see Source
-	refs    map[sm.ID]*ref
+	refs    map[sm.ID]*machineRef
 	kindIDs map[string]string // in the glossary, by name
 	read    int               // how many moves, attributes and links the rows of a tree have looked at
 }
@@ -89,17 +89,17 @@ func New(ctx context.Context, v replay.View, src Source) (*Page, error) {
 
 func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Page, err error) {
 	p = new(Page)
-	if p.template, p.content.assets, err = loadAssets(); err != nil {
+	if p.template, p.content.pageAssets, err = loadAssets(); err != nil {
 		return nil, err
 	}
-	b := &builder{from: src.From, refs: make(map[sm.ID]*ref)}
+	b := &pageBuilder{from: src.From, refs: make(map[sm.ID]*machineRef)}
 	b.lookAt(v)
 	c := &p.content
 	sorted, pick, err := b.summarize(ctx, c, src)
 	if err != nil {
 		return nil, err
 	}
-	if c.First, err = b.first(ctx, pick); err != nil {
+	if c.First, err = b.featuredSection(ctx, pick); err != nil {
 		return nil, err
 	}
 
@@ -116,14 +116,14 @@ func newPage(ctx context.Context, v replay.View, src Source, budget int) (p *Pag
 }
 
 // summarize gives a page all that is about the whole run. It returns the machines that may get trees, and the one to look at first.
-func (b *builder) summarize(ctx context.Context, c *content, src Source) (*grouping, report.Choice, error) {
+func (b *pageBuilder) summarize(ctx context.Context, c *pageContent, src Source) (*rootGrouper, report.PickedOperation, error) {
 	n, err := b.readRun(ctx, src)
 	if err != nil {
-		return nil, report.Choice{}, err
+		return nil, report.PickedOperation{}, err
 	}
 	b.describe(c, n, src)
 	for _, note := range src.Notes {
-		c.Notes = append(c.Notes, pair{b.moment(note.At), note.Text})
+		c.Notes = append(c.Notes, namedValue{b.moment(note.At), note.Text})
 	}
 	c.Findings = b.findings(n)
 	headline := b.headline(n)
@@ -134,8 +134,8 @@ func (b *builder) summarize(ctx context.Context, c *content, src Source) (*group
 	}
 	c.Rules = b.rules()
 	c.Overview = b.overview(n, pins)
-	c.Logs, c.Times, c.Kinds = b.logs(n), b.times(n), b.glossary()
-	c.Messages = b.messages(n.opening)
+	c.Logs, c.Times, c.Kinds = b.logs(n), b.latencySection(n), b.glossary()
+	c.Messages = b.messages(n.firstEvent)
 
 	sorted, err := b.group(ctx, n, c.linked(sm.ID(n.pick.Operation.ID)))
 	return sorted, n.pick, err
@@ -156,7 +156,7 @@ func (p *Page) Write(w io.Writer) error {
 // LeftOut lists what did not fit: "20 of 700 elections". It is empty if the page has all trees.
 func (p *Page) LeftOut() []string { return p.content.LeftOut }
 
-func leftOut(c *content) (all []string) {
+func leftOut(c *pageContent) (all []string) {
 	for _, g := range c.Groups {
 		if n := g.Missing(); n > 0 {
 			all = append(all, human.Thousands(n)+" of "+human.Count(g.Total(), g.noun))

@@ -214,7 +214,7 @@ func TestBudget(t *testing.T) {
 		}
 	}
 	for _, f := range p.content.Findings {
-		if slices.ContainsFunc(f.Links, func(l link) bool { return l.Anchor == "" }) {
+		if slices.ContainsFunc(f.Links, func(l labeledRef) bool { return l.Anchor == "" }) {
 			t.Errorf("%q names something that is left out", f.Title)
 		}
 	}
@@ -247,9 +247,9 @@ func TestFailover(t *testing.T) {
 }
 
 func TestMarksKeepTheirDistance(t *testing.T) {
-	var l lane
+	var l overviewLane
 	for _, column := range []int{100, 98, 108, 116, 50} {
-		l.mark(column, pin{})
+		l.mark(column, overviewPin{})
 	}
 	var phone []int
 	for _, m := range l.Marks {

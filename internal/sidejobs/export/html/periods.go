@@ -13,8 +13,8 @@ import (
 
 // periodTable is the table of periods, as "raftscope slow" prints it.
 type periodTable struct {
-	Header []cell // empty if there are only events
-	Unit   string // of the times, if no header has it
+	Header []periodCell // empty if there are only events
+	Unit   string       // of the times, if no header has it
 	Rows   []periodRow
 	Notes  []string
 }
@@ -23,25 +23,25 @@ type periodTable struct {
 type periodRow struct {
 	ID     string // empty unless the overview links to it
 	When   string
-	Cells  []cell // of a period
+	Cells  []periodCell // of a period
 	Events string
 	Class  string // slow, failing or empty
 }
 
-type cell struct {
+type periodCell struct {
 	Text   string
 	IsText bool // else it is a figure
 }
 
 // tables gives a page its table, and the whole one if that is longer. It returns the pins that link to the rows.
-func (b *builder) tables(c *content, whole *periods.Table) []pin {
+func (b *pageBuilder) tables(c *pageContent, whole *periods.Table) []overviewPin {
 	if b.t.Derived() {
 		return b.loggedTable(c)
 	}
 
 	lines := whole.Lines(len(whole.Events))
 	c.Periods = periodTableOf(whole, lines)
-	var pins []pin
+	var pins []overviewPin
 	for i, l := range lines {
 		if p := l.Period; p != nil && p.Failed > 0 {
 			pins = append(pins, b.pin(c.Periods, i, p.FirstFailed.Position, markBad, whole.Sentence(p)))
@@ -62,7 +62,7 @@ func (b *builder) tables(c *content, whole *periods.Table) []pin {
 }
 
 // loggedTable is tables for server logs. They have no periods, so the rows are their notable events.
-func (b *builder) loggedTable(c *content) (pins []pin) {
+func (b *pageBuilder) loggedTable(c *pageContent) (pins []overviewPin) {
 	const rowsMax = 400
 	t := new(periodTable)
 	for i := b.t.NextNotable(b.from-1, 1); i >= 0 && i < b.v.Events(); i = b.t.NextNotable(i, 1) {
@@ -88,13 +88,13 @@ func (b *builder) loggedTable(c *content) (pins []pin) {
 }
 
 // pin returns the pin for an event, and gives its row an ID.
-func (b *builder) pin(t *periodTable, row, event int, m mark, text string) pin {
+func (b *pageBuilder) pin(t *periodTable, row, event int, m signClass, text string) overviewPin {
 	t.Rows[row].ID = "row" + strconv.Itoa(row)
-	return pin{Row: t.Rows[row].ID, Mark: m, Text: clean(text), event: event}
+	return overviewPin{Row: t.Rows[row].ID, Mark: m, Text: clean(text), event: event}
 }
 
 // locate gives pins the times and the nodes of their events. It fails like window.EventAt.
-func (b *builder) locate(ctx context.Context, pins []pin) error {
+func (b *pageBuilder) locate(ctx context.Context, pins []overviewPin) error {
 	for i := range pins {
 		p := &pins[i]
 		e, err := window.EventAt(ctx, b.t, p.event)
@@ -106,7 +106,7 @@ func (b *builder) locate(ctx context.Context, pins []pin) error {
 	return nil
 }
 
-func markOfEvent(e periods.Event) mark {
+func markOfEvent(e periods.Event) signClass {
 	switch e.Kind {
 	case periods.Crash, periods.Deadlock, periods.Failure, periods.Violation:
 		return markBad
@@ -122,16 +122,16 @@ func markOfEvent(e periods.Event) mark {
 }
 
 // periodTableOf returns a row for each line of a table, or nil if there is none.
-func periodTableOf(table *periods.Table, lines []periods.Line) *periodTable {
+func periodTableOf(table *periods.Table, lines []periods.TableLine) *periodTable {
 	if len(lines) == 0 {
 		return nil
 	}
 
 	t := new(periodTable)
 	columns := table.Columns()
-	if slices.ContainsFunc(lines, func(l periods.Line) bool { return l.Period != nil }) {
+	if slices.ContainsFunc(lines, func(l periods.TableLine) bool { return l.Period != nil }) {
 		for _, c := range columns {
-			t.Header = append(t.Header, cell{c.Header, c.IsText})
+			t.Header = append(t.Header, periodCell{c.Header, c.IsText})
 		}
 	} else {
 		t.Unit = " s"
@@ -145,7 +145,7 @@ func periodTableOf(table *periods.Table, lines []periods.Line) *periodTable {
 		cells := table.CellsOf(l.Period)
 		row := periodRow{When: cells.When, Class: classOf(l.Period)}
 		for _, c := range columns[1:] {
-			row.Cells = append(row.Cells, cell{clean(c.Of(cells)), c.IsText})
+			row.Cells = append(row.Cells, periodCell{clean(c.Of(cells)), c.IsText})
 		}
 		t.Rows = append(t.Rows, row)
 	}

@@ -69,7 +69,7 @@ func TestTableOfAPart(t *testing.T) {
 	if len(rows) != 1 || rows[0].When != "2.600–3.200" || rows[0].Class != "slow" {
 		t.Errorf("got the rows %+v", rows)
 	}
-	if want := (pair{"rule 2:", "hold append n1"}); !slices.Contains(p.content.Rules, want) {
+	if want := (namedValue{"rule 2:", "hold append n1"}); !slices.Contains(p.content.Rules, want) {
 		t.Errorf("the rules %q lack %q", p.content.Rules, want)
 	}
 }

@@ -16,26 +16,26 @@ import (
 // pictureMax is the largest picture on a page, in bytes.
 const pictureMax = Budget / 16
 
-// picture is an SVG element. It is empty if there is no picture.
-type picture = template.HTML
+// inlineSVG is an SVG element. It is empty if there is no picture.
+type inlineSVG = template.HTML
 
 // inline is the only place where something from a recording becomes markup without html/template. Package draw has escaped it.
-func inline(s *draw.Scene) picture {
+func inline(s *draw.Scene) inlineSVG {
 	if svg := s.Inline(); len(svg) <= pictureMax {
-		return picture(svg)
+		return inlineSVG(svg)
 	}
 	return ""
 }
 
-// first is what the reader should look at first. It is what "raftscope report" is about.
-type first struct {
-	Ref     *ref
+// featuredSection is what the reader should look at first. It is what "raftscope report" is about.
+type featuredSection struct {
+	Ref     *machineRef
 	Why     string
-	Picture picture
+	Picture inlineSVG
 }
 
-// first returns nil if there is no pick. It fails like window.WithLifetime.
-func (b *builder) first(ctx context.Context, pick report.Choice) (*first, error) {
+// featuredSection returns nil if there is no pick. It fails like window.WithLifetime.
+func (b *pageBuilder) featuredSection(ctx context.Context, pick report.PickedOperation) (*featuredSection, error) {
 	if pick.Operation.ID == 0 {
 		return nil, nil
 	}
@@ -47,7 +47,7 @@ func (b *builder) first(ctx context.Context, pick report.Choice) (*first, error)
 		return nil, nil
 	}
 
-	f := &first{Ref: b.ref(m), Why: pick.Why, Picture: b.pictureOf(m)}
+	f := &featuredSection{Ref: b.ref(m), Why: pick.Why, Picture: b.pictureOf(m)}
 	if h := b.headlineOf(m); f.Picture == "" {
 		f.Picture = inline(draw.Tree(b.v, m, draw.Options{Title: sentences(h.Text, h.More)}))
 	}
@@ -55,7 +55,7 @@ func (b *builder) first(ctx context.Context, pick report.Choice) (*first, error)
 }
 
 // pictureOf returns a picture that shows more about a machine than its tree: the logs before and after, or the messages.
-func (b *builder) pictureOf(m *replay.Machine) picture {
+func (b *pageBuilder) pictureOf(m *replay.Machine) inlineSVG {
 	if moments, _ := report.Moments(context.Background(), b.v, m); moments != nil { // a page does without what it cannot load
 		return inline(draw.Logs(moments, draw.Options{Title: b.headlineOf(m).Text, Nodes: b.pictureNodes()}))
 	}
@@ -66,7 +66,7 @@ func (b *builder) pictureOf(m *replay.Machine) picture {
 }
 
 // pictureNodes returns the nodes that pictures show, or nil for all.
-func (b *builder) pictureNodes() []string {
+func (b *pageBuilder) pictureNodes() []string {
 	if nodes := b.v.Roster(); len(nodes) > lanesMax {
 		return nodes[:lanesMax]
 	}
@@ -75,7 +75,7 @@ func (b *builder) pictureNodes() []string {
 
 // pictureOfRun returns the options for a picture of the whole cluster. It gets a plain title where its own would confuse:
 // after a shutdown it reports an outage, and it has violations in their short form.
-func (b *builder) pictureOfRun(plain string) draw.Options {
+func (b *pageBuilder) pictureOfRun(plain string) draw.Options {
 	o := draw.Options{Nodes: b.pictureNodes()}
 	if b.v.CountBroken("") > 0 || !slices.ContainsFunc(b.v.Nodes(), func(node string) bool { return b.v.Node(node).Up }) {
 		o.Title = plain
@@ -83,13 +83,13 @@ func (b *builder) pictureOfRun(plain string) draw.Options {
 	return o
 }
 
-// opening finds the first notable event of the part that a page shows, or else the beginning of that part.
-type opening struct {
+// firstEventFinder finds the first notable event of the part that a page shows, or else the beginning of that part.
+type firstEventFinder struct {
 	at                 sm.Time
 	isBegun, isNotable bool
 }
 
-func (o *opening) read(p window.Part) {
+func (o *firstEventFinder) read(p window.Part) {
 	t := p.Timeline()
 	if !o.isBegun {
 		o.at, o.isBegun = t.At(p.From).Now(), true
@@ -100,7 +100,7 @@ func (o *opening) read(p window.Part) {
 }
 
 // messages returns a picture of the messages in the part of the run in which something went wrong.
-func (b *builder) messages(o opening) picture {
+func (b *pageBuilder) messages(o firstEventFinder) inlineSVG {
 	if !b.hasCluster() {
 		return ""
 	}
@@ -112,7 +112,7 @@ func (b *builder) messages(o opening) picture {
 }
 
 // messagesBetween returns the picture of draw.Messages. A page does without it if that time cannot be loaded.
-func (b *builder) messagesBetween(from, to sm.Time, opt draw.Options) picture {
+func (b *pageBuilder) messagesBetween(from, to sm.Time, opt draw.Options) inlineSVG {
 	s, err := draw.Messages(context.Background(), b.v, from, to, opt)
 	if err != nil {
 		return ""
@@ -120,4 +120,4 @@ func (b *builder) messagesBetween(from, to sm.Time, opt draw.Options) picture {
 	return inline(s)
 }
 
-func (b *builder) hasCluster() bool { return b.t.Records().Roles && len(b.v.Nodes()) > 0 }
+func (b *pageBuilder) hasCluster() bool { return b.t.Records().Roles && len(b.v.Nodes()) > 0 }

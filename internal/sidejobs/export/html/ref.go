@@ -9,22 +9,22 @@ import (
 	"raftscope/sm"
 )
 
-// ref refers to a machine. All references to the same machine share one, because it is only known at the end if a tree has it.
-type ref struct {
+// machineRef refers to a machine. All references to the same machine share one, because it is only known at the end if a tree has it.
+type machineRef struct {
 	Name   string // exec#12
 	Anchor string // exec-12; empty if no tree has the machine
 	id     sm.ID
 }
 
-// link is a reference in other words.
-type link struct {
-	*ref
+// labeledRef is a reference in other words.
+type labeledRef struct {
+	*machineRef
 	Text string
 }
 
-func (b *builder) ref(m *replay.Machine) *ref {
+func (b *pageBuilder) ref(m *replay.Machine) *machineRef {
 	if b.refs[m.ID()] == nil {
-		b.refs[m.ID()] = &ref{Name: short(m.Name()), Anchor: anchor(m), id: m.ID()}
+		b.refs[m.ID()] = &machineRef{Name: cleanLabel(m.Name()), Anchor: anchor(m), id: m.ID()}
 	}
 	return b.refs[m.ID()]
 }
@@ -42,17 +42,17 @@ func anchor(m *replay.Machine) string {
 
 // place decides which row has the anchor of a machine: the root of its own tree, or else its first row. It removes the anchors of
 // machines without a row, and returns how many machines have one.
-func (b *builder) place(groups []*group) int {
-	placed := make(map[*ref]bool)
-	var trees []*tree
+func (b *pageBuilder) place(groups []*treeGroup) int {
+	placed := make(map[*machineRef]bool)
+	var trees []*machineTree
 	for _, g := range groups {
 		trees = append(trees, g.Trees...)
 	}
 	for _, t := range trees {
 		placed[t.Ref], t.Root.HasID = true, false
 	}
-	var visit func(*row)
-	visit = func(parent *row) {
+	var visit func(*treeRow)
+	visit = func(parent *treeRow) {
 		for _, r := range parent.Children {
 			r.HasID = !placed[r.Ref]
 			placed[r.Ref] = true

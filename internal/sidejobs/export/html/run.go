@@ -17,19 +17,19 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// run has what one pass over a run has found.
-type run struct {
+// runScan has what one pass over a run has found.
+type runScan struct {
 	health.Survey
 	table  periods.Table // with all periods
 	broken []brokenRule
 
-	census   census
-	statuses *statuses // nil if the page has no overview
-	printed  printedLines
-	opening  opening
-	machines int
+	census     rootCensus
+	statuses   *laneStatuses // nil if the page has no overview
+	printed    printedLines
+	firstEvent firstEventFinder
+	machines   int
 
-	pick report.Choice
+	pick report.PickedOperation
 }
 
 // slowestMax is how many writes count as the slowest.
@@ -39,8 +39,8 @@ const slowestMax = 10
 const tableLines = 20
 
 // readRun reads the whole run. Afterwards, the builder's view has all machines that the top of the page names.
-func (b *builder) readRun(ctx context.Context, src Source) (*run, error) {
-	n := &run{census: census{from: b.from}, statuses: newStatuses(b.v)}
+func (b *pageBuilder) readRun(ctx context.Context, src Source) (*runScan, error) {
+	n := &runScan{census: rootCensus{from: b.from}, statuses: newStatuses(b.v)}
 	n.Survey = health.Survey{Top: slowestMax, OnlyOK: true, WantsBugs: true}
 	if err := b.scan(ctx, n, src); err != nil {
 		return nil, err
@@ -55,7 +55,7 @@ func (b *builder) readRun(ctx context.Context, src Source) (*run, error) {
 	n.broken = b.brokenRules(n.Violations)
 	if !b.t.Records().Writes { // logs have no writes, and their times are times of day
 		if found := b.v.Findings(); len(found) > 0 {
-			n.pick = report.Choice{Operation: rootOf(found[0]).ref(), Why: "the most important finding"}
+			n.pick = report.PickedOperation{Operation: rootOf(found[0]).ref(), Why: "the most important finding"}
 		}
 		return n, ctx.Err()
 	}
@@ -67,8 +67,8 @@ func (b *builder) readRun(ctx context.Context, src Source) (*run, error) {
 }
 
 // scan gives n the parts of the run. The overview, raft's log and the history also cover the time before the part that the page shows.
-func (b *builder) scan(ctx context.Context, n *run, src Source) error {
-	var calls history.Long
+func (b *pageBuilder) scan(ctx context.Context, n *runScan, src Source) error {
+	var calls history.LongChecker
 	err := window.Scan(ctx, b.leave(), func(p window.Part) error {
 		calls.Take(p)
 		n.statuses.read(p)
@@ -86,7 +86,7 @@ func (b *builder) scan(ctx context.Context, n *run, src Source) error {
 		}
 
 		p.From, p.Since, p.Cut = max(p.From, b.from), src.Since, src.Cut && p.Last
-		n.opening.read(p)
+		n.firstEvent.read(p)
 		n.census.read(p)
 		return n.Add(ctx, p)
 	})
@@ -95,10 +95,10 @@ func (b *builder) scan(ctx context.Context, n *run, src Source) error {
 }
 
 // loadNamed adds the old machines that the findings name, and the slowest writes, to the builder's view.
-func (b *builder) loadNamed(ctx context.Context, n *run) error {
+func (b *pageBuilder) loadNamed(ctx context.Context, n *runScan) error {
 	var named []cond.Ref
 	name := func(id sm.ID) {
-		if id != 0 && !facts.Is(b.v.Machine(id), catalog.Node) { // all that happens on a node is its effect
+		if id != 0 && !facts.IsKind(b.v.Machine(id), catalog.Node) { // all that happens on a node is its effect
 			named = append(named, cond.Ref{Form: cond.ByID, ID: uint64(id)})
 		}
 	}
@@ -126,7 +126,7 @@ func (b *builder) loadNamed(ctx context.Context, n *run) error {
 }
 
 // loadStories gives the builder a view that can explain the trees of some machines. It fails and reports like window.WithLifetime.
-func (b *builder) loadStories(ctx context.Context, roots ...cond.Ref) (whole bool, err error) {
+func (b *pageBuilder) loadStories(ctx context.Context, roots ...cond.Ref) (whole bool, err error) {
 	load := func(machines []cond.Ref) {
 		var v replay.View
 		v, whole, err = window.WithLifetime(ctx, b.leave(), machines...)
@@ -145,7 +145,7 @@ func (b *builder) loadStories(ctx context.Context, roots ...cond.Ref) (whole boo
 }
 
 // removalsBelow returns the other truncations and removed entries that have rows in the trees of some machines.
-func (b *builder) removalsBelow(roots []cond.Ref) (all []cond.Ref) {
+func (b *pageBuilder) removalsBelow(roots []cond.Ref) (all []cond.Ref) {
 	for _, r := range roots {
 		m := b.v.Find(r)
 		if !m.Known() {
@@ -161,14 +161,14 @@ func (b *builder) removalsBelow(roots []cond.Ref) (all []cond.Ref) {
 }
 
 func isOfRemoval(m replay.MachineView) bool {
-	isReplaced := facts.Is(m, catalog.Entry) && m.State() == catalog.EntryReplaced
-	return facts.Is(m, catalog.Truncate) || m.Removed() || m.RemovedBy().Known() || isReplaced
+	isReplaced := facts.IsKind(m, catalog.Entry) && m.State() == catalog.EntryReplaced
+	return facts.IsKind(m, catalog.Truncate) || m.Removed() || m.RemovedBy().Known() || isReplaced
 }
 
-func (b *builder) lookAt(v replay.View) { b.v, b.t = v, v.Timeline() }
+func (b *pageBuilder) lookAt(v replay.View) { b.v, b.t = v, v.Timeline() }
 
 // leave returns the builder's view, and lets go of it. So its memory is free while the next one is loaded.
-func (b *builder) leave() replay.View {
+func (b *pageBuilder) leave() replay.View {
 	v := b.v
 	b.lookAt(replay.View{})
 	return v

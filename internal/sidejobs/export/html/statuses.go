@@ -10,23 +10,23 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// statuses has what the nodes were doing in each column of the overview.
-type statuses struct {
+// laneStatuses has what the nodes were doing in each column of the overview.
+type laneStatuses struct {
 	nodes   []string
 	ruler   *overview.Ruler
 	outline overview.Outline
-	columns [][]sighting    // each has one for each node
+	columns [][]nodeSample  // each has one for each node
 	cells   []overview.Cell // after the last part
 }
 
-// sighting is a node at the end of a column.
-type sighting struct {
-	status
+// nodeSample is a node at the end of a column.
+type nodeSample struct {
+	laneStatus
 	fault string
 }
 
-// status is what a lane shows of a node.
-type status struct {
+// laneStatus is what a lane shows of a node.
+type laneStatus struct {
 	Class string // leads, follows, down or slow; empty if nothing is known
 	Term  string // its class
 	Text  string
@@ -35,24 +35,24 @@ type status struct {
 }
 
 // newStatuses returns nil if the run has no time or no roles.
-func newStatuses(end replay.View) *statuses {
+func newStatuses(end replay.View) *laneStatuses {
 	if t := end.Timeline(); end.Now() <= 0 || !t.Records().Roles && !t.Derived() {
 		return nil
 	}
-	return &statuses{nodes: atMost(lanesMax, end.Roster()), ruler: overview.NewRuler(end, columns)}
+	return &laneStatuses{nodes: atMost(lanesMax, end.Roster()), ruler: overview.NewRuler(end, columns)}
 }
 
 // read reads the next part. It accepts nil.
-func (s *statuses) read(p window.Part) {
+func (s *laneStatuses) read(p window.Part) {
 	if s == nil {
 		return
 	}
 
 	s.outline.Read(p.View)
 	s.ruler.Read(p.View, p.From, p.Last, func(then replay.View) {
-		var column []sighting
+		var column []nodeSample
 		for _, node := range s.nodes {
-			column = append(column, sightingOf(then, node))
+			column = append(column, nodeSampleOf(then, node))
 		}
 		s.columns = append(s.columns, column)
 	})
@@ -62,31 +62,31 @@ func (s *statuses) read(p window.Part) {
 }
 
 // at returns the status of a node in a column. The node counts as its leader even if it is down at the end of it.
-func (s *statuses) at(column, node int) status {
+func (s *laneStatuses) at(column, node int) laneStatus {
 	seen := s.columns[column][node]
 	if cell := s.cells[column]; cell.Leader == s.nodes[node] {
 		return leads(cell.Term).with(seen.fault)
 	}
-	return seen.status
+	return seen.laneStatus
 }
 
-func sightingOf(then replay.View, node string) sighting {
+func nodeSampleOf(then replay.View, node string) nodeSample {
 	n := then.Node(node)
-	s := sighting{fault: narrate.FaultOn(then, n)}
-	switch down := narrate.Down(then, n); {
+	s := nodeSample{fault: narrate.FaultOn(then, n)}
+	switch down := narrate.DownWords(then, n); {
 	case n.Up && n.Role == catalog.Leader:
-		s.status = leads(n.Term).with(s.fault)
+		s.laneStatus = leads(n.Term).with(s.fault)
 	case then.Timeline().Derived():
 	case down != "":
-		s.status = status{Class: "down", Text: down}
+		s.laneStatus = laneStatus{Class: "down", Text: down}
 	default:
-		s.status = status{Class: "follows", Term: termClass(n.Term), Text: fmt.Sprint(short(n.Role), ", term ", n.Term)}.with(s.fault)
+		s.laneStatus = laneStatus{Class: "follows", Term: termClass(n.Term), Text: fmt.Sprint(cleanLabel(n.Role), ", term ", n.Term)}.with(s.fault)
 	}
 	return s
 }
 
-func leads(term uint64) status {
-	s := status{Class: "leads", Term: termClass(term), Text: "leader", Brief: "leader"}
+func leads(term uint64) laneStatus {
+	s := laneStatus{Class: "leads", Term: termClass(term), Text: "leader", Brief: "leader"}
 	if term > 0 {
 		s.Text += fmt.Sprint(", term ", term)
 	}
@@ -94,7 +94,7 @@ func leads(term uint64) status {
 }
 
 // with adds a fault, which may be empty.
-func (s status) with(fault string) status {
+func (s laneStatus) with(fault string) laneStatus {
 	if s.Cut = fault != ""; s.Cut {
 		s.Text += ", " + fault
 	}

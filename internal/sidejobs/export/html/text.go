@@ -26,8 +26,8 @@ func cleanAll(texts []string) (all []string) {
 	return all
 }
 
-// short is clean for names and labels.
-func short(text string) string { return human.Clean(human.Clip(text, nameMax)) }
+// cleanLabel cleans a name or a label.
+func cleanLabel(text string) string { return human.Clean(human.Clip(text, nameMax)) }
 
 // sentences joins the texts that are not empty.
 func sentences(texts ...string) string {
@@ -35,7 +35,7 @@ func sentences(texts ...string) string {
 }
 
 // moment returns a time in the run: "3.330 s", or a time of day if the run comes from server logs.
-func (b *builder) moment(at sm.Time) string {
+func (b *pageBuilder) moment(at sm.Time) string {
 	if b.t.Records().TimesOfDay {
 		return b.t.Calendar().Short(at)
 	}
@@ -43,9 +43,9 @@ func (b *builder) moment(at sm.Time) string {
 }
 
 // label says what a machine does, in one text.
-func (b *builder) label(m *replay.Machine) string {
+func (b *pageBuilder) label(m *replay.Machine) string {
 	l := narrate.LabelOf(b.v, m)
-	return short(strings.TrimSpace(l.What + " " + l.Detail))
+	return cleanLabel(strings.TrimSpace(l.What + " " + l.Detail))
 }
 
 // percent is a place on an axis, from 0 to 100.

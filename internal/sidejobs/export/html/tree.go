@@ -22,25 +22,25 @@ const (
 	storyEvents = 5000 // that the sentences of a tree may read, unless it is featured
 )
 
-// tree is a machine with what it caused, and what there is to say about it.
-type tree struct {
-	Ref      *ref
-	Root     *row
+// machineTree is a machine with what it caused, and what there is to say about it.
+type machineTree struct {
+	Ref      *machineRef
+	Root     *treeRow
 	Headline string
 	Explain  string
-	Steps    []report.Step
-	Parts    []amount // of a write's time
-	Picture  picture
-	Axis     axis
+	Steps    []report.StoryStep
+	Parts    []chartBar // of a write's time
+	Picture  inlineSVG
+	Axis     timeAxis
 	LeftOut  string // what is outside the story
 
-	rows []*row
+	rows []*treeRow
 }
 
-func (b *builder) tree(root *replay.Machine, featured bool) *tree {
+func (b *pageBuilder) tree(root *replay.Machine, featured bool) *machineTree {
 	path := latency.Path(b.v, root)
 	h, why := b.explained(root, path)
-	t := &tree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, why), Parts: partsOf(latency.Totals(path))}
+	t := &machineTree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, why), Parts: partsOf(latency.Totals(path))}
 	events := storyEvents
 	if featured {
 		events, t.Picture = b.v.Events(), b.pictureOf(root)
@@ -70,7 +70,7 @@ func (b *builder) tree(root *replay.Machine, featured bool) *tree {
 }
 
 // detach lets go of the timeline that a row and those below it were made from.
-func (r *row) detach() {
+func (r *treeRow) detach() {
 	r.m = replay.MachineView{}
 	for _, child := range r.Children {
 		child.detach()
@@ -95,11 +95,11 @@ func walk(root replay.MachineView) *replay.TreeWalk {
 }
 
 // grow makes the rows of a machine and what it caused.
-func (b *builder) grow(t *tree, root replay.MachineView) {
+func (b *pageBuilder) grow(t *machineTree, root replay.MachineView) {
 	w := walk(root)
 	for _, step := range w.Rows {
 		r := b.row(step.MachineView, step.Depth)
-		r.Detail = short(narrate.RowLabel(b.v, &step).Detail)
+		r.Detail = cleanLabel(narrate.RowLabel(b.v, &step).Detail)
 		r.Omitted = step.Omitted
 		b.read += step.Shown + step.Omitted + step.Outside
 		t.rows = append(t.rows, r)
@@ -118,23 +118,23 @@ func (b *builder) grow(t *tree, root replay.MachineView) {
 }
 
 // adopt adds a child, after the earlier ones have got all of theirs.
-func (r *row) adopt(child *row) {
+func (r *treeRow) adopt(child *treeRow) {
 	node, last := child.m.Node(), len(r.Children)-1
 	child.NewNode = node != r.m.Node() || last >= 0 && r.Children[last].leaves(node)
 	r.Children = append(r.Children, child)
 }
 
 // waitRow returns the row of a wait of the root. Its details are those of the operation that blocked it.
-func (b *builder) waitRow(t *tree, w *latency.WaitRow) *row {
+func (b *pageBuilder) waitRow(t *machineTree, w *latency.WaitRow) *treeRow {
 	r := b.row(b.v.Of(cmp.Or(w.Operation(), t.Root.m.Machine)), 1)
-	r.Node, r.What, r.Detail, r.Why = short(cmp.Or(w.Where(), r.Node)), clean(w.Label()), "", clean(w.Sentence())
+	r.Node, r.What, r.Detail, r.Why = cleanLabel(cmp.Or(w.Where(), r.Node)), clean(w.Label()), "", clean(w.Sentence())
 	r.NewNode, r.Took, r.Mark = r.Node != t.Root.Node, human.Duration(w.Took), markNone
 	if r.Wait, r.Bare = true, w.Operation() == nil; w.Faulted() {
 		r.Mark = markFault
 	}
 	for _, s := range atMost(listMax, w.Spans) {
 		x := t.Axis.at(s.From)
-		r.Pieces = append(r.Pieces, piece{x, max(t.Axis.at(s.To)-x, workMin), classes[latency.Waiting], short(w.Name()), human.Duration(s.To - s.From)})
+		r.Pieces = append(r.Pieces, barSegment{x, max(t.Axis.at(s.To)-x, workMin), classes[latency.Waiting], cleanLabel(w.Name()), human.Duration(s.To - s.From)})
 	}
 	return r
 }

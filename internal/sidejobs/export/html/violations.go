@@ -21,11 +21,11 @@ type brokenRule struct {
 }
 
 // brokenRules returns the rules that a run breaks, in order.
-func (b *builder) brokenRules(violations []rules.Violation) (all []brokenRule) {
+func (b *pageBuilder) brokenRules(violations []rules.Violation) (all []brokenRule) {
 	for _, violation := range firstOfEachRule(violations) {
 		r := brokenRule{Violation: violation}
 		for _, id := range violation.Machines {
-			if m := b.v.Machine(id); m.Known() && !facts.Is(m, catalog.Node) && len(r.involved) < examplesMax {
+			if m := b.v.Machine(id); m.Known() && !facts.IsKind(m, catalog.Node) && len(r.involved) < examplesMax {
 				r.involved = append(r.involved, m.Machine)
 			}
 		}
@@ -43,11 +43,11 @@ func firstOfEachRule(violations []rules.Violation) (firsts []rules.Violation) {
 	return firsts
 }
 
-// breach says in plain words what a violation of a rule means.
-type breach struct{ rule, clause string }
+// violationWording says in plain words what a violation of a rule means.
+type violationWording struct{ rule, clause string }
 
 // breaches has the worst first.
-var breaches = [...]breach{
+var breaches = [...]violationWording{
 	{rules.AcknowledgedWrite, "an acknowledged write went missing"},
 	{rules.ElectionSafety, "two nodes were elected leader of the same term"},
 	{rules.StateMachineSafety, "nodes disagreed about committed data"},
@@ -66,30 +66,30 @@ var breaches = [...]breach{
 }
 
 func rankOf(r brokenRule) int {
-	return slices.IndexFunc(breaches[:], func(x breach) bool { return x.rule == r.Rule })
+	return slices.IndexFunc(breaches[:], func(x violationWording) bool { return x.rule == r.Rule })
 }
 
 // headlineOf is narrate.HeadlineOf with violations spelled out.
-func (b *builder) headlineOf(m *replay.Machine) narrate.Headline {
+func (b *pageBuilder) headlineOf(m *replay.Machine) narrate.Headline {
 	h, _ := b.explained(m, nil)
 	return h
 }
 
 // explained is headlineOf with the explanation. path may be nil.
-func (b *builder) explained(m *replay.Machine, path []latency.Stretch) (h narrate.Headline, why string) {
+func (b *pageBuilder) explained(m *replay.Machine, path []latency.PathStretch) (h narrate.Headline, why string) {
 	return narrate.DescribeSpelledOut(b.v, m, path)
 }
 
 // violations returns a finding for each broken rule, the worst first.
-func (b *builder) violations(n *run) (all []finding) {
-	on := func(m *replay.Machine) string { return b.label(m) + " on " + short(m.Node()) }
+func (b *pageBuilder) violations(n *runScan) (all []findingLine) {
+	on := func(m *replay.Machine) string { return b.label(m) + " on " + cleanLabel(m.Node()) }
 	for _, r := range slices.SortedStableFunc(slices.Values(n.broken), func(x, y brokenRule) int { return cmp.Compare(rankOf(x), rankOf(y)) }) {
-		f := finding{Mark: markBad, Links: b.examples(r.involved, on)}
+		f := findingLine{Mark: markBad, Links: b.examples(r.involved, on)}
 		clause := "something went wrong"
 		if i := rankOf(r); i >= 0 {
 			clause = breaches[i].clause
 		} else if r.App {
-			clause = "the application broke the invariant " + short(r.Rule)
+			clause = "the application broke the invariant " + cleanLabel(r.Rule)
 		}
 		text, reason := narrate.SpelledOut(r.Violation).Sentence, r.Violation.Reason
 		if reason.Cause == catalog.ForbiddenMove && len(r.involved) > 0 {

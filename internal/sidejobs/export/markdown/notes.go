@@ -39,7 +39,7 @@ func (r *Report) addNotes(ctx context.Context, src Source) error {
 
 	// A note belongs to every branch that has its moment. That of the page comes first.
 	for _, b := range slices.Concat([]save.Branch{src.Work.Main()}, src.Work.Branches) {
-		on := branch{Branch: b, repeater: repeater}
+		on := branchMoments{Branch: b, repeater: repeater}
 		number := b.Number
 		if b.Number == src.Work.Recorded {
 			on.run, number = window.RunOf(r.v.Timeline()), 0
@@ -88,8 +88,8 @@ func (r *Report) addOtherSlides(work save.Investigation) {
 	}
 }
 
-// branch gives the moments of a branch's notes.
-type branch struct {
+// branchMoments gives the moments of a branch's notes.
+type branchMoments struct {
 	save.Branch
 	run    *window.Run      // nil until a picture needs it
 	loaded *replay.Timeline // for the previous note
@@ -99,7 +99,7 @@ type branch struct {
 
 // pageOf returns the page of a note as a picture, or as a table if it has the pages of a disk operation. Both are zero if package draw
 // has no such picture, or if the run lacks what the note names.
-func (b *branch) pageOf(ctx context.Context, n notes.Note, opt draw.Options) (p picture, table string, err error) {
+func (b *branchMoments) pageOf(ctx context.Context, n notes.Note, opt draw.Options) (p pagePicture, table string, err error) {
 	drawPage, isDrawn := drawers[n.Place.Page]
 	if !isDrawn {
 		return p, "", nil
@@ -118,7 +118,7 @@ func (b *branch) pageOf(ctx context.Context, n notes.Note, opt draw.Options) (p 
 }
 
 // tableOf returns what print pages prints for the open operation, or "" if the place shows no pages.
-func (b *branch) tableOf(ctx context.Context, v replay.View, at grammar.Place) (string, error) {
+func (b *branchMoments) tableOf(ctx context.Context, v replay.View, at grammar.Place) (string, error) {
 	if at.Page != grammar.PageTree || at.Subject.Form == 0 {
 		return "", nil
 	}
@@ -142,7 +142,7 @@ func (b *branch) tableOf(ctx context.Context, v replay.View, at grammar.Place) (
 }
 
 // at returns the branch at a moment. ok is false if nothing has happened by then, or if a file has lost these events.
-func (b *branch) at(ctx context.Context, m notes.Moment) (v replay.View, ok bool, err error) {
+func (b *branchMoments) at(ctx context.Context, m notes.Moment) (v replay.View, ok bool, err error) {
 	if err := b.read(ctx); err != nil || b.run == nil || m.Seq > b.run.Last().Seq {
 		return v, false, err
 	}
@@ -165,7 +165,7 @@ func (b *branch) at(ctx context.Context, m notes.Moment) (v replay.View, ok bool
 }
 
 // read finds the run of the branch. There is none if a file only has its commands.
-func (b *branch) read(ctx context.Context) error {
+func (b *branchMoments) read(ctx context.Context) error {
 	switch {
 	case b.run != nil:
 	case b.HasRun():
@@ -181,14 +181,14 @@ func (b *branch) read(ctx context.Context) error {
 }
 
 // drawers has a function for each page of the cockpit that has a picture. The voters of an election are rows of its tree.
-var drawers = map[grammar.Page]func(context.Context, replay.View, grammar.Place, draw.Options) (picture, error){
+var drawers = map[grammar.Page]func(context.Context, replay.View, grammar.Place, draw.Options) (pagePicture, error){
 	grammar.PageTree:     treeOf,
 	grammar.PageVoters:   treeOf,
 	grammar.PageLogs:     logsOf,
 	grammar.PageMessages: messagesOf,
 }
 
-func treeOf(ctx context.Context, v replay.View, at grammar.Place, opt draw.Options) (p picture, err error) {
+func treeOf(ctx context.Context, v replay.View, at grammar.Place, opt draw.Options) (p pagePicture, err error) {
 	root := cmp.Or(at.Subject, at.Row)
 	if root.Form == 0 {
 		return p, nil
@@ -199,12 +199,12 @@ func treeOf(ctx context.Context, v replay.View, at grammar.Place, opt draw.Optio
 		return p, err
 	}
 	if m := v.Find(root); m.Known() {
-		p = picture{Shows: "The tree of " + m.Name(), scene: draw.Tree(v, m.Machine, opt)}
+		p = pagePicture{Shows: "The tree of " + m.Name(), scene: draw.Tree(v, m.Machine, opt)}
 	}
 	return p, nil
 }
 
-func logsOf(ctx context.Context, v replay.View, _ grammar.Place, opt draw.Options) (p picture, err error) {
+func logsOf(ctx context.Context, v replay.View, _ grammar.Place, opt draw.Options) (p pagePicture, err error) {
 	if !v.Records().Roles {
 		return p, nil
 	}
@@ -213,15 +213,15 @@ func logsOf(ctx context.Context, v replay.View, _ grammar.Place, opt draw.Option
 	if err != nil {
 		return p, err
 	}
-	return picture{Shows: "The logs", scene: draw.Logs([]replay.View{v}, opt)}, nil
+	return pagePicture{Shows: "The logs", scene: draw.Logs([]replay.View{v}, opt)}, nil
 }
 
-func messagesOf(ctx context.Context, v replay.View, at grammar.Place, opt draw.Options) (p picture, err error) {
+func messagesOf(ctx context.Context, v replay.View, at grammar.Place, opt draw.Options) (p pagePicture, err error) {
 	if !v.Records().Roles {
 		return p, nil
 	}
 
 	cursor := min(cmp.Or(at.Line.At, v.Now()), v.Now())
 	scene, err := draw.MessagesAround(ctx, v, cursor, opt)
-	return picture{Shows: "The messages", scene: scene}, err
+	return pagePicture{Shows: "The messages", scene: scene}, err
 }

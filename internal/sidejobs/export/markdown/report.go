@@ -48,15 +48,15 @@ type Source struct {
 type Report struct {
 	v        replay.View
 	root     *replay.Machine
-	origin   debugger.Origin
-	page     report.Source
-	pictures []picture // that of the root comes first
+	origin   debugger.RunOrigin
+	page     report.RunSource
+	pictures []pagePicture // that of the root comes first
 
 	notesFolder string
 }
 
-// picture is a drawing with its place in a page.
-type picture struct {
+// pagePicture is a drawing with its place in a page.
+type pagePicture struct {
 	report.Picture
 	scene *draw.Scene
 }
@@ -70,8 +70,8 @@ func New(ctx context.Context, v replay.View, root *replay.Machine, survey *repor
 	}
 	first.Path = draw.Name(src.Name, root, ".png")
 
-	r := &Report{v: v, root: root, origin: debugger.Origin(src.Header), pictures: []picture{first}, notesFolder: NotesFolder(src.Name)}
-	r.page = report.Source{File: src.Files, Picture: first.Picture, Versions: src.Header.Versions, Copies: CopiedFiles(v.Timeline()), Survey: survey}
+	r := &Report{v: v, root: root, origin: debugger.RunOrigin(src.Header), pictures: []pagePicture{first}, notesFolder: NotesFolder(src.Name)}
+	r.page = report.RunSource{File: src.Files, Picture: first.Picture, Versions: src.Header.Versions, Copies: CopiedFiles(v.Timeline()), Survey: survey}
 	if err := r.addNotes(ctx, src); err != nil {
 		return nil, err
 	}
@@ -83,13 +83,13 @@ func New(ctx context.Context, v replay.View, root *replay.Machine, survey *repor
 func (r *Report) Page() string { return report.Page(r.v, r.root, r.page) }
 
 // pictureOf draws what became of a machine.
-func pictureOf(ctx context.Context, v replay.View, m *replay.Machine, opt draw.Options) (picture, error) {
+func pictureOf(ctx context.Context, v replay.View, m *replay.Machine, opt draw.Options) (pagePicture, error) {
 	moments, err := report.Moments(ctx, v, m)
 	switch {
 	case err != nil:
-		return picture{}, err
+		return pagePicture{}, err
 	case moments == nil:
-		return picture{Shows: "The tree of " + m.Name(), scene: draw.Tree(v, m, opt)}, nil
+		return pagePicture{Shows: "The tree of " + m.Name(), scene: draw.Tree(v, m, opt)}, nil
 	}
 
 	var times []string
@@ -97,7 +97,7 @@ func pictureOf(ctx context.Context, v replay.View, m *replay.Machine, opt draw.O
 		times = append(times, human.Rounded(then.Now(), 3))
 	}
 	opt.Title = narrate.HeadlineSpelledOut(v, m).Text
-	return picture{Shows: "The logs at " + human.JoinAnd(times), scene: draw.Logs(moments, opt)}, nil
+	return pagePicture{Shows: "The logs at " + human.JoinAnd(times), scene: draw.Logs(moments, opt)}, nil
 }
 
 // scriptMax is the longest scenario in a page, in bytes. GitHub accepts 65,536 characters in an issue.

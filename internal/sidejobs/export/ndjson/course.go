@@ -5,14 +5,14 @@ import "raftscope/sm"
 // pageStates is how many machines share a page. Their numbers are dense, so each takes little more than a byte.
 const pageStates = 128
 
-// course follows the time and the states of a run, to find the events that do not continue it. The zero value is ready.
-type course struct {
+// continuityChecker follows the time and the states of a run, to find the events that do not continue it. The zero value is ready.
+type continuityChecker struct {
 	now    sm.Time
 	states map[sm.ID]*[pageStates]sm.State
 }
 
 // follow takes an event that an export.Register has accepted. It returns why that does not fit the earlier ones, or "".
-func (c *course) follow(e *sm.Event) (misfit string) {
+func (c *continuityChecker) follow(e *sm.Event) (misfit string) {
 	if e.At < c.now {
 		misfit = "the time goes back"
 	}
@@ -31,7 +31,7 @@ func (c *course) follow(e *sm.Event) (misfit string) {
 	return misfit
 }
 
-func (c *course) stateOf(id sm.ID) *sm.State {
+func (c *continuityChecker) stateOf(id sm.ID) *sm.State {
 	if c.states == nil {
 		c.states = map[sm.ID]*[pageStates]sm.State{}
 	}

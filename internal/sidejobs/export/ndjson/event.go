@@ -50,7 +50,7 @@ func (r *Reader) count(e *sm.Event) {
 	}
 	if _, why := r.register.Take(e); why != "" {
 		s.Refused.add(1, r.number, why)
-	} else if why := r.course.follow(e); why != "" && s.Missing.Count == 0 { // else the missing events explain it
+	} else if why := r.continuity.follow(e); why != "" && s.Missing.Count == 0 { // else the missing events explain it
 		s.Misfits.add(1, r.number, why)
 	}
 	s.Events, r.last = s.Events+1, e.Seq
@@ -134,7 +134,7 @@ func (r *Reader) machine(name string, required, isNew bool) (sm.ID, *sm.Kind) {
 }
 
 // state takes the name of a state, or #N. k may be nil.
-func (l *line) state(name string, required bool, k *sm.Kind) sm.State {
+func (l *lineParser) state(name string, required bool, k *sm.Kind) sm.State {
 	if required {
 		l.require(name, "the name of a state")
 	} else if l.find(name) == nil {
@@ -161,7 +161,7 @@ func (l *line) state(name string, required bool, k *sm.Kind) sm.State {
 	return s
 }
 
-func readValues(l *line, e *sm.Event) {
+func readValues(l *lineParser, e *sm.Event) {
 	if e.Type == sm.Attributed {
 		l.require("value", "a string or a whole number")
 	}

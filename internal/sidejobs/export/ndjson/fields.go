@@ -18,11 +18,11 @@ const exactMax = 1<<53 - 1
 // payloadWhole stands for the empty Payload of a header.
 const payloadWhole = "whole"
 
-// names says what the general fields of an event are called in its line.
-type names struct{ key, text, num string }
+// fieldNames says what the general fields of an event are called in its line.
+type fieldNames struct{ key, text, num string }
 
-func namesOf(e *sm.Event) names {
-	n := names{"key", "text", "value"}
+func namesOf(e *sm.Event) fieldNames {
+	n := fieldNames{"key", "text", "value"}
 	switch e.Type {
 	case sm.Born:
 		n.key, n.text = "subject", "label"

@@ -19,17 +19,17 @@ const (
 	nestedMax = 1 << 20
 )
 
-// line is the JSON object in one line. Its methods take a field and convert it. They return zero if the field is missing or null.
+// lineParser is the JSON object in one line. Its methods take a field and convert it. They return zero if the field is missing or null.
 // After a mistake they also return zero, and done returns the first mistake.
 //
 // Decoding into a struct would be slower, and would accept "Node" for "node", and a field that comes twice.
-type line struct {
-	fields  []field
+type lineParser struct {
+	fields  []rawField
 	err     error
 	cleaned bool // a text had characters that recordings must not have
 }
 
-type field struct {
+type rawField struct {
 	name, value []byte
 	taken       bool
 }
@@ -37,8 +37,8 @@ type field struct {
 var errCutOff = errors.New("the line ends in the middle of an object, expected a whole one. If the file is not cut off, write it with jq -c")
 
 // parse splits a line into its fields. They are valid as long as text is.
-func (l *line) parse(text []byte) error {
-	*l = line{fields: l.fields[:0]}
+func (l *lineParser) parse(text []byte) error {
+	*l = lineParser{fields: l.fields[:0]}
 	if !json.Valid(text) || text[0] != '{' {
 		return whyNoObject(text)
 	}
@@ -69,7 +69,7 @@ func (l *line) parse(text []byte) error {
 				return fmt.Errorf("too many fields, expected at most %d", fieldsMax)
 			}
 			value := bytes.TrimSpace(text[start:i])
-			l.fields, name = append(l.fields, field{name, value, string(value) == "null"}), nil
+			l.fields, name = append(l.fields, rawField{name, value, string(value) == "null"}), nil
 		}
 	}
 	return nil
@@ -88,18 +88,18 @@ func whyNoObject(text []byte) error {
 	return errors.New("more text after the object, expected one object in each line")
 }
 
-func (l *line) fail(format string, args ...any) {
+func (l *lineParser) fail(format string, args ...any) {
 	if l.err == nil {
 		l.err = fmt.Errorf(format, args...)
 	}
 }
 
-func (l *line) wrong(name string, got []byte, expected string) {
+func (l *lineParser) wrong(name string, got []byte, expected string) {
 	l.fail("%s: got %s, expected %s", name, human.Clean(fmt.Sprintf("%.60s", got)), expected)
 }
 
 // done returns the first mistake. A field that nobody took is one too, because it would be lost.
-func (l *line) done(typ string) error {
+func (l *lineParser) done(typ string) error {
 	for i, f := range l.fields {
 		if f.taken || l.err != nil {
 			continue
@@ -114,7 +114,7 @@ func (l *line) done(typ string) error {
 	return l.err
 }
 
-func (l *line) find(name string) *field {
+func (l *lineParser) find(name string) *rawField {
 	for i := range l.fields {
 		if f := &l.fields[i]; string(f.name) == name && !f.taken {
 			return f
@@ -124,13 +124,13 @@ func (l *line) find(name string) *field {
 }
 
 // require fails if a field is missing. Call it before you take the field.
-func (l *line) require(name, expected string) {
+func (l *lineParser) require(name, expected string) {
 	if l.find(name) == nil {
 		l.fail("missing field %q, expected %s", name, expected)
 	}
 }
 
-func (l *line) take(name string) []byte {
+func (l *lineParser) take(name string) []byte {
 	f := l.find(name)
 	if f == nil || l.err != nil {
 		return nil
@@ -139,13 +139,13 @@ func (l *line) take(name string) []byte {
 	return f.value
 }
 
-func (l *line) isString(name string) bool {
+func (l *lineParser) isString(name string) bool {
 	f := l.find(name)
 	return f != nil && f.value[0] == '"'
 }
 
 // text returns a string, cleaned.
-func (l *line) text(name string) string {
+func (l *lineParser) text(name string) string {
 	value := l.take(name)
 	switch {
 	case value == nil:
@@ -161,13 +161,13 @@ func (l *line) text(name string) string {
 	return l.clean(s)
 }
 
-func (l *line) clean(s string) string {
+func (l *lineParser) clean(s string) string {
 	cleaned := human.Clean(s)
 	l.cleaned = l.cleaned || cleaned != s
 	return cleaned
 }
 
-func (l *line) bool(name string, missing bool) bool {
+func (l *lineParser) bool(name string, missing bool) bool {
 	value := l.take(name)
 	if value == nil {
 		return missing
@@ -178,7 +178,7 @@ func (l *line) bool(name string, missing bool) bool {
 	return value[0] == 't'
 }
 
-func (l *line) int(name string) int64 {
+func (l *lineParser) int(name string) int64 {
 	value := l.take(name)
 	if value == nil {
 		return 0
@@ -191,7 +191,7 @@ func (l *line) int(name string) int64 {
 	return n
 }
 
-func (l *line) uint(name string, most uint64) uint64 {
+func (l *lineParser) uint(name string, most uint64) uint64 {
 	value := l.take(name)
 	if value == nil {
 		return 0
@@ -220,7 +220,7 @@ func digits(value []byte) []byte {
 }
 
 // decode decodes a list or an object.
-func (l *line) decode(name string, into any, expected string) {
+func (l *lineParser) decode(name string, into any, expected string) {
 	value := l.take(name)
 	if len(value) > nestedMax {
 		l.fail("%s: got %d bytes, expected at most %d", name, len(value), nestedMax)

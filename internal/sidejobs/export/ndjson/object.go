@@ -9,10 +9,10 @@ import (
 	"raftscope/internal/sidejobs/export"
 )
 
-// object is a JSON object without its last brace. The names of its fields need no escapes.
-type object []byte
+// objectBuilder is a JSON object without its last brace. The names of its fields need no escapes.
+type objectBuilder []byte
 
-func (o object) field(name string) object {
+func (o objectBuilder) field(name string) objectBuilder {
 	before := byte(',')
 	if len(o) == 0 {
 		before = '{'
@@ -20,11 +20,11 @@ func (o object) field(name string) object {
 	return append(append(append(o, before, '"'), name...), '"', ':')
 }
 
-func (o *object) raw(name string, value []byte) { *o = append(o.field(name), value...) }
-func (o *object) bool(name string, value bool)  { *o = strconv.AppendBool(o.field(name), value) }
-func (o *object) text(name, value string)       { *o = appendString(o.field(name), value) }
+func (o *objectBuilder) raw(name string, value []byte) { *o = append(o.field(name), value...) }
+func (o *objectBuilder) bool(name string, value bool)  { *o = strconv.AppendBool(o.field(name), value) }
+func (o *objectBuilder) text(name, value string)       { *o = appendString(o.field(name), value) }
 
-func (o *object) int(name string, n int64) {
+func (o *objectBuilder) int(name string, n int64) {
 	if isExact(n) {
 		*o = strconv.AppendInt(o.field(name), n, 10)
 	} else {
@@ -32,7 +32,7 @@ func (o *object) int(name string, n int64) {
 	}
 }
 
-func (o *object) uint(name string, n uint64) {
+func (o *objectBuilder) uint(name string, n uint64) {
 	if n <= exactMax {
 		o.int(name, int64(n))
 	} else {
@@ -43,21 +43,21 @@ func (o *object) uint(name string, n uint64) {
 func isExact(n int64) bool { return -exactMax <= n && n <= exactMax }
 
 // someText leaves out an empty text.
-func (o *object) someText(name, value string) {
+func (o *objectBuilder) someText(name, value string) {
 	if value != "" {
 		o.text(name, value)
 	}
 }
 
 // someInt leaves out zero.
-func (o *object) someInt(name string, n int64) {
+func (o *objectBuilder) someInt(name string, n int64) {
 	if n != 0 {
 		o.int(name, n)
 	}
 }
 
 // machine writes kind#id, or #id if the machine is unknown. The name of a kind needs no escapes.
-func (o *object) machine(name string, m export.Ref) {
+func (o *objectBuilder) machine(name string, m export.Ref) {
 	b := append(o.field(name), '"')
 	if m.Known() {
 		b = append(b, m.Kind.Name()...)

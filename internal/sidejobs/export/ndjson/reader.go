@@ -69,19 +69,19 @@ func (p *Problem) add(count uint64, line int, why string) {
 type Reader struct {
 	in     *bufio.Scanner
 	number int // of the line
-	line   line
+	line   lineParser
 	typ    string // of the line
 
-	header   recorder.Header
-	kinds    []sm.KindSpec
-	register export.Register
-	last     uint64 // the number of the last event
-	numbered bool   // an event has the field seq
-	course   course
-	digest   sm.Digest
-	summary  Summary
-	ending   recorder.Ending
-	end      sm.Time // of the run, or 0
+	header     recorder.Header
+	kinds      []sm.KindSpec
+	register   export.Register
+	last       uint64 // the number of the last event
+	numbered   bool   // an event has the field seq
+	continuity continuityChecker
+	digest     sm.Digest
+	summary    Summary
+	ending     recorder.Ending
+	end        sm.Time // of the run, or 0
 }
 
 // NewReader reads the header and the kinds. If there are no kinds, it uses those of the catalog.
@@ -294,7 +294,7 @@ func (r *Reader) readEnd() error {
 	return r.in.Err()
 }
 
-func (l *line) digest(name string) (d sm.Digest, ok bool) {
+func (l *lineParser) digest(name string) (d sm.Digest, ok bool) {
 	text := l.text(name)
 	n, err := strconv.ParseUint(text, 16, 64)
 	if text != "" && err != nil {

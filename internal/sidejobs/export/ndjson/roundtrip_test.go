@@ -50,7 +50,7 @@ func contentsOf(t testing.TB, path string) (c contents) {
 	c.header = file.Header()
 	c.kinds, err = file.Kinds()
 	must(t, err)
-	var room frames.Room
+	var room frames.MemoryBudget
 	must(t, file.EachFrame(0, func(f frames.Frame) error {
 		c.events = append(c.events, f.Events...)
 		return room.Take(&f, file.Size(), 0)

@@ -14,7 +14,7 @@ import (
 // Writer is the export.Writer of the format. It calls Write once for each line.
 type Writer struct {
 	w      io.Writer
-	line   object
+	line   objectBuilder
 	events uint64
 	last   uint64 // the number of the last event
 	digest sm.Digest
@@ -81,7 +81,7 @@ func (w *Writer) Event(e export.Event) error {
 	return w.finish()
 }
 
-func writeMachine(o *object, e export.Event) {
+func writeMachine(o *objectBuilder, e export.Event) {
 	if e.Machine != 0 || hasMachine(e.Type) {
 		o.machine("machine", e.Of)
 	}
@@ -109,7 +109,7 @@ func stateName(k *sm.Kind, s sm.State) string {
 	return k.StateName(s)
 }
 
-func writeValues(o *object, e *sm.Event) {
+func writeValues(o *objectBuilder, e *sm.Event) {
 	n := namesOf(e)
 	o.someText(n.key, e.Key)
 	if e.Text != "" || e.IsText {
@@ -144,7 +144,7 @@ func (w *Writer) End(e export.Ending) error {
 	return w.finish()
 }
 
-func (w *Writer) start() *object {
+func (w *Writer) start() *objectBuilder {
 	w.line = w.line[:0]
 	return &w.line
 }

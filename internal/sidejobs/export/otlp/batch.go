@@ -12,26 +12,26 @@ type Batch struct {
 	Spans int
 }
 
-// encoding turns spans into bytes.
-type encoding interface {
+// spanEncoding turns spans into bytes.
+type spanEncoding interface {
 	appendSpan(b []byte, s *span) []byte
-	appendBatch(b []byte, groups []*group) []byte
+	appendBatch(b []byte, groups []*nodeSpans) []byte
 }
 
-// group is the part of a batch that belongs to one node.
-type group struct {
-	resource []attribute
+// nodeSpans is the part of a batch that belongs to one node.
+type nodeSpans struct {
+	resource []spanAttribute
 	spans    []byte // encoded
 }
 
-// batcher collects spans by node, and passes them on before they exceed batchMax.
-type batcher struct {
-	encoding encoding
-	resource func(node string) []attribute
+// spanBatcher collects spans by node, and passes them on before they exceed batchMax.
+type spanBatcher struct {
+	encoding spanEncoding
+	resource func(node string) []spanAttribute
 	out      func(Batch) error
 
-	groups      []*group // in the order of their first spans
-	byNode      map[string]*group
+	groups      []*nodeSpans // in the order of their first spans
+	byNode      map[string]*nodeSpans
 	size, spans int
 	span, body  []byte // buffers
 }
@@ -39,7 +39,7 @@ type batcher struct {
 // groupMax is more than a group needs in addition to its spans, in bytes.
 const groupMax = 2048
 
-func (b *batcher) add(node string, s *span) error {
+func (b *spanBatcher) add(node string, s *span) error {
 	b.span = b.encoding.appendSpan(b.span[:0], s)
 	if b.size+groupMax+len(b.span) > batchMax {
 		if err := b.flush(); err != nil {
@@ -49,7 +49,7 @@ func (b *batcher) add(node string, s *span) error {
 	g := b.byNode[node]
 	if g == nil {
 		node = strings.Clone(node)
-		g = &group{resource: b.resource(node)}
+		g = &nodeSpans{resource: b.resource(node)}
 		b.byNode[node], b.groups, b.size = g, append(b.groups, g), b.size+groupMax
 	}
 	g.spans = append(g.spans, b.span...)
@@ -58,7 +58,7 @@ func (b *batcher) add(node string, s *span) error {
 	return nil
 }
 
-func (b *batcher) flush() error {
+func (b *spanBatcher) flush() error {
 	b.body = b.encoding.appendBatch(b.body[:0], b.groups)
 	batch := Batch{b.body, b.spans}
 	clear(b.byNode)

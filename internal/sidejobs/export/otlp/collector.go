@@ -32,7 +32,7 @@ const (
 type Client struct {
 	url       *url.URL
 	headers   http.Header
-	secrets   secrets
+	secrets   secretList
 	transport *http.Transport
 	zip       *gzip.Writer
 	answered  bool // the address has answered in HTTP
@@ -107,17 +107,17 @@ func (c *Client) Send(ctx context.Context, batch Batch) error {
 }
 
 // post makes one attempt. It uses the transport directly, because an http.Client follows redirects and puts the URL into errors.
-func (c *Client) post(ctx context.Context, body []byte) (partialSuccess, *failure) {
+func (c *Client) post(ctx context.Context, body []byte) (partialSuccess, *sendError) {
 	ctx, cancel := awake.WithTimeout(ctx, timeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.url.String(), bytes.NewReader(body))
 	if err != nil {
-		return partialSuccess{}, &failure{what: "the address is invalid"}
+		return partialSuccess{}, &sendError{what: "the address is invalid"}
 	}
 	request.Header = c.headers
 	response, err := c.transport.RoundTrip(request)
 	if err != nil {
-		return partialSuccess{}, c.broken(err)
+		return partialSuccess{}, c.transportError(err)
 	}
 	defer response.Body.Close()
 	got, failed := c.read(response)

@@ -27,23 +27,23 @@ type partialSuccess struct {
 }
 
 // read reads the answer to a batch.
-func (c *Client) read(response *http.Response) (partialSuccess, *failure) {
+func (c *Client) read(response *http.Response) (partialSuccess, *sendError) {
 	mediaType, _, _ := mime.ParseMediaType(response.Header.Get("Content-Type"))
 	body, err := io.ReadAll(io.LimitReader(response.Body, bodyMax+1))
 	switch {
 	case strings.HasPrefix(mediaType, "application/grpc"):
-		return partialSuccess{}, &failure{what: "the answer is not OTLP/HTTP" + grpcHint}
+		return partialSuccess{}, &sendError{what: "the answer is not OTLP/HTTP" + grpcHint}
 	case response.StatusCode/100 != 2:
-		return partialSuccess{}, c.refused(response, reasonIn(mediaType, body))
+		return partialSuccess{}, c.statusError(response, reasonIn(mediaType, body))
 	case err != nil:
-		return partialSuccess{}, c.broken(err)
+		return partialSuccess{}, c.transportError(err)
 	case len(body) > bodyMax:
-		return partialSuccess{}, &failure{what: fmt.Sprintf("the answer has more than %d MiB, so it is unknown which spans of the last batch arrived", bodyMax>>20)}
+		return partialSuccess{}, &sendError{what: fmt.Sprintf("the answer has more than %d MiB, so it is unknown which spans of the last batch arrived", bodyMax>>20)}
 	}
 	// Jaeger's UI, like many web servers, answers any request with 200 OK and a page.
 	got, ok := parseSuccess(mediaType, body)
 	if !ok {
-		return partialSuccess{}, &failure{what: "the answer is not OTLP, expected a collector, usually on port 4318"}
+		return partialSuccess{}, &sendError{what: "the answer is not OTLP, expected a collector, usually on port 4318"}
 	}
 	got.message = c.secrets.quote(got.message)
 	return got, nil

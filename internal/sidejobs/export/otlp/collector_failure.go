@@ -13,24 +13,24 @@ import (
 	"time"
 )
 
-// failure says why an attempt failed.
-type failure struct {
+// sendError says why an attempt failed.
+type sendError struct {
 	what       string
 	temporary  bool          // another attempt may succeed
 	retryAfter time.Duration // how long the collector asks to wait
 }
 
-func (f *failure) Error() string { return f.what }
+func (f *sendError) Error() string { return f.what }
 
 const (
 	grpcPort = "4317"
 	grpcHint = ". This looks like OTLP/gRPC, expected OTLP/HTTP, usually on port 4318"
 )
 
-// broken explains why a request got no complete answer. It is only worth a retry if the address has answered before. Otherwise the
+// transportError explains why a request got no complete answer. It is only worth a retry if the address has answered before. Otherwise the
 // address is probably wrong, and nobody wants to wait a minute to hear that.
-func (c *Client) broken(err error) *failure {
-	f := &failure{temporary: c.answered}
+func (c *Client) transportError(err error) *sendError {
+	f := &sendError{temporary: c.answered}
 	op, _ := errors.AsType[*net.OpError](err)
 	connected := op == nil || op.Op != "dial"
 	switch {
@@ -51,10 +51,10 @@ func (c *Client) broken(err error) *failure {
 	return f
 }
 
-// refused explains an answer that is no success. reason is what its body says.
-func (c *Client) refused(response *http.Response, reason string) *failure {
+// statusError explains an answer that is no success. reason is what its body says.
+func (c *Client) statusError(response *http.Response, reason string) *sendError {
 	code := response.StatusCode
-	f := &failure{what: strings.TrimSpace(fmt.Sprintf("the collector answered %d %s", code, http.StatusText(code)))}
+	f := &sendError{what: strings.TrimSpace(fmt.Sprintf("the collector answered %d %s", code, http.StatusText(code)))}
 	if reason = c.secrets.quote(reason); reason != "" {
 		f.what += " (" + reason + ")"
 	}

@@ -59,12 +59,12 @@ func isToken(s string) bool {
 	})
 }
 
-// secrets are the texts that no message may contain, longest first. Servers like to quote the credentials that they refuse.
-type secrets []string
+// secretList are the texts that no message may contain, longest first. Servers like to quote the credentials that they refuse.
+type secretList []string
 
-func secretsOf(u *url.URL, headers http.Header) secrets {
+func secretsOf(u *url.URL, headers http.Header) secretList {
 	password, _ := u.User.Password()
-	all := secrets{u.User.Username(), password, u.RawQuery}
+	all := secretList{u.User.Username(), password, u.RawQuery}
 	if u.Path != usualPath {
 		all = append(all, strings.Trim(u.Path, "/"), strings.Trim(u.EscapedPath(), "/"))
 	}
@@ -87,7 +87,7 @@ func secretsOf(u *url.URL, headers http.Header) secrets {
 }
 
 // quote makes a text from the collector safe to print: one short line without secrets.
-func (all secrets) quote(s string) string {
+func (all secretList) quote(s string) string {
 	const quoteMax = 200
 	s = human.Clean(s)
 	for _, secret := range all {

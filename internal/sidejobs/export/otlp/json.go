@@ -12,7 +12,7 @@ import (
 // Each element of a list is followed by a comma, and [endList] removes the last one.
 type jsonLines struct{}
 
-func (jsonLines) appendBatch(b []byte, groups []*group) []byte {
+func (jsonLines) appendBatch(b []byte, groups []*nodeSpans) []byte {
 	b = append(b, `{"resourceSpans":[`...)
 	for _, g := range groups {
 		b = appendAttributes(append(b, `{"resource":{`...), g.resource)
@@ -63,7 +63,7 @@ func appendIDs(b []byte, trace traceID, span spanID) []byte {
 	return appendHex(append(b, `,"spanId":`...), span[:])
 }
 
-func appendAttributes(b []byte, attributes []attribute) []byte {
+func appendAttributes(b []byte, attributes []spanAttribute) []byte {
 	b = append(b, `"attributes":[`...)
 	for _, a := range attributes {
 		b = appendQuoted(append(b, `{"key":`...), a.key)

@@ -15,7 +15,7 @@ const lateLinksMax = 128
 type lateLinks struct {
 	cause export.Ref
 	at    sm.Time
-	links []link
+	links []spanLink
 }
 
 func (w *Writer) addLate(e export.Event) error {

@@ -6,7 +6,7 @@ import "raftscope/internal/sidejobs/export"
 // opentelemetry-proto. A batch is both a TracesData and an ExportTraceServiceRequest, and so are several batches in a row.
 type protoEncoding struct{}
 
-func (protoEncoding) appendBatch(b []byte, groups []*group) []byte {
+func (protoEncoding) appendBatch(b []byte, groups []*nodeSpans) []byte {
 	m := export.ProtoMessage(b)
 	for _, g := range groups {
 		m.Nested(1, func() { // resource_spans
@@ -62,7 +62,7 @@ func (protoEncoding) appendSpan(b []byte, s *span) []byte {
 	return m
 }
 
-func addKeyValues(m *export.ProtoMessage, field export.ProtoField, attributes []attribute) {
+func addKeyValues(m *export.ProtoMessage, field export.ProtoField, attributes []spanAttribute) {
 	for _, a := range attributes {
 		m.Nested(field, func() {
 			m.Text(1, a.key)

@@ -7,7 +7,7 @@ import (
 
 // runTrace is the trace that has commands, notes and violations. Its root covers the run.
 type runTrace struct {
-	ids         ids
+	ids         idGenerator
 	spans       uint64 // how many IDs it has given out; the root has number 0
 	begun       bool
 	first, last sm.Time
@@ -19,8 +19,8 @@ func (s *runTrace) nextID() spanID {
 	return s.ids.spanID(s.spans)
 }
 
-// tell adds an event to the run's trace, if it belongs there. Raft's log lines do not: OpenTelemetry has another signal for logs.
-func (w *Writer) tell(e export.Event) error {
+// addToRunTrace adds an event to the run's trace, if it belongs there. Raft's log lines do not: OpenTelemetry has another signal for logs.
+func (w *Writer) addToRunTrace(e export.Event) error {
 	if !w.runTrace.begun {
 		w.runTrace.begun, w.runTrace.first, w.runTrace.last = true, e.At, e.At
 	}

@@ -24,9 +24,9 @@ type span struct {
 	name       string
 	kind       spanKind
 	start, end uint64 // nanoseconds since 1970
-	attributes []attribute
-	events     []event
-	links      []link
+	attributes []spanAttribute
+	events     []spanEvent
+	links      []spanLink
 	failed     bool
 	message    string // why it failed
 
@@ -53,31 +53,31 @@ const statusError = 2
 // scopeName is the name of the instrumentation scope of all spans.
 const scopeName = "raftscope"
 
-type attribute struct {
+type spanAttribute struct {
 	key string
 	replay.Value
 }
 
-func text(key, s string) attribute {
-	return attribute{key, replay.Value{Text: cut(s, textMax), IsText: true}}
+func text(key, s string) spanAttribute {
+	return spanAttribute{key, replay.Value{Text: cut(s, textMax), IsText: true}}
 }
 
-func number(key string, n int64) attribute { return attribute{key, replay.Value{Num: n}} }
+func number(key string, n int64) spanAttribute { return spanAttribute{key, replay.Value{Num: n}} }
 
-type event struct {
+type spanEvent struct {
 	at   uint64
 	name string
 }
 
-type link struct {
+type spanLink struct {
 	trace      traceID
 	span       spanID
-	attributes [2]attribute
+	attributes [2]spanAttribute
 }
 
 // add adds an attribute. OTLP forbids two with the same key, so a second one counts as dropped.
-func (s *span) add(a attribute) {
-	if len(s.attributes) == attributesMax || slices.ContainsFunc(s.attributes, func(old attribute) bool { return old.key == a.key }) {
+func (s *span) add(a spanAttribute) {
+	if len(s.attributes) == attributesMax || slices.ContainsFunc(s.attributes, func(old spanAttribute) bool { return old.key == a.key }) {
 		s.droppedAttributes++
 		return
 	}
@@ -100,16 +100,16 @@ func cut(s string, size int) string {
 	return s
 }
 
-// ids derives the IDs of traces and spans from numbers. They must look random, because back ends sample and shard by them.
-type ids struct{ high, low, span uint64 }
+// idGenerator derives the IDs of traces and spans from numbers. They must look random, because back ends sample and shard by them.
+type idGenerator struct{ high, low, span uint64 }
 
-func (k ids) traceID(root uint64) (id traceID) {
+func (k idGenerator) traceID(root uint64) (id traceID) {
 	binary.BigEndian.PutUint64(id[:], mix(k.high+root))
 	binary.BigEndian.PutUint64(id[8:], mix(k.low+root))
 	return id
 }
 
-func (k ids) spanID(n uint64) (id spanID) {
+func (k idGenerator) spanID(n uint64) (id spanID) {
 	binary.BigEndian.PutUint64(id[:], mix(k.span+n))
 	return id
 }

@@ -31,8 +31,8 @@ type Writer struct {
 	start    int64  // nanoseconds since 1970
 	runID    string // for people who search
 	name     string // of the recording
-	machines ids
-	batcher  batcher
+	machines idGenerator
+	batcher  spanBatcher
 	span     span // a buffer
 
 	runTrace runTrace
@@ -45,9 +45,9 @@ func New(o Options, out func(Batch) error) *Writer {
 	key := sha256.Sum256(fmt.Appendf(nil, "%d %d", w.start, o.Digest))
 	w.runID = hex.EncodeToString(key[:8])
 	word := func(i int) uint64 { return binary.BigEndian.Uint64(key[8*i:]) }
-	w.machines = ids{high: word(0), low: word(1), span: word(2)}
-	w.runTrace.ids = ids{high: word(1), low: word(0), span: word(3)}
-	w.batcher = batcher{encoding: protoEncoding{}, resource: w.resource, out: out, byNode: map[string]*group{}}
+	w.machines = idGenerator{high: word(0), low: word(1), span: word(2)}
+	w.runTrace.ids = idGenerator{high: word(1), low: word(0), span: word(3)}
+	w.batcher = spanBatcher{encoding: protoEncoding{}, resource: w.resource, out: out, byNode: map[string]*nodeSpans{}}
 	if o.JSON {
 		w.batcher.encoding = jsonLines{}
 	}
@@ -68,7 +68,7 @@ func (w *Writer) Event(e export.Event) error {
 	if e.Late {
 		return w.addLate(e)
 	}
-	return w.tell(e)
+	return w.addToRunTrace(e)
 }
 
 // Machine implements export.Writer.
@@ -90,10 +90,10 @@ func (w *Writer) Machine(m *export.Machine) error {
 	}
 	for _, a := range m.Attributes {
 		a.Text = cut(a.Text, textMax)
-		s.add(attribute{"raft." + strings.ReplaceAll(cut(a.Key, nameMax), "-", "_"), a.Value})
+		s.add(spanAttribute{"raft." + strings.ReplaceAll(cut(a.Key, nameMax), "-", "_"), a.Value})
 	}
 	for _, move := range m.Moves {
-		s.events = append(s.events, event{w.nanos(move.At), cut(m.Kind.StateName(move.To), nameMax)})
+		s.events = append(s.events, spanEvent{w.nanos(move.At), cut(m.Kind.StateName(move.To), nameMax)})
 	}
 	s.droppedAttributes += m.Dropped.Attributes
 	s.droppedEvents = m.Dropped.Moves
@@ -139,8 +139,8 @@ func kindOf(k *sm.Kind) spanKind {
 }
 
 // resource describes a node. Each node is a service of its own, because Jaeger labels and colors spans by service.name only.
-func (w *Writer) resource(node string) []attribute {
-	return []attribute{
+func (w *Writer) resource(node string) []spanAttribute {
+	return []spanAttribute{
 		text("service.name", cut(cmp.Or(node, "raftscope"), nodeMax)),
 		text("service.namespace", "raftscope"),
 		text("raftscope.recording", cut(w.name, nodeMax)),
@@ -160,8 +160,8 @@ func (w *Writer) idsOf(m export.Ref) (traceID, spanID) {
 }
 
 // linkTo returns a link to a machine. The key says which end of the link that is.
-func (w *Writer) linkTo(m export.Ref, key, role string) link {
-	l := link{attributes: [2]attribute{text("raftscope.role", cut(role, nameMax)), text(key, nameOf(m))}}
+func (w *Writer) linkTo(m export.Ref, key, role string) spanLink {
+	l := spanLink{attributes: [2]spanAttribute{text("raftscope.role", cut(role, nameMax)), text(key, nameOf(m))}}
 	l.trace, l.span = w.idsOf(m)
 	return l
 }

@@ -22,7 +22,7 @@ const (
 	batchLen = 64
 )
 
-type encoder struct {
+type tableEncoder struct {
 	w       *parquet.GenericWriter[any]
 	columns []table.Column
 
@@ -36,10 +36,10 @@ type encoder struct {
 // New returns an encoder that writes to w. It fails with the errors of w.
 func New(w io.Writer, t table.Table) table.Encoder {
 	pages := parquet.DataPageVersion(1) // more programs can read it than version 2
-	return &encoder{columns: t.Columns, w: parquet.NewGenericWriter[any](w, schema(t), parquet.Compression(&parquet.Zstd), pages)}
+	return &tableEncoder{columns: t.Columns, w: parquet.NewGenericWriter[any](w, schema(t), parquet.Compression(&parquet.Zstd), pages)}
 }
 
-func (e *encoder) Row(row []table.Value) error {
+func (e *tableEncoder) Row(row []table.Value) error {
 	for i, v := range row {
 		e.values = append(e.values, e.value(i, v))
 		e.groupText += len(v.Text)
@@ -55,15 +55,15 @@ func (e *encoder) Row(row []table.Value) error {
 	return nil
 }
 
-func (e *encoder) End() error { return cmp.Or(e.writeBatch(), e.w.Close()) }
+func (e *tableEncoder) End() error { return cmp.Or(e.writeBatch(), e.w.Close()) }
 
-func (e *encoder) writeBatch() error {
+func (e *tableEncoder) writeBatch() error {
 	_, err := e.w.WriteRows(e.batch)
 	e.batch, e.values, e.texts = e.batch[:0], e.values[:0], e.texts[:0]
 	return err
 }
 
-func (e *encoder) value(column int, v table.Value) parquet.Value {
+func (e *tableEncoder) value(column int, v table.Value) parquet.Value {
 	const null, defined = 0, 1 // the definition levels of an optional column
 	switch typ := e.columns[column].Type; {
 	case !v.Valid:

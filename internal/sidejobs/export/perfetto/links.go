@@ -10,22 +10,22 @@ import (
 
 const flowBytes = 8
 
-// link is a link of this instant.
-type link struct {
+// pendingLink is a link of this instant.
+type pendingLink struct {
 	cause, effect export.Ref
 	role          string
 }
 
 // flowOf returns the flow that leads from the slice of a machine through its instants. Those of links and answers are odd.
-func flowOf(id sm.ID) flow { return flow(id) << 1 }
+func flowOf(id sm.ID) flowID { return flowID(id) << 1 }
 
-func (w *Writer) newFlow() flow {
+func (w *Writer) newFlow() flowID {
 	w.flows++
 	return w.flows<<1 | 1
 }
 
 func (w *Writer) link(e export.Event) {
-	if w.links = append(w.links, link{e.Cause, e.Of, strings.Clone(e.Key)}); len(w.links) == export.ListMax {
+	if w.links = append(w.links, pendingLink{e.Cause, e.Of, strings.Clone(e.Key)}); len(w.links) == export.ListMax {
 		w.writeLinks()
 	}
 }
@@ -33,14 +33,14 @@ func (w *Writer) link(e export.Event) {
 // writeLinks writes the links that wait. Neighbors with the same cause and role share an instant.
 func (w *Writer) writeLinks() {
 	for links := w.links; len(links) > 0; {
-		first, flows := links[0], []flow{flowOf(links[0].cause.ID)}
+		first, flows := links[0], []flowID{flowOf(links[0].cause.ID)}
 		for _, l := range links {
 			if l.cause.ID != first.cause.ID || l.role != first.role {
 				break
 			}
 			flows = append(flows, w.newFlow())
 		}
-		w.linkInstant(first.cause, mark{category: ofLink, name: first.role, flows: flows})
+		w.linkInstant(first.cause, trackEvent{category: ofLink, name: first.role, flows: flows})
 		for i, f := range flows[1:] {
 			w.arrive(links[i], f)
 		}
@@ -50,10 +50,10 @@ func (w *Writer) writeLinks() {
 }
 
 // arrive ends the flow of a link. An effect that is older than the link needs an instant, or Perfetto would turn the arrow around.
-func (w *Writer) arrive(l link, f flow) {
+func (w *Writer) arrive(l pendingLink, f flowID) {
 	m := w.open[l.effect.ID]
 	if m == nil || m.born < w.out.now || len(m.causes) == export.ListMax || !w.hold(m, flowBytes) {
-		w.linkInstant(l.effect, mark{category: ofLink, name: l.role, flows: []flow{flowOf(l.effect.ID)}, flowEnds: []flow{f}})
+		w.linkInstant(l.effect, trackEvent{category: ofLink, name: l.role, flows: []flowID{flowOf(l.effect.ID)}, flowEnds: []flowID{f}})
 		return
 	}
 	m.causes = append(m.causes, f)
@@ -64,7 +64,7 @@ func (w *Writer) arrive(l link, f flow) {
 }
 
 // linkInstant writes an end of a link. Outside of its machine's slice, it says which machine that is.
-func (w *Writer) linkInstant(r export.Ref, m mark) {
+func (w *Writer) linkInstant(r export.Ref, m trackEvent) {
 	if w.open[r.ID] == nil {
 		m.args = []export.Attribute{text(argMachine, r.Name())}
 	}
@@ -73,17 +73,17 @@ func (w *Writer) linkInstant(r export.Ref, m mark) {
 
 // answer draws the way back for a machine that is about to end. It ends the arrow of the answer that the machine got, and returns the
 // flow of its own answer, if it has one.
-func (w *Writer) answer(m *machine) []flow {
+func (w *Writer) answer(m *openSlice) []flowID {
 	if m.outcome == export.Running || m.outcome == export.Interrupted {
 		return nil
 	}
 	if m.answer != 0 && m.Kind.StateName(m.state) != catalog.Failed { // else the answer may be lost
-		w.out.instant(m.lane(), mark{category: ofAnswer, name: "answer", flowEnds: []flow{m.answer}})
+		w.out.instant(m.lane(), trackEvent{category: ofAnswer, name: "answer", flowEnds: []flowID{m.answer}})
 	}
 	caller := w.open[m.caller]
 	if caller == nil || caller.answer != 0 {
 		return nil
 	}
 	caller.answer = w.newFlow()
-	return []flow{caller.answer}
+	return []flowID{caller.answer}
 }

@@ -20,28 +20,28 @@ const (
 	argError   = "error"
 )
 
-// machine is a machine whose slice has begun.
-type machine struct {
+// openSlice is a machine whose slice has begun.
+type openSlice struct {
 	export.Ref
-	track    *track
+	track    *kindTrack
 	position int    // of its lane
 	index    uint64 // of an entry or a snapshot; else zero
 
 	state   sm.State
 	outcome export.Outcome
 	args    []export.Attribute // for its end
-	causes  []flow             // they end at its slice
+	causes  []flowID           // they end at its slice
 	bytes   int                // that both take
 	born    sm.Time
 
-	caller sm.ID // the machine that waits for its answer, or zero
-	answer flow  // the one that it got, or zero
+	caller sm.ID  // the machine that waits for its answer, or zero
+	answer flowID // the one that it got, or zero
 
 	inState              bool // the slice of a state is open
 	isMoved, isFinishing bool // it is in these lists of the Writer
 }
 
-func (m *machine) lane() uuid { return m.track.lanes[m.position] }
+func (m *openSlice) lane() trackUUID { return m.track.lanes[m.position] }
 
 // follow takes an event of a known machine.
 func (w *Writer) follow(e export.Event) {
@@ -67,13 +67,13 @@ func (w *Writer) follow(e export.Event) {
 }
 
 // begin begins the slice of a machine. If there is no lane for it, it writes an instant and returns nil.
-func (w *Writer) begin(e export.Event) *machine {
+func (w *Writer) begin(e export.Event) *openSlice {
 	t := w.track(e.Of.Node, e.Of.Kind)
 	if t.finishing { // else one operation after another would look like two at a time
 		w.endFinished()
 	}
-	m := &machine{Ref: e.Of, track: t, born: w.out.now}
-	slice := mark{category: ofMachine, name: m.Kind.Name(), args: []export.Attribute{text(argMachine, m.Name())}, flows: []flow{flowOf(m.ID)}}
+	m := &openSlice{Ref: e.Of, track: t, born: w.out.now}
+	slice := trackEvent{category: ofMachine, name: m.Kind.Name(), args: []export.Attribute{text(argMachine, m.Name())}, flows: []flowID{flowOf(m.ID)}}
 	if e.Type == sm.Born {
 		slice.args = appendText(appendText(slice.args, argSubject, e.Key), argLabel, e.Text)
 		if _, ok := catalog.ParseRoute(e.Key); ok {
@@ -85,7 +85,7 @@ func (w *Writer) begin(e export.Event) *machine {
 	}
 	var ok bool
 	if m.position, ok = w.takeLane(t); !ok {
-		w.out.instant(w.aside(t), slice)
+		w.out.instant(w.overflowLane(t), slice)
 		return nil
 	}
 	w.out.begin(m.lane(), slice)
@@ -101,7 +101,7 @@ func appendText(args []export.Attribute, key, value string) []export.Attribute {
 }
 
 // move takes the new state of a machine. m is nil if it has no slice.
-func (w *Writer) move(m *machine, e export.Event) {
+func (w *Writer) move(m *openSlice, e export.Event) {
 	if m != nil && (m.outcome == export.Running || !m.Kind.Is(e.State, sm.Final)) {
 		w.endState(m)
 		m.state, m.outcome = e.State, export.Running
@@ -117,7 +117,7 @@ func (w *Writer) move(m *machine, e export.Event) {
 }
 
 // waits reports whether an entry in a final state is still on its way to the state machine.
-func (m *machine) waits() bool {
+func (m *openSlice) waits() bool {
 	if m.Kind.Name() != catalog.Entry.Name() {
 		return false
 	}
@@ -127,11 +127,11 @@ func (m *machine) waits() bool {
 }
 
 // fail marks a failure twice: at its machine, and where you see those of all nodes.
-func (w *Writer) fail(m *machine, e export.Event) {
-	failure := mark{category: ofFailure, name: e.Of.Kind.Name() + " " + e.Of.Kind.StateName(e.State), flows: []flow{flowOf(e.Machine)}}
+func (w *Writer) fail(m *openSlice, e export.Event) {
+	failure := trackEvent{category: ofFailure, name: e.Of.Kind.Name() + " " + e.Of.Kind.StateName(e.State), flows: []flowID{flowOf(e.Machine)}}
 	failure.args = appendText(appendText(appendText(nil, argMachine, e.Of.Name()), argNode, e.Of.Node), argError, e.Text)
 	if m != nil {
-		w.out.instant(m.lane(), mark{category: ofState, name: m.Kind.StateName(e.State), args: failure.args, flows: failure.flows})
+		w.out.instant(m.lane(), trackEvent{category: ofState, name: m.Kind.StateName(e.State), args: failure.args, flows: failure.flows})
 		if e.Type == sm.Failed {
 			w.set(m, text(argError, e.Text))
 		}
@@ -140,7 +140,7 @@ func (w *Writer) fail(m *machine, e export.Event) {
 }
 
 // attribute keeps an attribute for the end of a slice. If that has ended, the attribute becomes an instant.
-func (w *Writer) attribute(m *machine, e export.Event) {
+func (w *Writer) attribute(m *openSlice, e export.Event) {
 	a := export.Attribute{Key: e.Key, Text: e.Text, Num: e.Num, IsText: e.IsText}
 	switch a.Key {
 	case "", argMachine, argSubject, argLabel, argState, argOutcome, argError:
@@ -148,12 +148,12 @@ func (w *Writer) attribute(m *machine, e export.Event) {
 	}
 	// A node lives long, so it matters when its attributes change.
 	if kept := m != nil && w.set(m, a); !kept || hasRoles(e.Of.Kind) {
-		w.out.instant(w.laneOf(e.Of), mark{category: ofAttribute, name: a.Key, args: []export.Attribute{text(argMachine, e.Of.Name()), a}})
+		w.out.instant(w.laneOf(e.Of), trackEvent{category: ofAttribute, name: a.Key, args: []export.Attribute{text(argMachine, e.Of.Name()), a}})
 	}
 }
 
 // set keeps an argument for the end of a slice. It returns false if there is no room.
-func (w *Writer) set(m *machine, a export.Attribute) bool {
+func (w *Writer) set(m *openSlice, a export.Attribute) bool {
 	if i := slices.IndexFunc(m.args, func(old export.Attribute) bool { return old.Key == a.Key }); i >= 0 {
 		w.hold(m, -sizeOf(m.args[i]))
 		m.args = slices.Delete(m.args, i, i+1)
@@ -169,7 +169,7 @@ func (w *Writer) set(m *machine, a export.Attribute) bool {
 func sizeOf(a export.Attribute) int { return 64 + len(a.Key) + len(a.Text) }
 
 // hold counts memory for a machine. It returns false if there is none left.
-func (w *Writer) hold(m *machine, bytes int) bool {
+func (w *Writer) hold(m *openSlice, bytes int) bool {
 	if w.heldBytes+bytes > heldBytesMax {
 		return false
 	}
@@ -178,28 +178,28 @@ func (w *Writer) hold(m *machine, bytes int) bool {
 }
 
 // laneOf returns the track for an instant of a machine.
-func (w *Writer) laneOf(r export.Ref) uuid {
+func (w *Writer) laneOf(r export.Ref) trackUUID {
 	if m := w.open[r.ID]; m != nil {
 		return m.lane()
 	}
-	return w.aside(w.track(r.Node, r.Kind))
+	return w.overflowLane(w.track(r.Node, r.Kind))
 }
 
-func (w *Writer) beginState(m *machine) {
+func (w *Writer) beginState(m *openSlice) {
 	if m.isMoved = false; m.outcome == export.Running {
 		m.inState = true
-		w.out.begin(m.lane(), mark{category: ofState, name: m.Kind.StateName(m.state)})
+		w.out.begin(m.lane(), trackEvent{category: ofState, name: m.Kind.StateName(m.state)})
 	}
 }
 
-func (w *Writer) endState(m *machine) {
+func (w *Writer) endState(m *openSlice) {
 	if m.inState {
 		m.inState = false
-		w.out.end(m.lane(), mark{})
+		w.out.end(m.lane(), trackEvent{})
 	}
 }
 
-func (w *Writer) finish(m *machine) {
+func (w *Writer) finish(m *openSlice) {
 	w.endState(m)
 	m.outcome = export.OutcomeOf(m.Kind, m.state)
 	if !m.isFinishing {
@@ -218,10 +218,10 @@ func (w *Writer) endFinished() {
 	w.finished = w.finished[:0]
 }
 
-func (w *Writer) end(m *machine) {
+func (w *Writer) end(m *openSlice) {
 	w.endState(m)
 	args := append(m.args, text(argState, m.Kind.StateName(m.state)), text(argOutcome, m.outcome.String()))
-	w.out.end(m.lane(), mark{args: args, flows: w.answer(m), flowEnds: m.causes})
+	w.out.end(m.lane(), trackEvent{args: args, flows: w.answer(m), flowEnds: m.causes})
 	m.track.release(m.position)
 	w.hold(m, -m.bytes)
 	m.args, m.causes = nil, nil // it can stay in w.moved

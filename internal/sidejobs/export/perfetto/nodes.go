@@ -10,8 +10,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// node is what the first tracks of a node show.
-type node struct {
+// nodeTracks is what the first tracks of a node show.
+type nodeTracks struct {
 	name   string
 	role   string // of the open slice; empty if there is none
 	life   uint32
@@ -74,7 +74,7 @@ func commits(k *sm.Kind, s sm.State) bool {
 	return false
 }
 
-func (w *Writer) commit(g *group, index int64) {
+func (w *Writer) commit(g *trackGroup, index int64) {
 	if index > g.node.commit {
 		g.node.commit = index
 		w.out.count(w.counter(g, commitName), index)
@@ -97,16 +97,16 @@ func roleOf(k *sm.Kind, s sm.State, term int64) string {
 }
 
 // showRole changes the role of a node. The cluster shows it too, because Perfetto begins with all processes folded.
-func (w *Writer) showRole(g *group, role string) {
+func (w *Writer) showRole(g *trackGroup, role string) {
 	if role == g.node.role {
 		return
 	}
-	for _, track := range [...]uuid{w.named(g, stepNode+"role"), w.named(w.group(""), stepNode+"role of "+g.node.name)} {
+	for _, track := range [...]trackUUID{w.named(g, stepNode+"role"), w.named(w.group(""), stepNode+"role of "+g.node.name)} {
 		if g.node.role != "" {
-			w.out.end(track, mark{})
+			w.out.end(track, trackEvent{})
 		}
 		if role != "" {
-			w.out.begin(track, mark{category: ofRole, name: role})
+			w.out.begin(track, trackEvent{category: ofRole, name: role})
 		}
 	}
 	g.node.role = role

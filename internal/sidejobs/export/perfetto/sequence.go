@@ -18,8 +18,8 @@ const (
 	internedLen = 100
 )
 
-// sequence writes packets. After an error, it writes nothing more.
-type sequence struct {
+// packetWriter writes packets. After an error, it writes nothing more.
+type packetWriter struct {
 	to  io.Writer
 	err error
 	now sm.Time // of the next packet; never negative
@@ -27,46 +27,46 @@ type sequence struct {
 	packet   export.ProtoMessage
 	interned export.ProtoMessage // the strings that this packet uses first
 
-	categories, names, argNames table
-	tracks                      uuid // the last one
+	categories, names, argNames internTable
+	tracks                      trackUUID // the last one
 }
 
-// uuid identifies a track.
-type uuid uint64
+// trackUUID identifies a track.
+type trackUUID uint64
 
-// flow identifies a chain of arrows. It leads through all slices that name it.
-type flow uint64
+// flowID identifies a chain of arrows. It leads through all slices that name it.
+type flowID uint64
 
-// mark is the content of a track event.
-type mark struct {
+// trackEvent is the content of a track event.
+type trackEvent struct {
 	category, name string
 	rare           bool // the name is not worth interning
 	args           []export.Attribute
-	flows          []flow // they start here, or pass through
-	flowEnds       []flow // Perfetto ignores those that have not started yet
+	flows          []flowID // they start here, or pass through
+	flowEnds       []flowID // Perfetto ignores those that have not started yet
 }
 
 func text(key, value string) export.Attribute {
 	return export.Attribute{Key: key, Text: value, IsText: true}
 }
 
-// table has interned strings, and the fields that are needed to use them.
-type table struct {
+// internTable has interned strings, and the fields that are needed to use them.
+type internTable struct {
 	ids                    map[string]uint64
 	define, byID, inPacket export.ProtoField
 }
 
-func newSequence(to io.Writer) sequence {
-	return sequence{
+func newSequence(to io.Writer) packetWriter {
+	return packetWriter{
 		to:         to,
-		categories: table{map[string]uint64{}, internedCategories, eventCategoryID, eventCategory},
-		names:      table{map[string]uint64{}, internedNames, eventNameID, eventName},
-		argNames:   table{map[string]uint64{}, internedArgNames, argNameID, argName},
+		categories: internTable{map[string]uint64{}, internedCategories, eventCategoryID, eventCategory},
+		names:      internTable{map[string]uint64{}, internedNames, eventNameID, eventName},
+		argNames:   internTable{map[string]uint64{}, internedArgNames, argNameID, argName},
 	}
 }
 
 // start writes the first packet. date is that of time 0. It is left out if Perfetto's clock does not have it.
-func (s *sequence) start(date time.Time) {
+func (s *packetWriter) start(date time.Time) {
 	p := &s.packet
 	clock := func(id, ns uint64) {
 		p.Nested(clocksClock, func() {
@@ -87,7 +87,7 @@ func (s *sequence) start(date time.Time) {
 }
 
 // describe makes a new track, with the fields that fill adds to the packet.
-func (s *sequence) describe(fill func(p *export.ProtoMessage)) uuid {
+func (s *packetWriter) describe(fill func(p *export.ProtoMessage)) trackUUID {
 	s.tracks++
 	s.write(func() {
 		s.packet.Nested(packetTrack, func() {
@@ -98,17 +98,17 @@ func (s *sequence) describe(fill func(p *export.ProtoMessage)) uuid {
 	return s.tracks
 }
 
-func (s *sequence) begin(track uuid, m mark)   { s.mark(track, typeBegin, &m) }
-func (s *sequence) instant(track uuid, m mark) { s.mark(track, typeInstant, &m) }
+func (s *packetWriter) begin(track trackUUID, m trackEvent)   { s.mark(track, typeBegin, &m) }
+func (s *packetWriter) instant(track trackUUID, m trackEvent) { s.mark(track, typeInstant, &m) }
 
 // end ends the innermost slice of a track, and adds the arguments and flows of m to it.
-func (s *sequence) end(track uuid, m mark) { s.mark(track, typeEnd, &m) }
+func (s *packetWriter) end(track trackUUID, m trackEvent) { s.mark(track, typeEnd, &m) }
 
-func (s *sequence) count(track uuid, n int64) {
+func (s *packetWriter) count(track trackUUID, n int64) {
 	s.event(track, typeCounter, func() { s.packet.Uint(eventCount, uint64(n)) })
 }
 
-func (s *sequence) mark(track uuid, typ uint64, m *mark) {
+func (s *packetWriter) mark(track trackUUID, typ uint64, m *trackEvent) {
 	p := &s.packet
 	s.event(track, typ, func() {
 		if typ != typeEnd {
@@ -136,7 +136,7 @@ func (s *sequence) mark(track uuid, typ uint64, m *mark) {
 	})
 }
 
-func (s *sequence) event(track uuid, typ uint64, fill func()) {
+func (s *packetWriter) event(track trackUUID, typ uint64, fill func()) {
 	p := &s.packet
 	s.write(func() {
 		p.Uint(packetTime, uint64(s.now))
@@ -150,7 +150,7 @@ func (s *sequence) event(track uuid, typ uint64, fill func()) {
 }
 
 // intern adds a string to the packet, as a number if possible.
-func (s *sequence) intern(t *table, word string) {
+func (s *packetWriter) intern(t *internTable, word string) {
 	id, known := t.ids[word]
 	if !known {
 		if len(t.ids) == internedMax || len(word) > internedLen {
@@ -168,7 +168,7 @@ func (s *sequence) intern(t *table, word string) {
 }
 
 // write writes one packet, with the fields that fill adds to it.
-func (s *sequence) write(fill func()) {
+func (s *packetWriter) write(fill func()) {
 	if s.err != nil {
 		return
 	}

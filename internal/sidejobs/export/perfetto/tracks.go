@@ -61,26 +61,26 @@ func stepOf(kind *sm.Kind) string {
 	return stepOther
 }
 
-// group is a node or the cluster.
-type group struct {
-	id    uuid
-	named map[string]uuid // tracks without lanes
-	kinds map[*sm.Kind]*track
-	node  node
+// trackGroup is a node or the cluster.
+type trackGroup struct {
+	id    trackUUID
+	named map[string]trackUUID // tracks without lanes
+	kinds map[*sm.Kind]*kindTrack
+	node  nodeTracks
 }
 
-// track has the machines of one kind in one group.
-type track struct {
-	group     *group
+// kindTrack has the machines of one kind in one group.
+type kindTrack struct {
+	group     *trackGroup
 	name, doc string
-	lanes     []uuid
-	free      positions // in lanes
-	aside     uuid      // zero until it is needed
-	finishing bool      // one of its machines has finished in this instant
+	lanes     []trackUUID
+	free      positionHeap // in lanes
+	aside     trackUUID    // zero until it is needed
+	finishing bool         // one of its machines has finished in this instant
 }
 
 // group returns the process of a node. It returns the cluster for an empty name, and if there are too many nodes.
-func (w *Writer) group(name string) *group {
+func (w *Writer) group(name string) *trackGroup {
 	if g := w.groups[name]; g != nil {
 		return g
 	}
@@ -88,7 +88,7 @@ func (w *Writer) group(name string) *group {
 		return w.group("")
 	}
 	name = strings.Clone(name)
-	g := &group{named: map[string]uuid{}, kinds: map[*sm.Kind]*track{}, node: node{name: name}}
+	g := &trackGroup{named: map[string]trackUUID{}, kinds: map[*sm.Kind]*kindTrack{}, node: nodeTracks{name: name}}
 	g.id = w.out.describe(func(p *export.ProtoMessage) {
 		if name == "" {
 			p.Text(trackName, "cluster")
@@ -104,14 +104,14 @@ func (w *Writer) group(name string) *group {
 }
 
 // named returns a track of a group that needs no lanes.
-func (w *Writer) named(g *group, name string) uuid {
+func (w *Writer) named(g *trackGroup, name string) trackUUID {
 	if g.named[name] == 0 {
 		g.named[name] = w.child(g.id, name, "")
 	}
 	return g.named[name]
 }
 
-func (w *Writer) counter(g *group, name string) uuid {
+func (w *Writer) counter(g *trackGroup, name string) trackUUID {
 	if g.named[name] == 0 {
 		g.named[name] = w.out.describe(func(p *export.ProtoMessage) {
 			p.Uint(trackParent, uint64(g.id))
@@ -122,7 +122,7 @@ func (w *Writer) counter(g *group, name string) uuid {
 	return g.named[name]
 }
 
-func (w *Writer) child(parent uuid, name, doc string) uuid {
+func (w *Writer) child(parent trackUUID, name, doc string) trackUUID {
 	return w.out.describe(func(p *export.ProtoMessage) {
 		p.Uint(trackParent, uint64(parent))
 		p.Text(trackName, name)
@@ -132,11 +132,11 @@ func (w *Writer) child(parent uuid, name, doc string) uuid {
 	})
 }
 
-func (w *Writer) track(node string, kind *sm.Kind) *track {
+func (w *Writer) track(node string, kind *sm.Kind) *kindTrack {
 	g := w.group(node)
 	t := g.kinds[kind]
 	if t == nil {
-		t = &track{group: g, name: stepOf(kind) + kind.Name()}
+		t = &kindTrack{group: g, name: stepOf(kind) + kind.Name()}
 		// Perfetto turns addresses in a description into links, so it only gets our own words.
 		// Recordings hold the docs of their kinds, so older ones lose the description of a kind whose doc is reworded.
 		if own := catalog.Of(kind.Spec()); own != nil && own.Doc() == kind.Doc() {
@@ -147,8 +147,8 @@ func (w *Writer) track(node string, kind *sm.Kind) *track {
 	return t
 }
 
-// aside returns the lane of a track for the instants of machines that have no lane.
-func (w *Writer) aside(t *track) uuid {
+// overflowLane returns the lane of a track for the instants of machines that have no lane.
+func (w *Writer) overflowLane(t *kindTrack) trackUUID {
 	if t.aside == 0 {
 		t.aside = w.child(t.group.id, t.name, t.doc)
 	}
@@ -156,7 +156,7 @@ func (w *Writer) aside(t *track) uuid {
 }
 
 // takeLane returns the position of the first free lane. ok is false if there are too many lanes.
-func (w *Writer) takeLane(t *track) (position int, ok bool) {
+func (w *Writer) takeLane(t *kindTrack) (position int, ok bool) {
 	if t.free.Len() > 0 {
 		return heap.Pop(&t.free).(int), true
 	}
@@ -172,14 +172,14 @@ func (w *Writer) takeLane(t *track) (position int, ok bool) {
 	return len(t.lanes) - 1, true
 }
 
-func (t *track) release(position int) { heap.Push(&t.free, position) }
+func (t *kindTrack) release(position int) { heap.Push(&t.free, position) }
 
-// positions is a heap, with the lowest one on top.
-type positions struct{ sort.IntSlice }
+// positionHeap is a heap, with the lowest one on top.
+type positionHeap struct{ sort.IntSlice }
 
-func (p *positions) Push(x any) { p.IntSlice = append(p.IntSlice, x.(int)) }
+func (p *positionHeap) Push(x any) { p.IntSlice = append(p.IntSlice, x.(int)) }
 
-func (p *positions) Pop() any {
+func (p *positionHeap) Pop() any {
 	last := p.IntSlice[p.Len()-1]
 	p.IntSlice = p.IntSlice[:p.Len()-1]
 	return last

@@ -32,23 +32,23 @@ const (
 
 // Writer is an export.Writer. It only holds the machines that are running.
 type Writer struct {
-	out    sequence
-	groups map[string]*group // by node
+	out    packetWriter
+	groups map[string]*trackGroup // by node
 	lanes  int
-	flows  flow // how many links and answers have one
+	flows  flowID // how many links and answers have one
 
-	open      map[sm.ID]*machine
+	open      map[sm.ID]*openSlice
 	heldBytes int // of their attributes and causes
 
 	// These wait for the end of the instant. So states that take no time get no slice, and late attributes still find their machine.
-	links    []link
-	finished []*machine
-	moved    []*machine
+	links    []pendingLink
+	finished []*openSlice
+	moved    []*openSlice
 }
 
 // New returns a Writer that makes many small writes to w.
 func New(w io.Writer) *Writer {
-	return &Writer{out: newSequence(w), groups: map[string]*group{}, open: map[sm.ID]*machine{}}
+	return &Writer{out: newSequence(w), groups: map[string]*trackGroup{}, open: map[sm.ID]*openSlice{}}
 }
 
 // Begin implements export.Writer.
@@ -100,7 +100,7 @@ func (w *Writer) endInstant() {
 // remark writes an event that is a text.
 func (w *Writer) remark(e export.Event) {
 	word := e.Type.String()
-	m, g := mark{category: word, name: cmp.Or(e.Text, word), rare: e.Type != sm.Log}, w.group("")
+	m, g := trackEvent{category: word, name: cmp.Or(e.Text, word), rare: e.Type != sm.Log}, w.group("")
 	if e.Node != "" {
 		m.args = append(m.args, text(argNode, e.Node))
 	}
@@ -110,7 +110,7 @@ func (w *Writer) remark(e export.Event) {
 		m.name, _, _ = strings.Cut(m.name, ": ")
 		m.args, g = append(m.args, text("level", e.Key), text("line", e.Text)), w.group(e.Node)
 	case e.Of.Known():
-		m.args, m.flows = append(m.args, text(argMachine, e.Of.Name())), []flow{flowOf(e.Machine)}
+		m.args, m.flows = append(m.args, text(argMachine, e.Of.Name())), []flowID{flowOf(e.Machine)}
 	}
 	w.out.instant(w.named(g, stepText+word+"s"), m)
 }

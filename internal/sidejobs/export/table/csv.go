@@ -8,8 +8,8 @@ import (
 	"unicode"
 )
 
-// encoder does not use encoding/csv, which needs a string for each number.
-type encoder struct {
+// csvEncoder does not use encoding/csv, which needs a string for each number.
+type csvEncoder struct {
 	w       io.Writer
 	columns []Column
 	line    []byte // not yet written
@@ -21,10 +21,10 @@ func NewCSV(w io.Writer, t Table) Encoder {
 	for _, c := range t.Columns {
 		names = append(names, c.Name)
 	}
-	return &encoder{w, t.Columns, []byte(strings.Join(names, ",") + "\r\n")}
+	return &csvEncoder{w, t.Columns, []byte(strings.Join(names, ",") + "\r\n")}
 }
 
-func (e *encoder) Row(row []Value) error {
+func (e *csvEncoder) Row(row []Value) error {
 	for i, v := range row {
 		if i > 0 {
 			e.line = append(e.line, ',')
@@ -37,9 +37,9 @@ func (e *encoder) Row(row []Value) error {
 	return e.flush()
 }
 
-func (e *encoder) End() error { return e.flush() }
+func (e *csvEncoder) End() error { return e.flush() }
 
-func (e *encoder) flush() error {
+func (e *csvEncoder) flush() error {
 	_, err := e.w.Write(e.line)
 	e.line = e.line[:0]
 	return err

@@ -6,30 +6,30 @@ import (
 )
 
 // beginEvent adds the cells that all tables of events begin with.
-func (s *sheet) beginEvent(e export.Event) {
+func (s *rowWriter) beginEvent(e export.Event) {
 	s.cell("seq", Int, unsigned(e.Seq))
 	s.cell("at_ns", Int, number(e.At))
 }
 
 // subject adds the cells about the machine of an event.
-func (s *sheet) subject(e export.Event) {
+func (s *rowWriter) subject(e export.Event) {
 	s.cell("machine", Int, unsigned(e.Machine))
 	s.text("kind", e.Of.Kind.Name())
 	s.text("node", e.Of.Node)
 }
 
-func (s *sheet) addMove(e export.Event) error {
+func (s *rowWriter) addMove(e export.Event) error {
 	s.beginEvent(e)
 	s.cell("at_utc", Time, s.run.date(e.At))
 	s.subject(e)
-	s.cell("from_state", Text, when(e.Type != sm.Born, text(e.Of.Kind.StateName(e.From))))
+	s.cell("from_state", Text, nullUnless(e.Type != sm.Born, text(e.Of.Kind.StateName(e.From))))
 	s.text("to_state", e.Of.Kind.StateName(e.State))
-	s.cell("reason", Text, when(e.Type == sm.Failed, text(e.Text)))
-	s.cell("error_code", Int, when(e.Type == sm.Failed && e.Num != 0, number(e.Num)))
+	s.cell("reason", Text, nullUnless(e.Type == sm.Failed, text(e.Text)))
+	s.cell("error_code", Int, nullUnless(e.Type == sm.Failed && e.Num != 0, number(e.Num)))
 	return s.endRow()
 }
 
-func (s *sheet) addLink(e export.Event) error {
+func (s *rowWriter) addLink(e export.Event) error {
 	s.beginEvent(e)
 	s.cell("cause", Int, unsigned(e.Other))
 	s.text("cause_kind", e.Cause.Kind.Name())
@@ -41,19 +41,19 @@ func (s *sheet) addLink(e export.Event) error {
 	return s.endRow()
 }
 
-func (s *sheet) addAttribute(e export.Event) error {
+func (s *rowWriter) addAttribute(e export.Event) error {
 	s.beginEvent(e)
 	s.subject(e)
 	s.text("name", e.Key)
-	s.cell("int_value", Int, when(!e.IsText, number(e.Num)))
-	s.cell("text_value", Text, when(e.IsText, text(e.Text)))
+	s.cell("int_value", Int, nullUnless(!e.IsText, number(e.Num)))
+	s.cell("text_value", Text, nullUnless(e.IsText, text(e.Text)))
 	return s.endRow()
 }
 
-func (s *sheet) addRemark(e export.Event) error {
+func (s *rowWriter) addRemark(e export.Event) error {
 	s.beginEvent(e)
 	s.cell("at_utc", Time, s.run.date(e.At))
-	s.cell("machine", Int, when(e.Of.Known(), unsigned(e.Machine)))
+	s.cell("machine", Int, nullUnless(e.Of.Known(), unsigned(e.Machine)))
 	s.text("node", e.Node)
 	s.text("category", e.Type.Word())
 	s.text("tag", e.Key)

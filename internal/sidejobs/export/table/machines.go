@@ -6,12 +6,12 @@ import (
 	"raftscope/sm/catalog"
 )
 
-func (s *sheet) addMachine(m *machine) error {
+func (s *rowWriter) addMachine(m *machineRow) error {
 	s.cell("machine", Int, unsigned(m.ID))
 	s.text("name", m.Name())
 	s.text("kind", m.Kind.Name())
 	s.text("node", m.Node)
-	s.cell("life", Int, when(m.Life != 0, number(int64(m.Life))))
+	s.cell("life", Int, nullUnless(m.Life != 0, number(int64(m.Life))))
 	s.cell("peer", Text, m.peer)
 	s.text("subject", m.Subject)
 	s.text("label", m.Label)
@@ -19,11 +19,11 @@ func (s *sheet) addMachine(m *machine) error {
 	s.cell("first_index", Int, m.first)
 	s.cell("last_index", Int, m.last)
 	s.cell("bytes", Int, m.number(catalog.AttrBytes))
-	s.cell("parent", Int, when(m.Parent != 0, unsigned(m.Parent)))
+	s.cell("parent", Int, nullUnless(m.Parent != 0, unsigned(m.Parent)))
 	s.cell("root", Int, unsigned(m.Root))
 	s.cell("start_utc", Time, s.run.date(m.Born))
 	s.cell("start_ns", Int, number(m.Born))
-	s.cell("end_ns", Int, when(m.Motion != replay.Running, number(m.End)))
+	s.cell("end_ns", Int, nullUnless(m.Motion != replay.Running, number(m.End)))
 	s.cell("duration_ns", Int, duration(m))
 	s.text("end_state", m.Kind.StateName(m.State))
 	s.text("outcome", m.Outcome().String())
@@ -33,25 +33,25 @@ func (s *sheet) addMachine(m *machine) error {
 }
 
 // duration is NULL for a machine that is still running, so that it does not distort averages.
-func duration(m *machine) Value {
-	return when(m.Motion != replay.Running, unsigned(uint64(m.End)-uint64(m.Born)))
+func duration(m *machineRow) Value {
+	return nullUnless(m.Motion != replay.Running, unsigned(uint64(m.End)-uint64(m.Born)))
 }
 
-// machine is a machine, with the values that a query would otherwise have to parse out of its subject.
-type machine struct {
+// machineRow is a machine, with the values that a query would otherwise have to parse out of its subject.
+type machineRow struct {
 	*export.Machine
 	peer, term, first, last Value
 }
 
-func parse(from *export.Machine) *machine {
-	m := &machine{Machine: from}
+func parse(from *export.Machine) *machineRow {
+	m := &machineRow{Machine: from}
 	if m.Kind.Name() != catalog.Node.Name() { // its term changes
 		m.term = m.number(catalog.AttrTerm)
 	}
 	if p, ok := catalog.ParsePosition(m.Subject); ok {
 		m.term, m.last = unsigned(p.Term), unsigned(p.Index)
 		isEntry := m.Kind.Name() == catalog.Entry.Name() || m.Kind.Name() == catalog.FSMApply.Name()
-		m.first = when(isEntry, m.last) // a snapshot covers all earlier entries too
+		m.first = nullUnless(isEntry, m.last) // a snapshot covers all earlier entries too
 	} else if r, ok := catalog.ParseRange(m.Subject); ok {
 		m.first, m.last = unsigned(r.First), unsigned(r.Last)
 	} else if r, ok := catalog.ParseRoute(m.Subject); ok {
@@ -74,10 +74,10 @@ func parse(from *export.Machine) *machine {
 // termIn parses "term 7".
 func termIn(s string) Value {
 	label := catalog.ParseLabel(s)
-	return when(label.Form == catalog.LabelTerm, unsigned(label.Term))
+	return nullUnless(label.Form == catalog.LabelTerm, unsigned(label.Term))
 }
 
-func (m *machine) number(key string) Value {
+func (m *machineRow) number(key string) Value {
 	v := m.Attribute(key)
-	return when(!v.IsText, number(v.Num))
+	return nullUnless(!v.IsText, number(v.Num))
 }

@@ -67,8 +67,8 @@ func flag(b bool) Value {
 	return Value{Valid: true}
 }
 
-// when returns NULL unless a value applies.
-func when(applies bool, v Value) Value {
+// nullUnless returns NULL unless a value applies.
+func nullUnless(applies bool, v Value) Value {
 	if !applies {
 		return Value{}
 	}

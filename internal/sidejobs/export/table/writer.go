@@ -13,10 +13,10 @@ import (
 
 // Writer is the export.Writer that fills the tables.
 type Writer struct {
-	facts facts
+	facts runFacts
 
-	machines, moves, links, attributes, remarks, runs *sheet
-	all                                               []*sheet
+	machines, moves, links, attributes, remarks, runs *rowWriter
+	all                                               []*rowWriter
 }
 
 // All returns the tables. The last one is runs.
@@ -34,12 +34,12 @@ func New(open func(Table) Encoder) *Writer {
 	// A row has the same columns whatever it is about, so any one defines them.
 	ref := export.Ref{Kind: catalog.Exec}
 	event := export.Event{Event: &sm.Event{}, Of: ref, Cause: ref}
-	w.machines = define(w, "machines", (*sheet).addMachine, parse(&export.Machine{Ref: ref}))
-	w.moves = define(w, "moves", (*sheet).addMove, event)
-	w.links = define(w, "links", (*sheet).addLink, event)
-	w.attributes = define(w, "attributes", (*sheet).addAttribute, event)
-	w.remarks = define(w, "remarks", (*sheet).addRemark, event)
-	w.runs = define(w, "runs", (*sheet).addRun, &w.facts)
+	w.machines = define(w, "machines", (*rowWriter).addMachine, parse(&export.Machine{Ref: ref}))
+	w.moves = define(w, "moves", (*rowWriter).addMove, event)
+	w.links = define(w, "links", (*rowWriter).addLink, event)
+	w.attributes = define(w, "attributes", (*rowWriter).addAttribute, event)
+	w.remarks = define(w, "remarks", (*rowWriter).addRemark, event)
+	w.runs = define(w, "runs", (*rowWriter).addRun, &w.facts)
 	for _, s := range w.all {
 		s.to = open(s.Table)
 	}
@@ -93,8 +93,8 @@ func (w *Writer) End(e export.Ending) error {
 	return nil
 }
 
-// facts is what is known about the run so far.
-type facts struct {
+// runFacts is what is known about the run so far.
+type runFacts struct {
 	export.Run
 	export.Ending
 	key Value // the column run
@@ -104,38 +104,38 @@ type facts struct {
 }
 
 // date returns the date and time of a moment. It is NULL if the run has no date, or if 64 bits of nanoseconds cannot hold the result.
-func (f *facts) date(at sm.Time) Value {
+func (f *runFacts) date(at sm.Time) Value {
 	t := f.Header.Start.Add(time.Duration(at))
-	return when(!f.Header.Start.IsZero() && t.Unix() >= 0 && t.Unix() < math.MaxInt64/int64(time.Second), number(t.UnixMicro()))
+	return nullUnless(!f.Header.Start.IsZero() && t.Unix() >= 0 && t.Unix() < math.MaxInt64/int64(time.Second), number(t.UnixMicro()))
 }
 
-// sheet fills a table cell by cell. Until it has an Encoder, the cells only define its columns.
-type sheet struct {
+// rowWriter fills a table cell by cell. Until it has an Encoder, the cells only define its columns.
+type rowWriter struct {
 	Table
-	run *facts
+	run *runFacts
 	row []Value // the first cell is for the column run
 	to  Encoder
 }
 
 // define adds a table with the columns of a sample row.
-func define[T any](w *Writer, name string, addRow func(*sheet, T) error, sample T) *sheet {
-	s := &sheet{Name: name, run: &w.facts}
+func define[T any](w *Writer, name string, addRow func(*rowWriter, T) error, sample T) *rowWriter {
+	s := &rowWriter{Name: name, run: &w.facts}
 	s.text("run", "")
 	addRow(s, sample) // only an Encoder can fail
 	w.all = append(w.all, s)
 	return s
 }
 
-func (s *sheet) cell(column string, typ Type, v Value) {
+func (s *rowWriter) cell(column string, typ Type, v Value) {
 	if s.to == nil {
 		s.Columns = append(s.Columns, Column{column, typ})
 	}
 	s.row = append(s.row, v)
 }
 
-func (s *sheet) text(column, value string) { s.cell(column, Text, text(value)) }
+func (s *rowWriter) text(column, value string) { s.cell(column, Text, text(value)) }
 
-func (s *sheet) endRow() (err error) {
+func (s *rowWriter) endRow() (err error) {
 	if s.to != nil {
 		s.row[0] = s.run.key
 		err = s.to.Row(s.row)

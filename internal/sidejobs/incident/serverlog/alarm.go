@@ -123,7 +123,7 @@ func hasAny(text string, words []string) bool {
 }
 
 // parseAlarm gives a Kind to a line that is not raft's. It reports whether the line is an alarm.
-func parseAlarm(l *envelope.Line, r *record) bool {
+func parseAlarm(l *envelope.Line, r *lineRecord) bool {
 	text := r.Line.Text
 	if deathIndex().In([]byte(text)) && parseDeath(l, r) {
 		return true
@@ -170,7 +170,7 @@ func isWholeServer(subject string) bool {
 }
 
 // parseDeath reads a line that has one of the deathWordings.
-func parseDeath(l *envelope.Line, r *record) bool {
+func parseDeath(l *envelope.Line, r *lineRecord) bool {
 	text, lower := r.Line.Text, strings.ToLower(r.Line.Text)
 	for _, w := range deathWordings {
 		if !strings.Contains(lower, w.word) {

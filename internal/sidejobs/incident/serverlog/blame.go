@@ -12,14 +12,14 @@ import (
 
 // Alarms come from the runtime, the kernel and supervisors, so their hosts and times can differ in form from those of raft's lines.
 
-// process is what raft's latest line in a stream tells about the process that wrote it.
-type process struct {
+// writerProcess is what raft's latest line in a stream tells about the process that wrote it.
+type writerProcess struct {
 	seen    bool
 	program string         // syslog's tag
 	stamp   envelope.Stamp // tells the zones of the process and of its collector
 }
 
-func (p *process) see(l *envelope.Line) {
+func (p *writerProcess) see(l *envelope.Line) {
 	p.seen = true
 	p.stamp = l.Time
 	if p.program != string(l.Program) {
@@ -28,7 +28,7 @@ func (p *process) see(l *envelope.Line) {
 }
 
 // readOther reads a line that is not raft's, and reports whether the next one matters.
-func (r *reader) readOther(f *file, l *envelope.Line) (next bool) {
+func (r *storyReader) readOther(f *logFile, l *envelope.Line) (next bool) {
 	r.dateBanner(f, l)
 
 	rec, isAlarm := f.alarmIn(l)
@@ -49,13 +49,13 @@ func (r *reader) readOther(f *file, l *envelope.Line) (next bool) {
 }
 
 // alarmIn parses a line that is not raft's, and follows the stack after a crash.
-func (f *file) alarmIn(l *envelope.Line) (rec record, ok bool) {
+func (f *logFile) alarmIn(l *envelope.Line) (rec lineRecord, ok bool) {
 	rec.Line, rec.paste = Line{File: f.Path, Number: l.Number, Level: l.Level, Text: clipped(l.Message)}, l.Paste
 	ok = parseAlarm(l, &rec)
 	// Go's runtime prints a stack after its own fatal errors. A logger or a supervisor does not.
 	fromRuntime := rec.Kind == Died && !l.Fatal && rec.Reason != Exited && rec.Crash.Program == ""
 	if rec.Kind == Panicked || fromRuntime {
-		f.trace = trace{crash: rec.Crash}
+		f.trace = stackReader{crash: rec.Crash}
 	} else {
 		f.trace.read(rec.Line.Text)
 	}
@@ -64,14 +64,14 @@ func (f *file) alarmIn(l *envelope.Line) (rec record, ok bool) {
 
 // provesLog reports whether a line that is not raft's makes its file a log. A note or a scenario can quote an alarm, but has
 // neither its date nor its stack.
-func (f *file) provesLog(l *envelope.Line) bool {
+func (f *logFile) provesLog(l *envelope.Line) bool {
 	rec, ok := f.alarmIn(l)
 	return f.trace.goroutine || ok && l.Time.Form > envelope.NoDate && (rec.Kind != AppError || l.Level != "")
 }
 
-// borrows turns a warning or an error in raft's words into an alarm, if its logger is not known to be raft's.
-func (f *file) borrows(l *envelope.Line, rec *record) bool {
-	alarm := record{Line: rec.Line, paste: rec.paste}
+// reclassifyAsAlarm turns a warning or an error in raft's words into an alarm, if its logger is not known to be raft's.
+func (f *logFile) reclassifyAsAlarm(l *envelope.Line, rec *lineRecord) bool {
+	alarm := lineRecord{Line: rec.Line, paste: rec.paste}
 	if !parseAlarm(l, &alarm) {
 		if len(f.streams) == 0 || l.Level != "ERROR" && l.Level != "WARN" {
 			return false
@@ -83,7 +83,7 @@ func (f *file) borrows(l *envelope.Line, rec *record) bool {
 }
 
 // keepAlarm adds an alarm to the stream of the server that it is about.
-func (r *reader) keepAlarm(f *file, l *envelope.Line, rec *record) {
+func (r *storyReader) keepAlarm(f *logFile, l *envelope.Line, rec *lineRecord) {
 	program := string(l.Program)
 	if slices.Contains(supervisors, program) {
 		program = ""
@@ -97,7 +97,7 @@ func (r *reader) keepAlarm(f *file, l *envelope.Line, rec *record) {
 		return
 	}
 	s := near[0]
-	if i := slices.IndexFunc(near, func(s *stream) bool { return s.runs(cmp.Or(program, appOf(l))) }); i >= 0 {
+	if i := slices.IndexFunc(near, func(s *logStream) bool { return s.runs(cmp.Or(program, appOf(l))) }); i >= 0 {
 		s = near[i]
 	} else if program != "" {
 		rec.Kind, rec.Reason, rec.Crash = NeighborFailed, "", &Crash{Program: human.Clean(program)}
@@ -112,8 +112,8 @@ func (r *reader) keepAlarm(f *file, l *envelope.Line, rec *record) {
 var supervisors = []string{"kernel", "systemd", "systemd-coredump", "init", "kubelet", "k3s", "dockerd", "containerd", "supervisord"}
 
 // streamsNear returns the streams of the host that an alarm is about, the likeliest first. It adds one if that host has none.
-func (r *reader) streamsNear(f *file, l *envelope.Line, rec *record) []*stream {
-	where := func(test func(*stream) bool) (some []*stream) {
+func (r *storyReader) streamsNear(f *logFile, l *envelope.Line, rec *lineRecord) []*logStream {
+	where := func(test func(*logStream) bool) (some []*logStream) {
 		for _, s := range r.streams {
 			if s.file == f && test(s) {
 				if some = append(some, s); s == f.latest {
@@ -127,10 +127,10 @@ func (r *reader) streamsNear(f *file, l *envelope.Line, rec *record) []*stream {
 	if host == "" && f.latest != nil { // only raft's lines can show that loggers are named after servers
 		host = string(hostOfLogger(l.Logger))
 	}
-	near := where(func(s *stream) bool { return s.host == human.Clean(host) })
+	near := where(func(s *logStream) bool { return s.host == human.Clean(host) })
 	if near == nil && rec.Crash != nil { // a supervisor names the container in its message
 		words := strings.FieldsFunc(rec.Line.Text, func(c rune) bool { return strings.ContainsRune(" \t\"'/_=:,()[]", c) })
-		near = where(func(s *stream) bool { return slices.Contains(words, s.host) })
+		near = where(func(s *logStream) bool { return slices.Contains(words, s.host) })
 	}
 	if near == nil && f.places.host(l.Names).Place.Source == envelope.Spare { // it may be any logger
 		host = ""
@@ -141,14 +141,14 @@ func (r *reader) streamsNear(f *file, l *envelope.Line, rec *record) []*stream {
 	switch {
 	case near != nil:
 		return near
-	case f.latest != nil && (host == "" || where(func(s *stream) bool { return s.host != "" }) == nil):
+	case f.latest != nil && (host == "" || where(func(s *logStream) bool { return s.host != "" }) == nil):
 		if rec.Crash != nil {
-			rec.Crash.unnamed = where(func(s *stream) bool { return s.host != f.latest.host }) != nil
+			rec.Crash.unnamed = where(func(s *logStream) bool { return s.host != f.latest.host }) != nil
 		}
-		return []*stream{f.latest}
+		return []*logStream{f.latest}
 	}
 	if s := r.streamAt(f, []byte(host), ""); s != nil {
-		return []*stream{s}
+		return []*logStream{s}
 	}
 	f.skip(UnreadLimit, 1, rec.Line)
 	return nil
@@ -158,7 +158,7 @@ func (r *reader) streamsNear(f *file, l *envelope.Line, rec *record) []*stream {
 var raftPrograms = []string{"raft", "consul", "nomad", "vault", "bao", "rqlite", "weaviate", "weed", "nats"}
 
 // runs reports whether a program can be the one that wrote a stream. A script or a container can give it another tag.
-func (s *stream) runs(program string) bool {
+func (s *logStream) runs(program string) bool {
 	program = strings.ToLower(program)
 	if program == "" || s.app == "" && (s.process.program == "" || hasAny(program, raftPrograms)) {
 		return true
@@ -169,7 +169,7 @@ func (s *stream) runs(program string) bool {
 }
 
 // timeOfOther returns the time of a line that is not raft's in the form of raft's times. It does not change that form.
-func (s *stream) timeOfOther(stamp envelope.Stamp) time.Time {
+func (s *logStream) timeOfOther(stamp envelope.Stamp) time.Time {
 	if !s.process.seen {
 		return s.timeOf(stamp)
 	}
@@ -199,7 +199,7 @@ func lags(collected, own time.Time) bool {
 }
 
 // backdateBanner keeps a banner before the line of raft's that follows it. Otherwise, the server would seem to start twice.
-func (s *stream) backdateBanner(next envelope.Stamp) {
+func (s *logStream) backdateBanner(next envelope.Stamp) {
 	if next.Outer == envelope.NoTime || s.back > s.forward {
 		return
 	}

@@ -14,13 +14,13 @@ import (
 //   - Between those, similar lines become three events: the first, the last, and one that counts the others.
 //
 // So a finder can count lines, and look for the first or the last one of a sort, also before or after a line that it cites.
-// It cannot tell which earlier lines were neighbors. For that, it has scene.spells and scene.recall (past.go), and the chronicle.
+// It cannot tell which earlier lines were neighbors. For that, it has clusterLines.spells and clusterLines.recall (past.go), and the chronicle.
 
-// history is the events that the finders see.
-type history struct {
-	lines  events // by time
-	pasts  map[int]*past
-	absent map[Kind]bool // see sample
+// finderInput is the events that the finders see.
+type finderInput struct {
+	lines  eventList // by time
+	pasts  map[int]*thinnedFacts
+	absent map[Kind]bool // see recordSample
 
 	hasLoopback       bool // a line so far passes namesLoopback
 	hasFailedSnapshot bool // or has the reason Snapshot
@@ -39,32 +39,32 @@ type history struct {
 }
 
 // isLastRun reports whether the findings of this run count. The other runs only need their lines, not their sentences.
-func (h *history) isLastRun() bool { return h.settling == h.settled }
+func (h *finderInput) isLastRun() bool { return h.settling == h.settled }
 
-// teller passes all events to the finders.
-type teller struct {
-	history
+// chapterRunner passes all events to the finders, a chapter at a time.
+type chapterRunner struct {
+	finderInput
 	story  *Story // so far
 	logs   []*logReader
-	all    []*server
-	next   int    // the order of the next event
-	budget int    // bytes for the events
-	crowd  int    // bytes that may remain before it is crowded
-	words  int    // how many different errors of one server and kind are counted apart
-	room   int    // that are left for this chapter
-	rest   int64  // bytes of the events to come
-	unused events // that were thinned out. To use them again saves most of the work of the garbage collector.
+	all    []*serverBuilder
+	next   int       // the order of the next event
+	budget int       // bytes for the events
+	crowd  int       // bytes that may remain before it is crowded
+	words  int       // how many different errors of one server and kind are counted apart
+	room   int       // that are left for this chapter
+	rest   int64     // bytes of the events to come
+	unused eventList // that were thinned out. To use them again saves most of the work of the garbage collector.
 
 	garbage func()  // see Options.Garbage
 	ballast *[]byte // of the reader
 }
 
-// tell fills in the servers, the events and the findings of a story.
-func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, error) {
+// fillStory fills in the servers, the events and the findings of a story.
+func (r *storyReader) fillStory(ctx context.Context, s *Story, d *serverDirectory) (*chapterRunner, error) {
 	clashes := map[uint64]bool{}
 	for {
-		t := &teller{
-			pasts: map[int]*past{}, clashes: clashes, absent: r.sample.absent, story: s, all: d.servers,
+		t := &chapterRunner{
+			pasts: map[int]*thinnedFacts{}, clashes: clashes, absent: r.sample.absent, story: s, all: d.servers,
 			budget: r.budget, crowd: r.crowd, words: maxWords, room: r.budget / 8, rest: r.spill.weight, garbage: r.garbage, ballast: &r.ballast,
 		}
 		t.chronicles = chroniclesOf(d.servers)
@@ -72,7 +72,7 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 			v.Gaps, v.First, v.Last = nil, time.Time{}, time.Time{}
 			if c := t.chronicles[v.Name]; c != nil {
 				t.logs = append(t.logs, &logReader{
-					server: v, copies: newCopies(v), names: d.namer(v), roles: follower{server: v}, chronicle: c, member: c.byName[v.Name],
+					serverBuilder: v, duplicates: newDuplicateFinder(v), names: d.namer(v), roles: roleTracker{serverBuilder: v}, chronicle: c, member: c.byName[v.Name],
 				})
 			}
 		}
@@ -97,7 +97,7 @@ func (r *reader) tell(ctx context.Context, s *Story, d *directory) (*teller, err
 const maxWaiting = 256
 
 // add reports whether it is worth continuing.
-func (t *teller) add(next *Event) bool {
+func (t *chapterRunner) add(next *Event) bool {
 	if len(t.unused) == 0 {
 		t.unused = append(t.unused, new(Event))
 	}
@@ -141,18 +141,18 @@ func (t *teller) add(next *Event) bool {
 }
 
 // find runs the finders on the lines so far.
-func (t *teller) find() {
+func (t *chapterRunner) find() {
 	s := t.story
 	s.Servers = s.Servers[:0]
 	for _, v := range t.all {
 		s.Servers = append(s.Servers, v.Server)
 	}
 	s.first, s.last = t.lines[0].At, t.lines.last().Until
-	s.Findings = find(s, &t.history)
+	s.Findings = find(s, &t.finderInput)
 }
 
 // show fills in the events. A server's role is unknown where its lines are only counted.
-func (t *teller) show() {
+func (t *chapterRunner) show() {
 	s := t.story
 	s.Events = t.lines
 	if levels := missingLevels(t.all); s.Chronology == nil {

@@ -307,7 +307,7 @@ func TestManyErrorsOfManyPeers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if failed := events(s.Events).of(RequestFailed).lines(); failed != 6000 {
+		if failed := eventList(s.Events).ofKind(RequestFailed).lines(); failed != 6000 {
 			t.Errorf("%d requests failed, expected 6000", failed)
 		}
 		remain = append(remain, len(s.Events))
@@ -372,12 +372,12 @@ func TestNoTemporaryFile(t *testing.T) {
 // TestSpillKeepsEntries: the spill and the sample make the same record of an entry.
 func TestSpillKeepsEntries(t *testing.T) {
 	random := newWriter(0).random
-	alarms := []*alarm{nil, nil, nil, {kind: AppError}, {Died, Fatal, "why", &Crash{"a", "b", "c", "d", true, false}, true}, {crash: &Crash{unnamed: true}}}
-	entries := []*entry{{}}
+	alarms := []*alarmDetails{nil, nil, nil, {kind: AppError}, {Died, Fatal, "why", &Crash{"a", "b", "c", "d", true, false}, true}, {crash: &Crash{unnamed: true}}}
+	entries := []*compactRecord{{}}
 	for i := range 3000 {
 		_, text, _ := strings.Cut(sevenServers(i), "raft: ")
 		at := time.Unix(random.Int64N(4e9), random.Int64N(1e9)).UTC()
-		entries = append(entries, &entry{
+		entries = append(entries, &compactRecord{
 			at: at, until: at.Add(time.Duration(random.Int64N(1e15))), silence: time.Duration(random.Int64()),
 			text: text + strings.Repeat(" x=y", random.IntN(1<<random.IntN(12))), level: levels[i%len(levels)],
 			alarm: alarms[random.IntN(len(alarms))], number: random.Int(), count: random.Int(), place: i,
@@ -386,7 +386,7 @@ func TestSpillKeepsEntries(t *testing.T) {
 	r := newReader()
 	in := r.spill.open(r.spill.add(entries), &r.words)
 	for _, e := range entries {
-		var got, want record
+		var got, want lineRecord
 		want.Line.Text = e.text
 		r.words.parse(e.text, &want)
 		wordsOf(&want.Event)
@@ -395,7 +395,7 @@ func TestSpillKeepsEntries(t *testing.T) {
 			t.Fatalf("got %+v and %v, expected %+v", got, err, want)
 		}
 	}
-	if err := in.read(&record{}); err != io.EOF {
+	if err := in.read(&lineRecord{}); err != io.EOF {
 		t.Errorf("got %v after the last entry", err)
 	}
 }

@@ -12,56 +12,56 @@ import (
 // It never concludes anything from how long a server is quiet. A healthy server logs nothing, just like a dead one, and
 // the logs do not say which timeouts are configured. So each state is a claim that only further lines can extend.
 type chronicle struct {
-	members []*member // the first columnsMax have a column
-	byName  map[string]*member
+	members []*chronicleServer // the first columnsMax have a column
+	byName  map[string]*chronicleServer
 	covered bool // each server has a log in which a win would show
 
-	releveled   []*member // whose level changes
+	releveled   []*chronicleServer // whose level changes
 	knowsVoters bool
 
-	moments []*moment // by time
-	unused  []*moment // that were dropped, to save the garbage collector's work
+	moments []*claimMoment // by time
+	unused  []*claimMoment // that were dropped, to save the garbage collector's work
 	omitted int
 	end     time.Time // of the last line so far
 	changed bool      // the current line has begun or ended a claim
 
-	leader     *member // the newest one, until a line shows that it no longer leads
-	lastLeader *member
-	ledAt      time.Time // when a line last made that one the leader
-	missed     *member   // the leader that a timeout has named since the last win or answer
-	missedAt   time.Time // of the first such timeout
-	vacancy    *vacancy  // the current one, or nil
+	leader     *chronicleServer // the newest one, until a line shows that it no longer leads
+	lastLeader *chronicleServer
+	ledAt      time.Time        // when a line last made that one the leader
+	missed     *chronicleServer // the leader that a timeout has named since the last win or answer
+	missedAt   time.Time        // of the first such timeout
+	vacancy    *leaderVacancy   // the current one, or nil
 	tally      outageTally
 	spans      Leadership // only set after the last line
 
-	reigns      []*reign  // by time; of a long log, only those that the finders need
-	reignCount  int       // including the others
-	contestedAt time.Time // of the last timeout or outage
+	reigns      []*leaderReign // by time; of a long log, only those that the finders need
+	reignCount  int            // including the others
+	contestedAt time.Time      // of the last timeout or outage
 
-	directories
+	storedComparison
 }
 
 // columnsMax is how many servers a chronology shows.
 const columnsMax = 9
 
-// member is what a chronicle knows of a server.
-type member struct {
-	*server
+// chronicleServer is what a chronicle knows of a server.
+type chronicleServer struct {
+	*serverBuilder
 	Shows Coverage // at the current line, unlike that of its server
 
 	deaths deathWatch
-	lifetime
-	leadership
+	processState
+	leaderState
 	candidacy
-	contact
-	membership
+	contactState
+	memberState
 
 	lastRole Role
 	last     citation // its newest line, at the end of all repeats so far
 }
 
-// chroniclesOf returns the chronicle of each server with a log. Its scenes are those of scenesOf.
-func chroniclesOf(all []*server) map[string]*chronicle {
+// chroniclesOf returns the chronicle of each server with a log. Its scenes are those of clusterLinesOf.
+func chroniclesOf(all []*serverBuilder) map[string]*chronicle {
 	type scene struct {
 		cluster int
 		file    string
@@ -82,11 +82,11 @@ func chroniclesOf(all []*server) map[string]*chronicle {
 	return byServer
 }
 
-func newChronicle(all []*server, cluster int) *chronicle {
-	c := &chronicle{byName: map[string]*member{}, covered: true}
+func newChronicle(all []*serverBuilder, cluster int) *chronicle {
+	c := &chronicle{byName: map[string]*chronicleServer{}, covered: true}
 	for _, v := range all {
 		if v.Cluster == cluster {
-			m := &member{server: v, Shows: v.Shows}
+			m := &chronicleServer{serverBuilder: v, Shows: v.Shows}
 			if v.levels != nil {
 				c.releveled = append(c.releveled, m)
 			}
@@ -96,13 +96,13 @@ func newChronicle(all []*server, cluster int) *chronicle {
 		}
 	}
 
-	slices.SortStableFunc(c.members, func(a, b *member) int { return min(len(b.Files), 1) - min(len(a.Files), 1) })
-	slices.SortFunc(c.columns(), func(a, b *member) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(c.members, func(a, b *chronicleServer) int { return min(len(b.Files), 1) - min(len(a.Files), 1) })
+	slices.SortFunc(c.columns(), func(a, b *chronicleServer) int { return cmp.Compare(a.Name, b.Name) })
 	return c
 }
 
 // read takes the next line, which m wrote.
-func (c *chronicle) read(m *member, rec *record) {
+func (c *chronicle) read(m *chronicleServer, rec *lineRecord) {
 	e := &rec.Event
 	c.followLevels(e.At)
 	c.end = later(c.end, e.Until)
@@ -113,7 +113,7 @@ func (c *chronicle) read(m *member, rec *record) {
 	if len(e.Members) > 0 {
 		c.followVoters(e)
 	}
-	if e.is(newRound | winning) {
+	if e.hasTrait(newRound | winning) {
 		c.followTerms(e)
 	}
 
@@ -125,7 +125,7 @@ func (c *chronicle) read(m *member, rec *record) {
 	if e.Peer != "" {
 		c.followContact(m, c.byName[e.Peer], e)
 	}
-	if e.is(newRound) || e.Reason == Vote {
+	if e.hasTrait(newRound) || e.Reason == Vote {
 		c.findMajority(m, e)
 	}
 	if c.changed || len(c.moments) == 0 {
@@ -137,4 +137,4 @@ func (c *chronicle) read(m *member, rec *record) {
 }
 
 // columns returns the members that have one.
-func (c *chronicle) columns() []*member { return c.members[:min(len(c.members), columnsMax)] }
+func (c *chronicle) columns() []*chronicleServer { return c.members[:min(len(c.members), columnsMax)] }

@@ -8,28 +8,28 @@ import (
 
 // candidacy is what the lines show of a server as a candidate.
 type candidacy struct {
-	campaigns *claim // that it is one
-	timedOut  bool   // in this candidacy, so that is no transfer
-	retries   int    // in this candidacy
+	campaigns *stateClaim // that it is one
+	timedOut  bool        // in this candidacy, so that is no transfer
+	retries   int         // in this candidacy
 
 	campaignedAt time.Time
 	roundsSince  time.Time // when the round before its current one began, or else the current one
 }
 
 // followCampaign reads what a line says about the candidacy of its server.
-func (c *chronicle) followCampaign(m *member, e *Event) {
+func (c *chronicle) followCampaign(m *chronicleServer, e *Event) {
 	switch {
 	case e.Kind == HeartbeatTimeout:
 		c.endCandidacy(m)
 		c.campaign(m, e)
-	case e.is(newRound):
+	case e.hasTrait(newRound):
 		c.campaign(m, e)
 	case e.Role != Candidate:
 		c.endCandidacy(m)
 	}
 }
 
-func (c *chronicle) campaign(m *member, e *Event) {
+func (c *chronicle) campaign(m *chronicleServer, e *Event) {
 	isFirst := m.campaigns == nil
 	isTimeout := e.Kind != BecameCandidate
 	switch {
@@ -68,7 +68,7 @@ func (c *chronicle) campaign(m *member, e *Event) {
 	}
 }
 
-func (c *chronicle) endCandidacy(m *member) {
+func (c *chronicle) endCandidacy(m *chronicleServer) {
 	if m.campaigns != nil {
 		c.endCalls(m)
 	}
@@ -77,14 +77,14 @@ func (c *chronicle) endCandidacy(m *member) {
 	m.retries = 0
 }
 
-// absentees are voters that cannot follow a leader.
-type absentees struct {
+// absentVoters are voters that cannot follow a leader.
+type absentVoters struct {
 	campaigning, refusing, idle []string
 	missed                      string // the leader that a timeout names, if any
 }
 
 // findMajority begins a vacancy at a candidate's line, if a majority cannot follow a leader.
-func (c *chronicle) findMajority(m *member, e *Event) {
+func (c *chronicle) findMajority(m *chronicleServer, e *Event) {
 	if m.campaigns == nil || !m.timedOut {
 		return
 	}
@@ -113,29 +113,29 @@ func (c *chronicle) findMajority(m *member, e *Event) {
 
 // isAbsentFor reports whether a voter cannot follow a leader, by lines that are as recent as a candidate's last round.
 // The rounds serve as the clock, because they scale with the cluster's timeouts.
-func (m *member) isAbsentFor(candidate *member, now time.Time) bool {
-	hasNoRaft := m.idle != nil && m.life.lacksRaft() && m.wouldShowLeading(now)
+func (m *chronicleServer) isAbsentFor(candidate *chronicleServer, now time.Time) bool {
+	hasNoRaft := m.idle != nil && m.stage.lacksRaft() && m.wouldShowLeading(now)
 	isAbsent := hasNoRaft || m.campaignsWith(candidate, now) || m.refuses.reaches(candidate.roundsSince)
 	return isAbsent && m.votes()
 }
 
-func (m *member) campaignsWith(candidate *member, now time.Time) bool {
+func (m *chronicleServer) campaignsWith(candidate *chronicleServer, now time.Time) bool {
 	if m.campaigns == nil {
 		return false
 	}
 	return m.campaigns.reaches(candidate.roundsSince) || m.wouldShowLeading(now)
 }
 
-func (c *chronicle) vacateByMajority(m *member, e *Event) {
+func (c *chronicle) vacateByMajority(m *chronicleServer, e *Event) {
 	last := cmp.Or(c.missed, c.lastLeader)
 	if c.leader != nil {
 		c.depose(c.leader, e)
 	}
 
-	v := c.vacate(last, e)
+	v := c.beginVacancy(last, e)
 	v.troubled = true
 	v.beganEarlier = true
-	v.planned = last == nil || last.life.isLeaving()
+	v.planned = last == nil || last.stage.isLeaving()
 	if c.missed != nil {
 		v.troubledFrom = c.missedAt
 		v.majority.missed = c.missed.Name
@@ -152,10 +152,10 @@ func (c *chronicle) vacateByMajority(m *member, e *Event) {
 			v.majority.idle = append(v.majority.idle, other.Name)
 		}
 	}
-	c.note(ChangeTimeout, m, e).variant = showsMajority
+	c.note(ChangeTimeout, m, e).details = showsMajority
 }
 
 // stillCampaigns reports whether a server is a candidate when the logs end.
 func (c *chronicle) stillCampaigns() bool {
-	return slices.ContainsFunc(c.members, func(m *member) bool { return m.campaigns.reaches(c.end.Add(-resolution)) })
+	return slices.ContainsFunc(c.members, func(m *chronicleServer) bool { return m.campaigns.reaches(c.end.Add(-resolution)) })
 }

@@ -10,10 +10,10 @@ import (
 	"raftscope/internal/sidejobs/incident/serverlog/overview"
 )
 
-func (s *Story) changeAt(now *moment) Change {
+func (s *Story) changeAt(now *claimMoment) Change {
 	c := Change{
 		At: now.at, Server: now.subject.Name, Kind: now.kind, Line: now.line.Line,
-		weight: weightOf(now), plural: pluralAt(now), variant: now.variant,
+		weight: weightOf(now), plural: pluralAt(now), details: now.details,
 	}
 
 	switch {
@@ -63,12 +63,12 @@ func (s *Story) countedText(c *Change) string {
 	return fmt.Sprintf("no answer from %s. At %s, ", c.Server, s.timeText(counted.from))
 }
 
-func (f *Failures) errorText() string {
+func (f *FailedRequests) errorText() string {
 	return sayIf(f.Error != "", sayIf(f.differ, ", most often")+": "+f.Error)
 }
 
 // lapseAt returns the change at which the lines cease to confirm a part of the row before a piece.
-func (ch *Chronology) lapseAt(before *Period, p piece) Change {
+func (ch *Chronology) lapseAt(before *Period, p claimInterval) Change {
 	c := Change{At: p.From, Server: p.moment.subject.Name, Kind: ChangeSilence, Line: p.line, Text: "from here, the leader is unknown"}
 	for i, was := range before.States {
 		if was == p.States[i] {
@@ -85,7 +85,7 @@ func (ch *Chronology) lapseAt(before *Period, p piece) Change {
 	return c
 }
 
-func (a absentees) text() string {
+func (a absentVoters) text() string {
 	var clauses []string
 	add := func(names []string, one, several string) {
 		if names != nil {
@@ -100,7 +100,7 @@ func (a absentees) text() string {
 }
 
 // isWorthTelling reports whether the length of a vacancy, which may be nil, says more than how long its last campaign took.
-func (v *vacancy) isWorthTelling() bool {
+func (v *leaderVacancy) isWorthTelling() bool {
 	if v.length() < time.Millisecond || !v.certain {
 		return false
 	}
@@ -108,28 +108,28 @@ func (v *vacancy) isWorthTelling() bool {
 }
 
 // textAt words a change. Most are what their line says.
-func textAt(now *moment, subject string) string {
+func textAt(now *claimMoment, subject string) string {
 	e := &now.line
 	switch {
-	case now.variant&logBegins != 0:
+	case now.details&logBegins != 0:
 		return subject + " has been running since an unknown time"
-	case now.variant&lacksTime != 0 && now.kind == ChangeStart:
+	case now.details&lacksTime != 0 && now.kind == ChangeStart:
 		return subject + " has restarted by now"
-	case now.variant&lacksTime != 0:
+	case now.details&lacksTime != 0:
 		return "at an unknown time, " + subject + " " + e.Sentence()
-	case now.variant&showsDeath != 0:
+	case now.details&showsDeath != 0:
 		return subject + " is down by now"
-	case now.variant&showsMajority != 0:
+	case now.details&showsMajority != 0:
 		return now.vacancy.majority.text()
-	case now.variant&followsWin != 0:
+	case now.details&followsWin != 0:
 		return subject + " steps down only now"
 	case now.kind == ChangeStart:
-		return subject + " starts" + sayIf(now.variant&startsSealed != 0, " sealed") + sayIf(now.variant&startsUnannounced != 0, ", and had logged no stop")
+		return subject + " starts" + sayIf(now.details&startsSealed != 0, " sealed") + sayIf(now.details&startsUnannounced != 0, ", and had logged no stop")
 	case now.kind == ChangeSeal:
 		return subject + " is sealed"
 	case e.Kind == Started && now.kind != ChangeMove && now.kind != ChangeWipe:
 		return subject + " starts raft"
-	case now.kind == ChangeLeader && !e.is(winning):
+	case now.kind == ChangeLeader && !e.hasTrait(winning):
 		return subject + " logs as the leader"
 	case now.kind == ChangeLeader && now.follows.isWorthTelling():
 		return subject + e.fill(" wins [term $term|an election]") + ", after " + sayIf(now.follows.beganEarlier, "at least ") +
@@ -169,7 +169,7 @@ const (
 	weightFault     = int(overview.Fault)
 )
 
-func weightOf(now *moment) int {
+func weightOf(now *claimMoment) int {
 	inOutage := now.vacancy != nil && (now.vacancy.counts || !now.vacancy.planned)
 	switch {
 	case !now.isNews():
@@ -178,7 +178,7 @@ func weightOf(now *moment) int {
 		return weightFault
 	case now.run != nil && now.run.planned:
 		return weightRoutine
-	case now.kind == ChangeUnreachable && now.run.matters(), now.variant&followsWin != 0:
+	case now.kind == ChangeUnreachable && now.run.matters(), now.details&followsWin != 0:
 		return weightOutage
 	case now.kind == ChangeTimeout && !now.beginsVacancy():
 		return weightLifecycle
@@ -188,7 +188,7 @@ func weightOf(now *moment) int {
 		return weightTrouble
 	case inOutage, now.follows != nil && now.follows.counts:
 		return weightOutage
-	case now.kind == ChangeSnapshot, now.line.Reason == Removed, now.variant&startsUnannounced != 0:
+	case now.kind == ChangeSnapshot, now.line.Reason == Removed, now.details&startsUnannounced != 0:
 		return weightTrouble
 	case now.kind == ChangeMember, now.kind == ChangeOther:
 		return weightRoutine

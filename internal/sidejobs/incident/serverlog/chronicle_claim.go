@@ -11,22 +11,22 @@ type citation struct {
 	line Line
 }
 
-// claim is a state that holds from one line to the last line that confirms it. Nil is a claim that never holds.
+// stateClaim is a state that holds from one line to the last line that confirms it. Nil is a claim that never holds.
 //
 // The moments share a claim for as long as no line contradicts it. So a confirmation reaches back to all of them.
-type claim struct {
+type stateClaim struct {
 	from time.Time
 	last citation
 }
 
 // begin replaces a claim by one that begins at a line.
-func (c *chronicle) begin(k **claim, e *Event) {
-	*k = &claim{from: e.At, last: citation{e.At, e.Line}}
+func (c *chronicle) begin(k **stateClaim, e *Event) {
+	*k = &stateClaim{from: e.At, last: citation{e.At, e.Line}}
 	c.changed = true
 }
 
 // drop ends a claim at its last confirmation.
-func (c *chronicle) drop(k **claim) {
+func (c *chronicle) drop(k **stateClaim) {
 	if *k != nil {
 		*k = nil
 		c.changed = true
@@ -34,46 +34,46 @@ func (c *chronicle) drop(k **claim) {
 }
 
 // extend confirms a claim until the last repeat of a line. It begins one if there is none.
-func (c *chronicle) extend(k **claim, e *Event) {
+func (c *chronicle) extend(k **stateClaim, e *Event) {
 	if *k == nil {
 		c.begin(k, e)
 	}
 	(*k).confirm(e.Until, e.Line)
 }
 
-func (k *claim) confirm(at time.Time, line Line) {
+func (k *stateClaim) confirm(at time.Time, line Line) {
 	if k != nil && at.After(k.last.at) {
 		k.last = citation{at, line}
 	}
 }
 
 // reaches reports whether a claim is confirmed at a time or later.
-func (k *claim) reaches(at time.Time) bool { return k != nil && !k.last.at.Before(at) }
+func (k *stateClaim) reaches(at time.Time) bool { return k != nil && !k.last.at.Before(at) }
 
 // outlastsBurst reports whether a claim rests on more than one instant. A leader that wakes from a pause blames all peers at once.
-func (k *claim) outlastsBurst() bool { return k != nil && k.last.at.Sub(k.from) > maxDelay }
+func (k *stateClaim) outlastsBurst() bool { return k != nil && k.last.at.Sub(k.from) > maxDelay }
 
-// standing is the claims that no line has contradicted yet.
-type standing struct {
+// activeClaims is the claims that no line has contradicted yet.
+type activeClaims struct {
 	servers [columnsMax]serverClaims
 	quorum  int // 0 if the voters are unknown
 
-	leader  *member // also one without a column
-	leads   *claim  // of that one
-	vacancy *vacancy
+	leader  *chronicleServer // also one without a column
+	leads   *stateClaim      // of that one
+	vacancy *leaderVacancy
 }
 
 // serverClaims is the standing of one server. The fields of member describe the claims.
 type serverClaims struct {
-	life   life
+	stage  processStage
 	votes  bool
 	hasLog bool
 
-	idle, leads, campaigns, unreached, refuses, removal *claim
+	idle, leads, campaigns, unreached, refuses, removal *stateClaim
 }
 
-func (c *chronicle) standing() standing {
-	now := standing{leader: c.leader, vacancy: c.vacancy}
+func (c *chronicle) activeClaims() activeClaims {
+	now := activeClaims{leader: c.leader, vacancy: c.vacancy}
 	if c.knowsVoters || c.covered || c.stored.voters() > 0 {
 		now.quorum = c.quorum()
 	}
@@ -83,7 +83,7 @@ func (c *chronicle) standing() standing {
 
 	for i, m := range c.columns() {
 		now.servers[i] = serverClaims{
-			life: m.life, votes: m.votes(), hasLog: m.HasLog(),
+			stage: m.stage, votes: m.votes(), hasLog: m.HasLog(),
 			idle: m.idle, leads: m.leads, campaigns: m.campaigns, unreached: m.unreached, refuses: m.refuses, removal: m.removal,
 		}
 	}
@@ -91,8 +91,8 @@ func (c *chronicle) standing() standing {
 }
 
 // appendClaims appends the claims that are not nil.
-func (s *standing) appendClaims(all []*claim) []*claim {
-	add := func(some ...*claim) {
+func (s *activeClaims) appendClaims(all []*stateClaim) []*stateClaim {
+	add := func(some ...*stateClaim) {
 		for _, k := range some {
 			if k != nil {
 				all = append(all, k)
@@ -117,7 +117,7 @@ func (v *serverClaims) stateAt(at time.Time, led bool) State {
 	case v.leads.reaches(at):
 		return StateLeads
 	case v.idle.reaches(at):
-		return v.life.state()
+		return v.stage.state()
 	case v.removal.reaches(at):
 		return StateRemoved
 	case led && v.campaigns.reaches(at) && isUnreached:
@@ -136,14 +136,14 @@ func (v *serverClaims) stateAt(at time.Time, led bool) State {
 
 // rulesOutLeader reports whether a win would be in the logs, or whether too few voters remain that could follow a leader.
 // With trustsRefusals, a voter that refuses connections counts as down.
-func (s *standing) rulesOutLeader(at time.Time, trustsRefusals bool) bool {
+func (s *activeClaims) rulesOutLeader(at time.Time, trustsRefusals bool) bool {
 	if s.vacancy == nil || s.vacancy.disproved {
 		return false
 	}
 
 	out := 0
 	for _, v := range s.servers {
-		hasNoRaft := v.life.lacksRaft() && v.idle.reaches(at)
+		hasNoRaft := v.stage.lacksRaft() && v.idle.reaches(at)
 		isOut := hasNoRaft || v.campaigns.reaches(at) || trustsRefusals && v.refuses.reaches(at)
 		if v.votes && isOut {
 			out++

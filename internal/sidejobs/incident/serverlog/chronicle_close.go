@@ -1,7 +1,7 @@
 package serverlog
 
 // closeChronicles ends the chronicles after the last line. It returns the story's Chronology, or nil if it has none.
-func (t *teller) closeChronicles() *Chronology {
+func (t *chapterRunner) closeChronicles() *Chronology {
 	var timed []*chronicle
 	for _, v := range t.logs {
 		if !v.untimed {
@@ -25,7 +25,7 @@ func (t *teller) closeChronicles() *Chronology {
 	return timed[0].chronology(t.story)
 }
 
-func (t *teller) allChronicles() (all []*chronicle) {
+func (t *chapterRunner) allChronicles() (all []*chronicle) {
 	for _, v := range t.logs {
 		all = addNew(all, v.chronicle)
 	}
@@ -44,7 +44,7 @@ func (c *chronicle) close() {
 	}
 
 	// The last lines of different servers can change places.
-	last := c.standing()
+	last := c.activeClaims()
 	for _, k := range last.appendClaims(nil) {
 		if k.reaches(c.end.Add(-maxDelay)) {
 			k.confirm(c.end, k.last.line)
@@ -54,7 +54,7 @@ func (c *chronicle) close() {
 }
 
 // confirmByOtherLines extends a server's last state for as long as its process logs about other things.
-func (c *chronicle) confirmByOtherLines(m *member) {
+func (c *chronicle) confirmByOtherLines(m *chronicleServer) {
 	if m.runsUntil.IsZero() || !m.Shows.Leading {
 		return
 	}
@@ -64,7 +64,7 @@ func (c *chronicle) confirmByOtherLines(m *member) {
 	if m.Shows.Warnings {
 		m.campaigns.confirm(until, m.last.line)
 	}
-	if m.lastRole == Leader && m.lastLed.reaches(m.last.at) && !c.overruled.doubtsEnd() {
+	if m.lastRole == Leader && m.lastLed.reaches(m.last.at) && !c.overrides.doubtsEnd() {
 		m.lastLed.confirm(until, m.last.line)
 	}
 }
@@ -73,12 +73,12 @@ func (c *chronicle) confirmByOtherLines(m *member) {
 func (c *chronicle) chronology(s *Story) *Chronology {
 	ch := &Chronology{
 		Omitted: c.omitted, Outages: c.tally.outages, LongestElection: c.tally.election,
-		overruled: c.overruled, storedVoters: c.stored.voters(), withoutLogs: c.withoutLogs(), newIDs: c.withNewIDs(),
+		overrides: c.overrides, storedVoters: c.stored.voters(), withoutLogs: c.withoutLogs(), newIDs: c.withNewIDs(),
 		lastStates: map[State][]string{},
 	}
 	for _, m := range c.columns() {
 		ch.Servers = append(ch.Servers, m.Name)
-		state := m.life.state()
+		state := m.stage.state()
 		ch.lastStates[state] = append(ch.lastStates[state], m.Name)
 		if m.removed {
 			ch.removed = append(ch.removed, m.Name)
@@ -88,7 +88,7 @@ func (c *chronicle) chronology(s *Story) *Chronology {
 	if last := c.stored.newest().Last; c.sameClock && last.Sub(c.end) > maxError {
 		ch.laterEntry = last
 	}
-	if c.lastLeader != nil && !c.overruled.doubtsEnd() {
+	if c.lastLeader != nil && !c.overrides.doubtsEnd() {
 		ch.LastLeader = c.lastLeader.Name
 	}
 	if c.endsInShutdown() {
@@ -108,7 +108,7 @@ func (c *chronicle) chronology(s *Story) *Chronology {
 }
 
 // outageOf needs the rows. If the logs can hide a leader, the outage ends with the last row that rules one out.
-func (ch *Chronology) outageOf(s *Story, v *vacancy) *Outage {
+func (ch *Chronology) outageOf(s *Story, v *leaderVacancy) *Outage {
 	o := &Outage{From: v.From, To: v.To, Ongoing: v.ongoing, cause: s.changeAt(v.first), unshown: v.length(), endsLogs: v.ongoing}
 	o.mayHideLeader = v.lacksVoter || !v.certain
 	o.mayBeLonger = v.beganEarlier

@@ -6,30 +6,30 @@ import (
 	"time"
 )
 
-// contact is what the lines of other servers show of a server.
-type contact struct {
-	run       *failureRun // nil unless the last request to it has failed
-	unreached *claim      // that requests to it fail, by a log that would show an answer
-	caller    *member     // whose log that is
-	refuses   *claim      // that its address refuses connections
-	owes      []*member   // the callers that still waited when its answer to another one ended their run
+// contactState is what the lines of other servers show of a server.
+type contactState struct {
+	run       *failureRun        // nil unless the last request to it has failed
+	unreached *stateClaim        // that requests to it fail, by a log that would show an answer
+	caller    *chronicleServer   // whose log that is
+	refuses   *stateClaim        // that its address refuses connections
+	owes      []*chronicleServer // the callers that still waited when its answer to another one ended their run
 
-	worked       time.Time // when a line last showed that it takes part in the cluster
-	failedLong   bool      // a run has lasted long, and no restart explains it
-	acceptedFrom *member   // the current leader, once it has taken that one's entries
-	isPiped      bool      // their pipeline has not ended
+	worked       time.Time        // when a line last showed that it takes part in the cluster
+	failedLong   bool             // a run has lasted long, and no restart explains it
+	acceptedFrom *chronicleServer // the current leader, once it has taken that one's entries
+	isPiped      bool             // their pipeline has not ended
 }
 
 // followContact reads what a line of m says about its peer, which is nil if that is of another cluster.
-func (c *chronicle) followContact(m, peer *member, e *Event) {
+func (c *chronicle) followContact(m, peer *chronicleServer, e *Event) {
 	switch {
 	case peer == nil:
 	case e.Kind == Reconfigured:
 		c.reconfigure(m, peer, e)
 	case peer == m:
-	case e.is(unanswered), e.Reason == Snapshot && strings.Contains(e.Err, "dial "):
+	case e.hasTrait(unanswered), e.Reason == Snapshot && strings.Contains(e.Err, "dial "):
 		c.fail(m, peer, e)
-	case e.is(answered):
+	case e.hasTrait(answered):
 		c.answer(m, peer, e)
 	case e.Kind == PipelineEnded && peer.acceptedFrom == m:
 		peer.isPiped = false
@@ -41,7 +41,7 @@ func (c *chronicle) followContact(m, peer *member, e *Event) {
 // longFailure is how long trouble must last to remain a problem after its end. It only ranks what the lines say.
 const longFailure = 10 * time.Second
 
-func (c *chronicle) fail(m, peer *member, e *Event) {
+func (c *chronicle) fail(m, peer *chronicleServer, e *Event) {
 	refused := isRefusal(e)
 	if refused && c.isForming(m, peer, e) {
 		e.marks |= whileForming
@@ -87,7 +87,7 @@ func (c *chronicle) fail(m, peer *member, e *Event) {
 }
 
 // claimUnreached extends the claim that requests to a peer fail, unless they may have worked since the last failure.
-func (c *chronicle) claimUnreached(m, peer *member, e *Event) {
+func (c *chronicle) claimUnreached(m, peer *chronicleServer, e *Event) {
 	// Raft logs no answer to a heartbeat, and a process with a higher level logs none at all.
 	isRefusedHeartbeat := e.Reason == Heartbeat && isRefusal(e)
 	mayLackAnswer := isRefusedHeartbeat || m.MayHideStart(e.At)
@@ -103,20 +103,20 @@ func (c *chronicle) claimUnreached(m, peer *member, e *Event) {
 }
 
 // reviewRun compares a server's stage with the failures so far, whose repeats can reach past its current line.
-func (m *member) reviewRun() {
+func (m *chronicleServer) reviewRun() {
 	r := m.run
 	if m.wouldShowStart(r.atOnce.at) {
 		m.idle.confirm(r.atOnce.at, r.atOnce.line)
 	}
-	if m.life == lifeRunning && r.last.Sub(m.since) > briefFailure {
+	if m.stage == lifeRunning && r.last.Sub(m.since) > briefFailure {
 		r.planned = false
 	}
 }
 
 // isLeftOver reports whether a request has outlived its purpose. Nobody repeats it, so no answer would follow.
-func (m *member) isLeftOver(peer *member, e *Event) bool {
+func (m *chronicleServer) isLeftOver(peer *chronicleServer, e *Event) bool {
 	switch {
-	case m.life.isLeaving(), peer.removed:
+	case m.stage.isLeaving(), peer.removed:
 		return true
 	case e.Kind == NoContact:
 		return m.leads == nil
@@ -136,7 +136,7 @@ func (m *member) isLeftOver(peer *member, e *Event) bool {
 const rowPause = 2 * repeatWindow
 
 // splitRun ends a server's run before a failure that is not part of it.
-func (c *chronicle) splitRun(m, peer *member, e *Event) {
+func (c *chronicle) splitRun(m, peer *chronicleServer, e *Event) {
 	r := peer.run
 	if r == nil {
 		return
@@ -158,7 +158,7 @@ func (c *chronicle) splitRun(m, peer *member, e *Event) {
 }
 
 // readRefusal reads that nothing listens at a peer's address, unless the caller is behind a firewall that rejects connections.
-func (c *chronicle) readRefusal(m, peer *member, e *Event) {
+func (c *chronicle) readRefusal(m, peer *chronicleServer, e *Event) {
 	isRejectedItself := m.refuses.reaches(m.roundsSince) && e.Reason == Vote
 	if isRejectedItself {
 		return
@@ -179,18 +179,18 @@ func (c *chronicle) readRefusal(m, peer *member, e *Event) {
 const formingMax = 5 * time.Second
 
 // isForming reports whether requests only fail right after the start of m, to a peer that is starting too.
-func (c *chronicle) isForming(m, peer *member, e *Event) bool {
-	hasJustStarted := m.launches && m.life == lifeRunning && e.Until.Sub(m.since) <= formingMax
+func (c *chronicle) isForming(m, peer *chronicleServer, e *Event) bool {
+	hasJustStarted := m.launches && m.stage == lifeRunning && e.Until.Sub(m.since) <= formingMax
 	if !hasJustStarted || !peer.worked.IsZero() || peer.run != nil || peer == c.leader || c.tally.outages > 0 {
 		return false
 	}
 	if !peer.HasLog() { // if it stays away, more failures follow
 		return m.covers(e.Until.Add(repeatWindow))
 	}
-	return peer.life <= lifeRunning && e.At.Add(peer.Clock.Offset).Sub(peer.begins).Abs() <= formingMax
+	return peer.stage <= lifeRunning && e.At.Add(peer.Clock.Offset).Sub(peer.begins).Abs() <= formingMax
 }
 
-func (c *chronicle) answer(m, peer *member, e *Event) {
+func (c *chronicle) answer(m, peer *chronicleServer, e *Event) {
 	mayHaveRestarted := !peer.covers(e.At.Add(-maxError)) || !peer.wouldShowStart(e.At)
 	if peer.idle != nil && mayHaveRestarted && e.At.Sub(peer.since) > maxError {
 		c.setLife(peer, lifeUnknown, e)
@@ -226,7 +226,7 @@ func (c *chronicle) answer(m, peer *member, e *Event) {
 }
 
 // rejoin records that a server follows a leader. It sends no more requests, so no answer to its failed ones will be logged.
-func (c *chronicle) rejoin(m *member) {
+func (c *chronicle) rejoin(m *chronicleServer) {
 	c.forgetFailures(m)
 	for _, peer := range c.members {
 		peer.owes = withoutMember(peer.owes, m)
@@ -243,11 +243,11 @@ func (c *chronicle) rejoin(m *member) {
 	}
 }
 
-func withoutMember(all []*member, m *member) []*member {
-	return slices.DeleteFunc(all, func(other *member) bool { return other == m })
+func withoutMember(all []*chronicleServer, m *chronicleServer) []*chronicleServer {
+	return slices.DeleteFunc(all, func(other *chronicleServer) bool { return other == m })
 }
 
-func (c *chronicle) endRun(m *member) {
+func (c *chronicle) endRun(m *chronicleServer) {
 	if r := m.run; r != nil && !r.restarts && !r.planned && r.length() >= longFailure {
 		m.failedLong = true
 	}
@@ -257,7 +257,7 @@ func (c *chronicle) endRun(m *member) {
 }
 
 // endCalls ends the claims that rest on a server's requests, because it no longer sends them.
-func (c *chronicle) endCalls(caller *member) {
+func (c *chronicle) endCalls(caller *chronicleServer) {
 	for _, peer := range c.members {
 		if peer.caller == caller {
 			c.drop(&peer.unreached)
@@ -266,13 +266,13 @@ func (c *chronicle) endCalls(caller *member) {
 }
 
 // forgetFailures ends the claims that failed requests have made about a server. Their run continues.
-func (c *chronicle) forgetFailures(m *member) {
+func (c *chronicle) forgetFailures(m *chronicleServer) {
 	c.drop(&m.unreached)
 	c.drop(&m.refuses)
 }
 
 // work records that a server takes part in the cluster at one of its lines, whose time may be rounded down.
-func (m *member) work(e *Event) {
+func (m *chronicleServer) work(e *Event) {
 	m.worked = e.At
 	if isLeaderNews(e.Kind) {
 		m.worked = e.At.Add(resolution + 1) // after the lines of the next second

@@ -7,7 +7,7 @@ import (
 )
 
 // followData finds a server whose log ends before an entry that it is known to have stored.
-func (c *chronicle) followData(m *member, e *Event) {
+func (c *chronicle) followData(m *chronicleServer, e *Event) {
 	lost := false
 	switch e.Kind {
 	case Started:
@@ -36,7 +36,7 @@ func (c *chronicle) followData(m *member, e *Event) {
 // firstEntries is how many entries a follower has once a leader has sent it any: a configuration and a no-op.
 const firstEntries = 2
 
-func (c *chronicle) noteWipe(m *member, e *Event) {
+func (c *chronicle) noteWipe(m *chronicleServer, e *Event) {
 	m.stored = 0
 	m.acceptedFrom = nil
 	m.LostData = e.At
@@ -55,7 +55,7 @@ func (c *chronicle) withNewIDs() (names []string) {
 }
 
 // followAddress finds a server that calls itself by another address than its own configuration does.
-func (c *chronicle) followAddress(m *member, rec *record) {
+func (c *chronicle) followAddress(m *chronicleServer, rec *lineRecord) {
 	if own := rec.self.address; own != "" {
 		m.address = own
 	} else if own := rec.advertised.address; own != "" {
@@ -64,32 +64,32 @@ func (c *chronicle) followAddress(m *member, rec *record) {
 		return
 	}
 
-	if m.life == lifeRunning && !m.moved && differ(m.address, m.listed) {
+	if m.stage == lifeRunning && !m.moved && addressesDiffer(m.address, m.listed) {
 		m.moved = true
 		rec.marks |= showsMove
-		rec.moves = &move{own: m.address, listed: m.listed}
+		rec.moves = &addressChange{own: m.address, listed: m.listed}
 		c.note(ChangeMove, m, &rec.Event)
 	}
 }
 
 // followAnnouncement finds a server that starts at another address than before. Without INFO, its log has no configuration.
-func (c *chronicle) followAnnouncement(m *member, rec *record) {
+func (c *chronicle) followAnnouncement(m *chronicleServer, rec *lineRecord) {
 	own := rec.advertised.address
 	if own == "" {
 		return
 	}
 
-	if differ(own, m.announced) {
-		c.note(ChangeMove, m, &rec.Event).line.moves = &move{own: own, listed: m.announced}
+	if addressesDiffer(own, m.announced) {
+		c.note(ChangeMove, m, &rec.Event).line.moves = &addressChange{own: own, listed: m.announced}
 	}
 	m.announced = own
 }
 
-// move is the two addresses of a server.
-type move struct{ own, listed string }
+// addressChange is the two addresses of a server.
+type addressChange struct{ own, listed string }
 
-// differ reports whether two addresses cannot lead to the same socket. A name and an IP address can.
-func differ(own, listed string) bool {
+// addressesDiffer reports whether two addresses cannot lead to the same socket. A name and an IP address can.
+func addressesDiffer(own, listed string) bool {
 	ownHost, ownPort, ownErr := net.SplitHostPort(own)
 	listedHost, listedPort, listedErr := net.SplitHostPort(listed)
 	if ownErr != nil || listedErr != nil || !hasPort(own) || isWildcard(own) || isWildcard(listed) {

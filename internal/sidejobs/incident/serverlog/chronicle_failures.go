@@ -10,7 +10,7 @@ type failureRun struct {
 	first, last time.Time
 	atOnce      citation // the last failure that is no timeout. A request to a server that runs can time out too
 	callers     []string
-	waiting     []*member // the callers that have not found a leader since
+	waiting     []*chronicleServer // the callers that have not found a leader since
 
 	requests int
 	counted  interval // of those requests. The run also has a leader's warnings of a silence, which are none
@@ -43,7 +43,7 @@ func (r *failureRun) length() time.Duration { return r.last.Sub(r.first) }
 
 func (r *failureRun) matters() bool { return !r.planned && r.length() >= briefFailure }
 
-func (r *failureRun) add(caller *member, e *Event) {
+func (r *failureRun) add(caller *chronicleServer, e *Event) {
 	r.last = later(r.last, e.Until)
 	r.callers = addNew(r.callers, caller.Name)
 	r.waiting = addNew(r.waiting, caller)
@@ -65,7 +65,7 @@ func (r *failureRun) add(caller *member, e *Event) {
 	r.counted.to = later(r.counted.to, e.Until)
 	r.requests += e.Count
 
-	gist := gistOf(e)
+	gist := rootErrorOf(e)
 	if i := slices.IndexFunc(r.errors, func(n errorCount) bool { return n.gist == gist }); i >= 0 {
 		r.errors[i].lines += e.Count
 	} else if len(r.errors) < errorsMax {
@@ -81,8 +81,8 @@ func (r *failureRun) addCampaign(at time.Time) {
 	}
 }
 
-func (r *failureRun) failures() *Failures {
-	f := &Failures{
+func (r *failureRun) failures() *FailedRequests {
+	f := &FailedRequests{
 		Callers: slices.Sorted(slices.Values(r.callers)), Requests: r.requests, Campaigns: r.campaigns, Answered: r.answered,
 		counted: r.counted, silence: r.silence, differ: len(r.errors) > 1, open: !r.answered && !r.outdated, matters: r.matters(),
 	}

@@ -2,20 +2,20 @@ package serverlog
 
 import "time"
 
-// leadership is what the lines show of a server as the leader.
-type leadership struct {
-	reign *reign // nil unless it has the role by its own lines
-	term  uint64 // that it has won; 0 if no line tells
+// leaderState is what the lines show of a server as the leader.
+type leaderState struct {
+	reign *leaderReign // nil unless it has the role by its own lines
+	term  uint64       // that it has won; 0 if no line tells
 
-	leads     *claim    // that it has the role, and that no other log speaks against that
-	lastLed   *claim    // the newest such claim, even if it has ended
-	deposedAt time.Time // when another server won or a majority left it, if its own log lacks a step-down so far
+	leads     *stateClaim // that it has the role, and that no other log speaks against that
+	lastLed   *stateClaim // the newest such claim, even if it has ended
+	deposedAt time.Time   // when another server won or a majority left it, if its own log lacks a step-down so far
 
 	replicatesUntil time.Time // the last repeat of its lines about replication
 }
 
 // confirmRole extends a leadership or a candidacy to a line, if the log would have shown an end before it.
-func (c *chronicle) confirmRole(m *member, e *Event) {
+func (c *chronicle) confirmRole(m *chronicleServer, e *Event) {
 	if m.leads == nil && m.campaigns == nil {
 		return
 	}
@@ -30,22 +30,22 @@ func (c *chronicle) confirmRole(m *member, e *Event) {
 	}
 
 	endsRole := e.Kind == BecameFollower || e.Kind == SteppedDown || isLeaderNews(e.Kind) || e.Role == Stopped
-	keepsLeading := e.Role == Leader && !e.is(winning)
+	keepsLeading := e.Role == Leader && !e.hasTrait(winning)
 	if keepsLeading || endsRole {
 		m.leads.confirm(e.Until, e.Line)
 	}
 
 	keepsCampaigning := e.Role == Candidate && e.Kind != HeartbeatTimeout && !m.MayHideStart(e.At)
-	if keepsCampaigning || endsRole || e.is(winning) {
+	if keepsCampaigning || endsRole || e.hasTrait(winning) {
 		m.campaigns.confirm(e.At, e.Line)
 	}
 }
 
 // followLeader reads what a line says about who leads.
-func (c *chronicle) followLeader(m *member, e *Event) {
+func (c *chronicle) followLeader(m *chronicleServer, e *Event) {
 	isSameWin := m.reign.isWonAgain(e)
 	c.followReign(m, e, isSameWin)
-	if e.is(replicating) {
+	if e.hasTrait(replicating) {
 		m.replicatesUntil = later(m.replicatesUntil, e.Until)
 	}
 
@@ -55,22 +55,22 @@ func (c *chronicle) followLeader(m *member, e *Event) {
 	case isSameWin && hasLed:
 		m.leads.confirm(e.At, e.Line)
 		m.work(e)
-	case e.is(winning):
+	case e.hasTrait(winning):
 		c.win(m, e)
 	case e.Kind == SteppedDown, hasLed && hasOtherRole:
 		c.stepDown(m, e)
 	case e.Kind == PeerNewerTerm && hasLed && !m.Shows.Leading: // it steps down at once (replication.go, handleStaleTerm)
 		c.stepDown(m, e)
-	case e.Role == Leader && e.is(leading|replicating):
+	case e.Role == Leader && e.hasTrait(leading|replicating):
 		c.lead(m, e)
 	}
 
-	if e.is(following) {
+	if e.hasTrait(following) {
 		c.follow(m, e)
 	}
 }
 
-func (c *chronicle) win(m *member, e *Event) {
+func (c *chronicle) win(m *chronicleServer, e *Event) {
 	// Only a leader can make a server campaign without a timeout (raft.go, timeoutNow).
 	wouldShowTimeout := m.covers(m.roundsSince.Add(-maxDelay))
 	wasAsked := m.campaigns != nil && !m.timedOut && wouldShowTimeout
@@ -100,14 +100,14 @@ func (c *chronicle) win(m *member, e *Event) {
 }
 
 // depose ends a leadership because of another server's line.
-func (c *chronicle) depose(m *member, e *Event) {
+func (c *chronicle) depose(m *chronicleServer, e *Event) {
 	m.deposedAt = e.At
 	c.endCalls(m)
 	c.drop(&m.leads)
 }
 
 // lead reads a line that a server writes as the leader.
-func (c *chronicle) lead(m *member, e *Event) {
+func (c *chronicle) lead(m *chronicleServer, e *Event) {
 	isConfirmed := m.Shows.Leading && m.leads != nil
 	isInReign := m.Shows.Leading && m.reign != nil && m.reign.proven
 	showsRole := provesReign(e) || isInReign
@@ -116,7 +116,7 @@ func (c *chronicle) lead(m *member, e *Event) {
 	}
 
 	// A leader that was paused logs a burst of complaints before it learns of its successor.
-	succeeds := provesReign(e) && !e.is(unanswered|complaint)
+	succeeds := provesReign(e) && !e.hasTrait(unanswered|complaint)
 	answersMajority := provesReign(e) && c.vacancy != nil && e.At.Sub(c.vacancy.From) <= maxDelay
 	isAtWork := succeeds || answersMajority || e.Until.Sub(e.At) > resolution
 	isDeposed := m.Shows.Leading && !m.deposedAt.IsZero()
@@ -137,8 +137,8 @@ func (c *chronicle) lead(m *member, e *Event) {
 }
 
 // crown makes a server the leader.
-func (c *chronicle) crown(m *member, e *Event) {
-	isNews := c.leader != m || e.is(winning)
+func (c *chronicle) crown(m *chronicleServer, e *Event) {
+	isNews := c.leader != m || e.hasTrait(winning)
 	ended := c.endVacancy(e)
 
 	c.begin(&m.leads, e)
@@ -164,7 +164,7 @@ func (c *chronicle) crown(m *member, e *Event) {
 }
 
 // stepDown reads the first line that shows the end of a server's leadership.
-func (c *chronicle) stepDown(m *member, e *Event) {
+func (c *chronicle) stepDown(m *chronicleServer, e *Event) {
 	wasDeposed := !m.deposedAt.IsZero()
 	if wasDeposed {
 		e.marks |= endsLate
@@ -173,27 +173,27 @@ func (c *chronicle) stepDown(m *member, e *Event) {
 
 	// A line in another role only shows that the leadership has ended at some time.
 	isDated := e.Kind == SteppedDown || e.Kind == BecameFollower || isLeaderNews(e.Kind)
-	isFirstSign := c.leader == nil && !wasDeposed && !m.life.isLeaving()
+	isFirstSign := c.leader == nil && !wasDeposed && !m.stage.isLeaving()
 	wasLast := c.release(m) || isFirstSign
 	if wasLast && isDated {
 		c.endVacancy(e)
 		c.lastLeader = m
 		c.ledAt = e.At
 
-		v := c.vacate(m, e)
-		v.planned = m.life.isLeaving() || e.Reason == Removed || e.Reason == Shutdown
-		v.troubled = e.is(complaint)
+		v := c.beginVacancy(m, e)
+		v.planned = m.stage.isLeaving() || e.Reason == Removed || e.Reason == Shutdown
+		v.troubled = e.hasTrait(complaint)
 	}
 
 	change := c.note(ChangeStepDown, m, e)
 	if isLate && isDated {
-		change.variant = followsWin
+		change.details = followsWin
 		c.tally.addTime(e.At, e.At)
 	}
 }
 
 // release ends a server's leadership, and reports whether that leaves no leader. In a split cluster, another one can remain.
-func (c *chronicle) release(m *member) (wasLast bool) {
+func (c *chronicle) release(m *chronicleServer) (wasLast bool) {
 	c.endCalls(m)
 	c.drop(&m.leads)
 	m.deposedAt = time.Time{}
@@ -213,7 +213,7 @@ func (c *chronicle) release(m *member) (wasLast bool) {
 }
 
 // follow reads a line that only a server with a leader writes.
-func (c *chronicle) follow(m *member, e *Event) {
+func (c *chronicle) follow(m *chronicleServer, e *Event) {
 	if e.Kind == NowFollows {
 		m.work(e)
 	}
@@ -231,7 +231,7 @@ func (c *chronicle) follow(m *member, e *Event) {
 }
 
 // showsNewLeader reports whether a follower's line in a vacancy can be about a leader whose win the logs lack.
-func (c *chronicle) showsNewLeader(m *member, e *Event) bool {
+func (c *chronicle) showsNewLeader(m *chronicleServer, e *Event) bool {
 	v := c.vacancy
 	named := c.byName[e.Leader]
 	if named == nil {
@@ -246,6 +246,6 @@ func (c *chronicle) showsNewLeader(m *member, e *Event) bool {
 }
 
 // wouldShowLeading reports whether the server's log would have a line if it began or ceased to lead at a time.
-func (m *member) wouldShowLeading(at time.Time) bool {
+func (m *chronicleServer) wouldShowLeading(at time.Time) bool {
 	return m.ShowsAt(at).Leading && m.covers(at) && !m.MayHideStart(at)
 }

@@ -5,12 +5,12 @@ import (
 	"time"
 )
 
-// life is the stage of a server's process.
-type life uint8
+// processStage is the stage of a server's process.
+type processStage uint8
 
 const (
-	lifeUnknown  life = iota
-	lifeLaunched      // raft has not started yet
+	lifeUnknown  processStage = iota
+	lifeLaunched              // raft has not started yet
 	lifeRunning
 	lifeStopping // raft still runs
 	lifeStopped
@@ -20,14 +20,14 @@ const (
 )
 
 // isLeaving reports whether somebody has asked the server to stop or to seal.
-func (l life) isLeaving() bool { return l >= lifeStopping && l <= lifeSealed }
+func (l processStage) isLeaving() bool { return l >= lifeStopping && l <= lifeSealed }
 
 // lacksRaft reports whether raft has ended, or not started yet.
-func (l life) lacksRaft() bool {
+func (l processStage) lacksRaft() bool {
 	return l == lifeLaunched || l == lifeStopped || l == lifeSealed || l == lifeDead
 }
 
-func (l life) state() State {
+func (l processStage) state() State {
 	switch l {
 	case lifeLaunched:
 		return StateStarting
@@ -41,16 +41,16 @@ func (l life) state() State {
 	return StateSilent
 }
 
-// lifetime is what a server's own lines have shown so far.
-type lifetime struct {
-	life     life
-	idle     *claim    // that it is in this stage; nil while it runs
-	since    time.Time // when raft started, or the server was asked to stop
-	leftAt   time.Time // when it was last asked to stop or to seal; zero if it has failed since
-	launches bool      // its log shows when the process starts, so "initial configuration" alone is no restart
-	inBanner bool      // Vault has begun to start, and has not been asked to stop since
-	unseal   *moment   // at which raft last started in a sealed server
-	diskAt   time.Time // of its last disk error
+// processState is what a server's own lines have shown so far.
+type processState struct {
+	stage    processStage
+	idle     *stateClaim  // that it is in this stage; nil while it runs
+	since    time.Time    // when raft started, or the server was asked to stop
+	leftAt   time.Time    // when it was last asked to stop or to seal; zero if it has failed since
+	launches bool         // its log shows when the process starts, so "initial configuration" alone is no restart
+	inBanner bool         // Vault has begun to start, and has not been asked to stop since
+	unseal   *claimMoment // at which raft last started in a sealed server
+	diskAt   time.Time    // of its last disk error
 
 	launchedAt    time.Time
 	failedToStart bool          // it has said so itself, as the reason of its last death
@@ -64,7 +64,7 @@ type lifetime struct {
 }
 
 // followProcess reads what a line says about the process that wrote it.
-func (c *chronicle) followProcess(m *member, rec *record) {
+func (c *chronicle) followProcess(m *chronicleServer, rec *lineRecord) {
 	e := &rec.Event
 	if m.dying != nil && !e.IsUndated() {
 		c.boundDeath(m, e)
@@ -102,10 +102,10 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 		c.note(ChangeSnapshot, m, e)
 	}
 
-	if m.life != lifeRunning && c.showsRaftRunning(m, e) {
+	if m.stage != lifeRunning && c.showsRaftRunning(m, e) {
 		c.setLife(m, lifeRunning, e)
 	}
-	if m.life.isLeaving() && !m.inBanner {
+	if m.stage.isLeaving() && !m.inBanner {
 		e.marks |= whileLeaving
 	}
 	if m.run != nil {
@@ -119,20 +119,20 @@ func (c *chronicle) followProcess(m *member, rec *record) {
 }
 
 // showsRaftRunning reports whether a line contradicts that raft has stopped, or never ran. Its goroutines still log during a stop.
-func (c *chronicle) showsRaftRunning(m *member, e *Event) bool {
-	if m.life == lifeUnknown {
+func (c *chronicle) showsRaftRunning(m *chronicleServer, e *Event) bool {
+	if m.stage == lifeUnknown {
 		return !isForeign(e.Kind) || isLeaderNews(e.Kind) || e.Kind == AppError && e.Crash == nil
 	}
-	if m.life.isLeaving() && !m.inBanner {
-		isAtWork := !e.is(early) && e.At.Sub(m.since) > maxError || e.is(following) && e.At.Sub(m.since) > maxDelay
-		hasRestarted := m.life == lifeStopped && !m.wouldShowStart(e.At) && isAtWork
-		return hasRestarted || e.is(newRound|winning) && e.At.Sub(m.since) > repeatWindow
+	if m.stage.isLeaving() && !m.inBanner {
+		isAtWork := !e.hasTrait(early) && e.At.Sub(m.since) > maxError || e.hasTrait(following) && e.At.Sub(m.since) > maxDelay
+		hasRestarted := m.stage == lifeStopped && !m.wouldShowStart(e.At) && isAtWork
+		return hasRestarted || e.hasTrait(newRound|winning) && e.At.Sub(m.since) > repeatWindow
 	}
-	return !e.is(early)
+	return !e.hasTrait(early)
 }
 
 // isSameProcess reports whether a line is of the process that wrote the one before it, and shows that it has run until then.
-func (m *member) isSameProcess(e *Event) bool {
+func (m *chronicleServer) isSameProcess(e *Event) bool {
 	switch e.Kind {
 	case Launched, Recovered, Restoring, Restored, Started, StartFailed:
 		return false
@@ -147,32 +147,32 @@ func (m *member) isSameProcess(e *Event) bool {
 }
 
 // staysIdleUntil reports whether a server's own line shows that its stage has lasted until then.
-func (m *member) staysIdleUntil(rec *record) bool {
+func (m *chronicleServer) staysIdleUntil(rec *lineRecord) bool {
 	if m.lacksTime(rec) || !m.wouldShowStart(rec.At) {
 		return false
 	}
 
-	mayHaveBeenKilled := m.life == lifeSealed || m.life == lifeLaunched
+	mayHaveBeenKilled := m.stage == lifeSealed || m.stage == lifeLaunched
 	return rec.Kind != Launched || !mayHaveBeenKilled
 }
 
 // lacksTime reports whether a line is a banner in a log without INFO. The next line with a time can then come days later.
-func (m *member) lacksTime(rec *record) bool { return rec.undated && !m.Shows.Info }
+func (m *chronicleServer) lacksTime(rec *lineRecord) bool { return rec.undated && !m.Shows.Info }
 
 // wouldShowStart reports whether a server's log would have a line for a restart just before a time.
-func (m *member) wouldShowStart(at time.Time) bool {
+func (m *chronicleServer) wouldShowStart(at time.Time) bool {
 	return m.launches || m.ShowsAt(at).Info && !m.MayHideStart(at)
 }
 
-func (c *chronicle) setLife(m *member, now life, e *Event) {
-	if now.isLeaving() && !m.life.isLeaving() {
+func (c *chronicle) setLife(m *chronicleServer, now processStage, e *Event) {
+	if now.isLeaving() && !m.stage.isLeaving() {
 		m.leftAt = e.At
 		if m.removed { // a leave begins with that
 			m.leftAt = m.removedAt
 		}
 	}
 
-	m.life = now
+	m.stage = now
 	m.since = e.At
 	m.inBanner = m.inBanner && now == lifeRunning
 
@@ -183,18 +183,18 @@ func (c *chronicle) setLife(m *member, now life, e *Event) {
 	}
 }
 
-func (c *chronicle) launch(m *member, rec *record) {
+func (c *chronicle) launch(m *chronicleServer, rec *lineRecord) {
 	e := &rec.Event
 
 	// Vault has several such lines. A collector's time for them can be later than that of raft's first line.
-	isSameStart := m.inBanner && (m.life != lifeRunning || e.At.Sub(later(m.since, m.launchedAt)) < maxError)
+	isSameStart := m.inBanner && (m.stage != lifeRunning || e.At.Sub(later(m.since, m.launchedAt)) < maxError)
 	if isSameStart {
 		return
 	}
 
 	// A program that buffers its log while it starts prints those lines after its fatal error.
 	w, _ := lifecycleWordingOf(e.Line.Text)
-	if m.life == lifeDead && m.failedToStart && w.isBuffered {
+	if m.stage == lifeDead && m.failedToStart && w.isBuffered {
 		return
 	}
 
@@ -215,26 +215,26 @@ func (c *chronicle) launch(m *member, rec *record) {
 	m.inBanner = e.Reason == AwaitsUnseal
 	switch {
 	case !m.Shows.Info: // its log would show neither an unseal nor that raft starts
-		m.life = lifeRunning
+		m.stage = lifeRunning
 		m.idle = nil
 	case e.Reason == AwaitsUnseal:
-		m.life = lifeSealed
+		m.stage = lifeSealed
 		variant |= startsSealed
 	}
-	c.note(ChangeStart, m, e).variant = variant
+	c.note(ChangeStart, m, e).details = variant
 }
 
 // beginLog reads a log's first banner, if that does not tell when the server started.
-func (c *chronicle) beginLog(m *member, e *Event) {
+func (c *chronicle) beginLog(m *chronicleServer, e *Event) {
 	m.launches = true
-	m.life = lifeRunning
+	m.stage = lifeRunning
 	m.inBanner = e.Reason == AwaitsUnseal
-	c.note(ChangeOther, m, e).variant = logBegins
+	c.note(ChangeOther, m, e).details = logBegins
 }
 
 // endLife ends the process before a start.
-func (c *chronicle) endLife(m *member, start *Event) (v variant) {
-	if m.life == lifeRunning {
+func (c *chronicle) endLife(m *chronicleServer, start *Event) (v changeDetails) {
+	if m.stage == lifeRunning {
 		m.leftAt = time.Time{}
 		if m.lastRole != "" || m.launches { // or else its lines so far can be of this start
 			v = startsAgain
@@ -255,7 +255,7 @@ func (c *chronicle) endLife(m *member, start *Event) (v variant) {
 }
 
 // endRaft ends the role of a server whose raft has stopped. It returns the vacancy that this begins, or nil.
-func (c *chronicle) endRaft(m *member, e *Event, planned bool) *vacancy {
+func (c *chronicle) endRaft(m *chronicleServer, e *Event, planned bool) *leaderVacancy {
 	c.endCandidacy(m)
 	for _, peer := range c.members {
 		if peer.run != nil && slices.Contains(peer.run.waiting, m) { // it no longer watches that peer
@@ -268,17 +268,17 @@ func (c *chronicle) endRaft(m *member, e *Event, planned bool) *vacancy {
 		return nil
 	}
 
-	v := c.vacate(m, e)
-	v.planned = planned || m.life.isLeaving()
+	v := c.beginVacancy(m, e)
+	v.planned = planned || m.stage.isLeaving()
 	v.troubled = !v.planned
 	return v
 }
 
-func (c *chronicle) startRaft(m *member, e *Event) {
+func (c *chronicle) startRaft(m *chronicleServer, e *Event) {
 	m.moved = false
 	m.listed = addressIn(e, m.Name)
 
-	switch was := m.life; {
+	switch was := m.stage; {
 	case was == lifeSealed || was == lifeSealing:
 		c.setLife(m, lifeRunning, e)
 		m.unseal = c.note(ChangeUnseal, m, e)
@@ -295,13 +295,13 @@ func (c *chronicle) startRaft(m *member, e *Event) {
 		variant := c.endLife(m, e)
 		m.address = ""
 		c.setLife(m, lifeRunning, e)
-		c.note(ChangeStart, m, e).variant = variant
+		c.note(ChangeStart, m, e).details = variant
 	}
 }
 
-func (c *chronicle) unseal(m *member, e *Event) {
+func (c *chronicle) unseal(m *chronicleServer, e *Event) {
 	switch {
-	case m.life == lifeSealed || m.life == lifeUnknown:
+	case m.stage == lifeSealed || m.stage == lifeUnknown:
 		c.setLife(m, lifeRunning, e)
 		c.note(ChangeUnseal, m, e)
 	case m.unseal != nil && e.At.Sub(m.unseal.at) < maxError:
@@ -312,15 +312,15 @@ func (c *chronicle) unseal(m *member, e *Event) {
 	m.unseal = nil
 }
 
-func (c *chronicle) stop(m *member, rec *record) {
+func (c *chronicle) stop(m *chronicleServer, rec *lineRecord) {
 	e := &rec.Event
-	if e.Kind == ShutDown && (m.life == lifeLaunched || m.life == lifeDead) { // it cleans up after a failed start
+	if e.Kind == ShutDown && (m.stage == lifeLaunched || m.stage == lifeDead) { // it cleans up after a failed start
 		return
 	}
 
 	isShutdown := e.Kind == ShuttingDown || e.Kind == ShutDown
 	raftEnds := e.Kind == ShutDown || e.Kind == Sealed
-	wasStopping := m.life == lifeStopping || m.life == lifeStopped
+	wasStopping := m.stage == lifeStopping || m.stage == lifeStopped
 
 	if r := m.run; r != nil && e.At.Sub(r.first) <= resolution { // the lines of two servers can change places
 		r.planned = true
@@ -331,7 +331,7 @@ func (c *chronicle) stop(m *member, rec *record) {
 	case isShutdown && !wasStopping:
 		kind = ChangeStop
 		c.setLife(m, lifeStopping, e)
-	case !isShutdown && !m.life.isLeaving():
+	case !isShutdown && !m.stage.isLeaving():
 		kind = ChangeSeal
 		c.setLife(m, lifeSealing, e)
 	}
@@ -339,36 +339,36 @@ func (c *chronicle) stop(m *member, rec *record) {
 	if raftEnds {
 		c.endRaft(m, e, true)
 		c.changed = true
-		m.life = lifeSealed
+		m.stage = lifeSealed
 		if isShutdown || wasStopping {
-			m.life = lifeStopped
+			m.stage = lifeStopped
 		}
 	}
 	switch {
 	case kind == "":
 	case m.lacksTime(rec):
 		m.idle = nil
-		c.note(kind, m, e).variant = lacksTime
+		c.note(kind, m, e).details = lacksTime
 	default:
 		c.note(kind, m, e)
 	}
 }
 
-func (c *chronicle) die(m *member, e *Event) {
+func (c *chronicle) die(m *chronicleServer, e *Event) {
 	// Consul and Nomad exit with status 1 after SIGTERM, and a supervisor logs that as a failure.
-	if m.life == lifeStopped && e.Reason == Exited && e.At.Sub(m.since) < deathWindow {
+	if m.stage == lifeStopped && e.Reason == Exited && e.At.Sub(m.since) < deathWindow {
 		e.marks |= afterStop
 		return
 	}
 
 	isSameDeath := e.Reason == Exited || e.At.Sub(m.since) < deathWindow
-	if m.life == lifeDead && isSameDeath {
+	if m.stage == lifeDead && isSameDeath {
 		m.failedToStart = m.failedToStart || saysStartFailed(e)
 		return
 	}
 
 	if e.IsUndated() {
-		listened := m.life == lifeRunning && e.Kind != StartFailed && m.refuses == nil
+		listened := m.stage == lifeRunning && e.Kind != StartFailed && m.refuses == nil
 		m.dying = &undatedDeath{listened: listened}
 		c.drop(&m.leads)
 	} else {
@@ -393,7 +393,7 @@ type undatedDeath struct {
 }
 
 // boundDeath reads the first line that must have been written after an undated death.
-func (c *chronicle) boundDeath(m *member, e *Event) {
+func (c *chronicle) boundDeath(m *chronicleServer, e *Event) {
 	m.dying.by = e.At
 	m.dying = nil
 
@@ -401,5 +401,5 @@ func (c *chronicle) boundDeath(m *member, e *Event) {
 		v.beganEarlier = true
 	}
 	c.setLife(m, lifeDead, e)
-	c.note(ChangeOther, m, e).variant = showsDeath
+	c.note(ChangeOther, m, e).details = showsDeath
 }

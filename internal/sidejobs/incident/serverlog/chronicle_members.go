@@ -6,17 +6,17 @@ import (
 	"raftscope/replay/election"
 )
 
-// membership is what the configurations in the lines say of a server.
-type membership struct {
+// memberState is what the configurations in the lines say of a server.
+type memberState struct {
 	hasNoVote bool
 
 	removed     bool // a leader has proposed that
 	removedAt   time.Time
-	removedTerm uint64 // 0 if no line tells
-	removal     *claim // that this leader still leads. The next one may add it again, and have no log
+	removedTerm uint64      // 0 if no line tells
+	removal     *stateClaim // that this leader still leads. The next one may add it again, and have no log
 }
 
-func (m *membership) votes() bool { return !m.hasNoVote && !m.removed }
+func (m *memberState) votes() bool { return !m.hasNoVote && !m.removed }
 
 // voters returns how many there are. Without a configuration, the lines may not mention all of them.
 func (c *chronicle) voters() (n int) {
@@ -67,7 +67,7 @@ func (c *chronicle) followVoters(e *Event) {
 }
 
 // reconfigure reads a leader's proposal about a server, which can be that leader itself.
-func (c *chronicle) reconfigure(leader, peer *member, e *Event) {
+func (c *chronicle) reconfigure(leader, peer *chronicleServer, e *Event) {
 	c.readmit(peer)
 	if e.Reason == Removed {
 		peer.removed = true
@@ -79,7 +79,7 @@ func (c *chronicle) reconfigure(leader, peer *member, e *Event) {
 	c.note(ChangeMember, peer, e)
 }
 
-func (c *chronicle) readmit(m *member) {
+func (c *chronicle) readmit(m *chronicleServer) {
 	m.removed = false
 	c.drop(&m.removal)
 }

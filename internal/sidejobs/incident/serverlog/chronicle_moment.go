@@ -6,44 +6,44 @@ import (
 	"time"
 )
 
-// moment is a change, with the claims from there on.
-type moment struct {
+// claimMoment is a change, with the claims from there on.
+type claimMoment struct {
 	at      time.Time
 	kind    ChangeKind
-	subject *member
+	subject *chronicleServer
 	line    Event
-	variant variant
+	details changeDetails
 
-	follows *vacancy      // that a win ends
-	run     *failureRun   // that begins or ends here
-	death   *undatedDeath // that happens here or later
+	follows *leaderVacancy // that a win ends
+	run     *failureRun    // that begins or ends here
+	death   *undatedDeath  // that happens here or later
 
-	standing
+	activeClaims
 	until time.Time // if the next moment was dropped
 }
 
-// variant is what a change means beyond its line.
-type variant uint16
+// changeDetails is what a change means beyond its line.
+type changeDetails uint16
 
 const (
-	startsSealed      variant = 1 << iota
-	startsAgain               // it has run before, and no line shows the end of that
-	startsUnannounced         // the same, although its log would show an orderly stop
-	logBegins                 // with a banner that can be much older
-	lacksTime                 // the line is a banner, and the next time can be much later
-	showsDeath                // an undated one has happened by now
-	showsMajority             // see vacancy.majority
-	followsWin                // a leader steps down although another one has won
+	startsSealed      changeDetails = 1 << iota
+	startsAgain                     // it has run before, and no line shows the end of that
+	startsUnannounced               // the same, although its log would show an orderly stop
+	logBegins                       // with a banner that can be much older
+	lacksTime                       // the line is a banner, and the next time can be much later
+	showsDeath                      // an undated one has happened by now
+	showsMajority                   // see leaderVacancy.majority
+	followsWin                      // a leader steps down although another one has won
 )
 
 // note adds a moment for the current line.
-func (c *chronicle) note(kind ChangeKind, subject *member, e *Event) *moment {
+func (c *chronicle) note(kind ChangeKind, subject *chronicleServer, e *Event) *claimMoment {
 	if len(c.moments) >= momentsMax {
 		c.dropMoments()
 	}
 
 	now := c.newMoment()
-	*now = moment{at: e.At, kind: kind, subject: subject, line: *e, standing: c.standing()}
+	*now = claimMoment{at: e.At, kind: kind, subject: subject, line: *e, activeClaims: c.activeClaims()}
 	if c.vacancy != nil && c.vacancy.first == nil {
 		c.vacancy.first = now
 	}
@@ -52,10 +52,10 @@ func (c *chronicle) note(kind ChangeKind, subject *member, e *Event) *moment {
 	return now
 }
 
-func (c *chronicle) newMoment() *moment {
+func (c *chronicle) newMoment() *claimMoment {
 	n := len(c.unused)
 	if n == 0 {
-		return new(moment)
+		return new(claimMoment)
 	}
 
 	m := c.unused[n-1]
@@ -64,11 +64,11 @@ func (c *chronicle) newMoment() *moment {
 }
 
 // noteState makes sure that the newest moment has the current claims. One line can have several effects.
-func (c *chronicle) noteState(m *member, e *Event) {
+func (c *chronicle) noteState(m *chronicleServer, e *Event) {
 	if n := len(c.moments); n > 0 {
 		newest := c.moments[n-1]
 		if newest.at.Equal(e.At) && newest.line.Line == e.Line && newest.vacancy == c.vacancy {
-			newest.standing = c.standing()
+			newest.activeClaims = c.activeClaims()
 			c.changed = false
 			return
 		}
@@ -85,7 +85,7 @@ const (
 // dropMoments removes the older moments that matter least.
 func (c *chronicle) dropMoments() {
 	type ranked struct {
-		*moment
+		*claimMoment
 		index, weight int
 		vacant        time.Duration
 	}
@@ -111,19 +111,19 @@ func (c *chronicle) dropMoments() {
 		if r.kind != ChangeOther {
 			c.omitted++
 		}
-		if !c.refersTo(r.moment) {
-			c.unused = append(c.unused, r.moment)
+		if !c.refersTo(r.claimMoment) {
+			c.unused = append(c.unused, r.claimMoment)
 		}
 		c.moments[r.index] = nil
 	}
-	c.moments = slices.DeleteFunc(c.moments, func(m *moment) bool { return m == nil })
+	c.moments = slices.DeleteFunc(c.moments, func(m *claimMoment) bool { return m == nil })
 }
 
 // refersTo reports whether a moment is still needed after it is dropped.
-func (c *chronicle) refersTo(m *moment) bool {
+func (c *chronicle) refersTo(m *claimMoment) bool {
 	mayBeWorst := m.vacancy == c.vacancy || m.vacancy == c.tally.worst
 	beginsOutage := m.beginsVacancy() && mayBeWorst
 	return beginsOutage || m.subject.unseal == m
 }
 
-func (now *moment) beginsVacancy() bool { return now.vacancy != nil && now.vacancy.first == now }
+func (now *claimMoment) beginsVacancy() bool { return now.vacancy != nil && now.vacancy.first == now }

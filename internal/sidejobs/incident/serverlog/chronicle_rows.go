@@ -6,26 +6,26 @@ import (
 	"time"
 )
 
-// piece is a time in which the same claims hold. It can be an instant.
-type piece struct {
+// claimInterval is a time in which the same claims hold. It can be an instant.
+type claimInterval struct {
 	Period
-	moment *moment // whose claims those are
-	lapses bool    // it begins where one of them ends
-	line   Line    // that begins it, or that last confirms that claim
+	moment *claimMoment // whose claims those are
+	lapses bool         // it begins where one of them ends
+	line   Line         // that begins it, or that last confirms that claim
 	isLast bool
 }
 
 // pieces yields the time of each moment, divided where its claims lapse.
-func (c *chronicle) pieces() iter.Seq[piece] {
-	return func(yield func(piece) bool) {
-		var all []*claim
+func (c *chronicle) pieces() iter.Seq[claimInterval] {
+	return func(yield func(claimInterval) bool) {
+		var all []*stateClaim
 		for i, now := range c.moments {
 			end := c.endOfMoment(i)
 			all = now.appendClaims(all[:0])
-			slices.SortStableFunc(all, func(a, b *claim) int { return a.last.at.Compare(b.last.at) })
+			slices.SortStableFunc(all, func(a, b *stateClaim) int { return a.last.at.Compare(b.last.at) })
 
 			at := now.at
-			p := piece{Period: c.periodAt(now, at), moment: now, line: now.line.Line}
+			p := claimInterval{Period: c.periodAt(now, at), moment: now, line: now.line.Line}
 			for _, k := range all {
 				if !k.reaches(at) || k.reaches(end) {
 					continue
@@ -37,7 +37,7 @@ func (c *chronicle) pieces() iter.Seq[piece] {
 				}
 
 				at = k.last.at.Add(1)
-				p = piece{Period: c.periodAt(now, at), moment: now, lapses: true, line: k.last.line}
+				p = claimInterval{Period: c.periodAt(now, at), moment: now, lapses: true, line: k.last.line}
 				p.From = k.last.at
 			}
 
@@ -61,7 +61,7 @@ func (c *chronicle) endOfMoment(i int) time.Time {
 }
 
 // periodAt returns what the claims of a moment say of a time. The period has no end yet.
-func (c *chronicle) periodAt(now *moment, at time.Time) Period {
+func (c *chronicle) periodAt(now *claimMoment, at time.Time) Period {
 	p := Period{From: at}
 	if now.leads.reaches(at) {
 		p.Leader = now.leader.Name
@@ -82,7 +82,7 @@ func (c *chronicle) periodAt(now *moment, at time.Time) Period {
 }
 
 // addPiece adds the change and the row of a piece. A line that is no news in itself only appears if a row begins at it.
-func (ch *Chronology) addPiece(s *Story, p piece) {
+func (ch *Chronology) addPiece(s *Story, p claimInterval) {
 	isNews := !p.lapses && p.moment.isNews()
 	if isNews {
 		ch.Events = append(ch.Events, s.changeAt(p.moment))
@@ -119,7 +119,7 @@ func (ch *Chronology) addPiece(s *Story, p piece) {
 	ch.Rows = append(ch.Rows, p.Period)
 }
 
-func (now *moment) isNews() bool {
+func (now *claimMoment) isNews() bool {
 	return now.kind != ChangeOther || now.beginsVacancy()
 }
 

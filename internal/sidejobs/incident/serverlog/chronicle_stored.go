@@ -7,18 +7,18 @@ import (
 	"raftscope/internal/sidejobs/incident/serverlog/envelope"
 )
 
-// directories is what a chronicle needs to compare its lines with the data directories.
-type directories struct {
-	stored     Stored
+// storedComparison is what a chronicle needs to compare its lines with the data directories.
+type storedComparison struct {
+	stored     StoredState
 	sameClock  bool   // the times of lines and of entries can be compared
 	loggedTerm uint64 // the highest one in a campaign or a win
 	wonTerm    uint64 // the highest one in a win
 
-	overruled overruled // only known after the last line
+	overrides storedOverrides // only known after the last line
 }
 
-// overruled is where the directories know better than the logs.
-type overruled struct {
+// storedOverrides is where the directories know better than the logs.
+type storedOverrides struct {
 	term      uint64    // a later one than that of the last leader in the logs, or 0
 	led       bool      // it has had a leader
 	began     time.Time // when that one won; zero if unknown
@@ -29,27 +29,27 @@ type overruled struct {
 }
 
 // doubtsEnd reports whether the later term may have begun before the logs end.
-func (o *overruled) doubtsEnd() bool { return o.term > 0 && !o.afterLogs }
+func (o *storedOverrides) doubtsEnd() bool { return o.term > 0 && !o.afterLogs }
 
 // compareWith gives a chronicle the directories, unless the IDs in its lines are of another cluster.
-func (c *chronicle) compareWith(stored Stored) {
-	hasID := func(m *member) bool { return m.ID != "" }
-	isListed := func(m *member) bool { return slices.ContainsFunc(stored.EverMembers, m.is) }
+func (c *chronicle) compareWith(stored StoredState) {
+	hasID := func(m *chronicleServer) bool { return m.ID != "" }
+	isListed := func(m *chronicleServer) bool { return slices.ContainsFunc(stored.EverMembers, m.is) }
 	if stored.EverMembers != nil && slices.ContainsFunc(c.members, hasID) && !slices.ContainsFunc(c.members, isListed) {
 		return
 	}
 
 	c.stored = stored
 	c.covered = c.covered && len(c.members) >= stored.voters()
-	c.sameClock = !slices.ContainsFunc(c.members, func(m *member) bool {
-		return m.Clock.Offset != 0 || slices.ContainsFunc(m.streams, func(s *stream) bool { return s.form != envelope.Zoned })
+	c.sameClock = !slices.ContainsFunc(c.members, func(m *chronicleServer) bool {
+		return m.Clock.Offset != 0 || slices.ContainsFunc(m.streams, func(s *logStream) bool { return s.form != envelope.Zoned })
 	})
 }
 
 // followTerms reads a campaign or a win. A win at the time of a no-op shows that a log without a time zone is in UTC.
 func (c *chronicle) followTerms(e *Event) {
 	c.loggedTerm = max(c.loggedTerm, e.Term)
-	if !e.is(winning) {
+	if !e.hasTrait(winning) {
 		return
 	}
 
@@ -58,7 +58,7 @@ func (c *chronicle) followTerms(e *Event) {
 }
 
 // entriesShowLeader reports whether a server has won in the middle of a vacancy.
-func (c *chronicle) entriesShowLeader(v *vacancy) bool {
+func (c *chronicle) entriesShowLeader(v *leaderVacancy) bool {
 	return c.sameClock && slices.ContainsFunc(c.stored.Led, func(t LedTerm) bool {
 		return t.Term > v.lastTerm && t.Began.After(v.From) && v.To.Sub(t.Began) > maxError
 	})
@@ -67,7 +67,7 @@ func (c *chronicle) entriesShowLeader(v *vacancy) bool {
 // findLaterTerm looks for a term in the directories whose leader the logs do not name.
 func (c *chronicle) findLaterTerm() {
 	newest := c.stored.newest()
-	o := &c.overruled
+	o := &c.overrides
 	switch {
 	case c.followsLastLeader(newest):
 		o.term = newest.Term
@@ -84,7 +84,7 @@ func (c *chronicle) findLaterTerm() {
 }
 
 // wroteLast reports whether the newest entries reach into a server's leadership, so that they tell its term.
-func (c *chronicle) wroteLast(m *member) bool {
+func (c *chronicle) wroteLast(m *chronicleServer) bool {
 	return c.sameClock && m.reign != nil && m.reign.start().At.Sub(c.stored.newest().Last) <= maxError
 }
 
@@ -109,7 +109,7 @@ func (c *chronicle) followsLastLeader(t LedTerm) bool {
 
 // checkMembers compares the members at the end of the logs with the configuration.
 func (c *chronicle) checkMembers() {
-	o := &c.overruled
+	o := &c.overrides
 	for _, m := range c.members {
 		isListed := c.stored.lists(&m.Server)
 		switch {
@@ -122,13 +122,13 @@ func (c *chronicle) checkMembers() {
 }
 
 // doubtRemoval takes back a removal, if the directories are newer than its line. That line only proposes it.
-func (c *chronicle) doubtRemoval(m *member) {
+func (c *chronicle) doubtRemoval(m *chronicleServer) {
 	newest := c.stored.newest()
 	hasLaterTerm := m.removedTerm > 0 && newest.Term > m.removedTerm
 	hasLaterEntry := c.sameClock && newest.Last.Sub(m.removedAt) > maxError
 	if hasLaterTerm || hasLaterEntry {
 		m.removed = false
-		c.overruled.stillMembers = append(c.overruled.stillMembers, m.Name)
+		c.overrides.stillMembers = append(c.overrides.stillMembers, m.Name)
 	}
 }
 
@@ -145,7 +145,7 @@ func (c *chronicle) withoutLogs() (names []string) {
 
 	var unmentioned []string
 	for _, listed := range c.stored.Members {
-		if !slices.ContainsFunc(c.members, func(m *member) bool { return m.is(listed) }) {
+		if !slices.ContainsFunc(c.members, func(m *chronicleServer) bool { return m.is(listed) }) {
 			unmentioned = append(unmentioned, listed.Name)
 		}
 	}

@@ -5,14 +5,14 @@ import (
 	"time"
 )
 
-// vacancy is a time in which no line shows a leader. It begins at the leader's dated step-down or stop, or when a majority
+// leaderVacancy is a time in which no line shows a leader. It begins at the leader's dated step-down or stop, or when a majority
 // campaigns or refuses connections. It ends at the next line that shows a leader.
-type vacancy struct {
+type leaderVacancy struct {
 	From, To time.Time
-	first    *moment
-	last     *member   // the leader before it, if a line tells
-	lastTerm uint64    // of that one, if its log tells
-	majority absentees // that begins it, if one does
+	first    *claimMoment
+	last     *chronicleServer // the leader before it, if a line tells
+	lastTerm uint64           // of that one, if its log tells
+	majority absentVoters     // that begins it, if one does
 
 	beganEarlier bool      // than its first line
 	planned      bool      // it follows an orderly stop or a leave, or is the first election
@@ -22,26 +22,26 @@ type vacancy struct {
 	blocked      bool      // at the newest campaign, a majority could not follow a leader
 
 	// The rest is only known once it has ended.
-	watched    *claim // that a win would be in the logs
-	disproved  bool   // a server has led in it after all
-	mistaken   bool   // the last leader has, so it was none
-	certain    bool   // no missing log or level can hide a leader
-	lacksVoter bool   // a server that may vote has no log
+	watched    *stateClaim // that a win would be in the logs
+	disproved  bool        // a server has led in it after all
+	mistaken   bool        // the last leader has, so it was none
+	certain    bool        // no missing log or level can hide a leader
+	lacksVoter bool        // a server that may vote has no log
 	ongoing    bool
 	counts     bool // as an outage
 }
 
 // length is 0 for nil.
-func (v *vacancy) length() time.Duration {
+func (v *leaderVacancy) length() time.Duration {
 	if v == nil {
 		return 0
 	}
 	return v.To.Sub(v.From)
 }
 
-// vacate begins a vacancy after a leader, which may be nil.
-func (c *chronicle) vacate(last *member, e *Event) *vacancy {
-	v := &vacancy{From: e.At, To: e.At, troubledFrom: e.At, last: last}
+// beginVacancy begins a vacancy after a leader, which may be nil.
+func (c *chronicle) beginVacancy(last *chronicleServer, e *Event) *leaderVacancy {
+	v := &leaderVacancy{From: e.At, To: e.At, troubledFrom: e.At, last: last}
 	if last != nil {
 		v.lastTerm = last.term
 	}
@@ -53,7 +53,7 @@ func (c *chronicle) vacate(last *member, e *Event) *vacancy {
 }
 
 // endVacancy ends the vacancy at a line that shows a leader. It returns nil if there is none.
-func (c *chronicle) endVacancy(e *Event) *vacancy {
+func (c *chronicle) endVacancy(e *Event) *leaderVacancy {
 	v := c.vacancy
 	if v == nil {
 		return nil
@@ -63,10 +63,10 @@ func (c *chronicle) endVacancy(e *Event) *vacancy {
 	if c.byName[e.Server].wouldShowLeading(v.From) { // even if this line takes its vote
 		v.watched = c.watchUntil(v, e.At)
 	}
-	if e.is(winning) {
+	if e.hasTrait(winning) {
 		v.certain = c.covered
 		if v.lastTerm > 0 && e.Term == v.lastTerm+1 { // no term lies between them
-			v.watched = &claim{from: v.From, last: citation{e.At, e.Line}}
+			v.watched = &stateClaim{from: v.From, last: citation{e.At, e.Line}}
 		}
 	}
 
@@ -77,11 +77,11 @@ func (c *chronicle) endVacancy(e *Event) *vacancy {
 }
 
 // closeVacancy ends the vacancy in which the logs end.
-func (c *chronicle) closeVacancy(v *vacancy) {
+func (c *chronicle) closeVacancy(v *leaderVacancy) {
 	v.To = c.end
 	v.ongoing = true
 	v.watched = c.watchUntil(v, c.end)
-	v.disproved = c.overruled.doubtsEnd()
+	v.disproved = c.overrides.doubtsEnd()
 
 	staysBlocked := v.blocked && c.stillCampaigns()
 	v.certain = c.covered || staysBlocked
@@ -89,8 +89,8 @@ func (c *chronicle) closeVacancy(v *vacancy) {
 }
 
 // watchUntil returns the claim that each voter's log would show a win, from the beginning of a vacancy to at most some time.
-func (c *chronicle) watchUntil(v *vacancy, to time.Time) *claim {
-	watched := claim{from: v.From, last: citation{at: to}}
+func (c *chronicle) watchUntil(v *leaderVacancy, to time.Time) *stateClaim {
+	watched := stateClaim{from: v.From, last: citation{at: to}}
 	voters := 0
 	for _, m := range c.members {
 		if !m.votes() {
@@ -115,7 +115,7 @@ func (c *chronicle) watchUntil(v *vacancy, to time.Time) *claim {
 }
 
 // watchEnd returns until when a server's log would show a win.
-func (m *member) watchEnd() time.Time {
+func (m *chronicleServer) watchEnd() time.Time {
 	end := m.ends
 	if !m.lastInfo.IsZero() { // see MayHideStart
 		end = m.lastInfo
@@ -128,7 +128,7 @@ func (m *member) watchEnd() time.Time {
 const noticeable = 5 * time.Second
 
 // count decides whether a vacancy that has ended is an outage, and adds it to the tally.
-func (c *chronicle) count(v *vacancy) {
+func (c *chronicle) count(v *leaderVacancy) {
 	if v.mistaken {
 		return
 	}
@@ -157,13 +157,13 @@ func (c *chronicle) count(v *vacancy) {
 // outageTally sums up the vacancies.
 type outageTally struct {
 	outages  int
-	worst    *vacancy
+	worst    *leaderVacancy
 	election time.Duration // the longest vacancy that is no outage
 	times    []Outage      // in which a fault has cost the leader. In a long log, some are joined with the time between them
 	end      time.Time     // the latest of those
 }
 
-func (t *outageTally) add(v *vacancy) {
+func (t *outageTally) add(v *leaderVacancy) {
 	if !v.counts {
 		if v.certain && !v.ongoing {
 			t.election = max(t.election, v.length())

@@ -31,7 +31,7 @@ type Chronology struct {
 	lastStates  map[State][]string // the servers, by what their own last lines say
 	removed     []string
 
-	overruled    overruled
+	overrides    storedOverrides
 	withoutLogs  []string
 	newIDs       []string  // the servers that have had several IDs
 	laterEntry   time.Time // the newest one in the data directories, if that is well after the last line
@@ -105,17 +105,17 @@ type Change struct {
 	Line   Line       `json:"line"`
 
 	// Until is the time of the last of the Failures. An Undated death lies between At and Until, or after At if Until is zero.
-	Until    time.Time `json:"until,omitzero"`
-	Undated  bool      `json:"undated,omitempty"`
-	Failures *Failures `json:"failures,omitempty"`
+	Until    time.Time       `json:"until,omitzero"`
+	Undated  bool            `json:"undated,omitempty"`
+	Failures *FailedRequests `json:"failures,omitempty"`
 
 	weight  int    // see weightOf
 	plural  string // see pluralAt
-	variant variant
+	details changeDetails
 }
 
-// Failures is a run of failed requests to a server, with no logged answer between them.
-type Failures struct {
+// FailedRequests is a run of failed requests to a server, with no logged answer between them.
+type FailedRequests struct {
 	Callers   []string `json:"callers"`
 	Requests  int      `json:"requests"`        // 0 if a leader has only warned of a silence
 	Error     string   `json:"error,omitempty"` // the most frequent one

@@ -13,8 +13,8 @@ type StoreProblem struct {
 	IsCause bool // it is no mere effect of an outage, or of how the files were copied
 }
 
-// cause is a problem that belongs above the chronology.
-type cause struct {
+// headlineCause is a problem that belongs above the chronology.
+type headlineCause struct {
 	text     string
 	sort     string // the same for the same fault on several servers
 	isCaveat bool   // it is about the input, not about the cluster
@@ -27,17 +27,17 @@ const causesMax = 4
 var caveats = []Topic{TopicUnread, TopicLevels}
 
 // causes returns the caveats, and the first problems that are no effect of another one. It leaves out a finding, which may be nil.
-func (s *Story) causes(except *Finding) []cause {
-	var warnings, faults, effects []cause
+func (s *Story) causes(except *Finding) []headlineCause {
+	var warnings, faults, effects []headlineCause
 	for _, p := range s.StoreProblems {
 		if p.IsCause {
-			faults = append(faults, cause{text: p.Text})
+			faults = append(faults, headlineCause{text: p.Text})
 		}
 	}
 
 	for i := range s.Findings {
 		f := &s.Findings[i]
-		c := cause{text: f.Headline, sort: string(f.Topic), isCaveat: slices.Contains(caveats, f.Topic)}
+		c := headlineCause{text: f.Headline, sort: string(f.Topic), isCaveat: slices.Contains(caveats, f.Topic)}
 		switch {
 		case c.isCaveat:
 			warnings = append(warnings, c)
@@ -58,9 +58,9 @@ func (t Topic) precedes(other Topic) bool {
 }
 
 // varied returns at most causesMax causes. Repeats go first, so that one fault on many servers cannot hide another.
-func varied(all []cause) []cause {
+func varied(all []headlineCause) []headlineCause {
 	for i := len(all) - 1; i > 0 && len(all) > causesMax; i-- {
-		if slices.ContainsFunc(all[:i], func(c cause) bool { return c.sort == all[i].sort }) {
+		if slices.ContainsFunc(all[:i], func(c headlineCause) bool { return c.sort == all[i].sort }) {
 			all = slices.Delete(all, i, i+1)
 		}
 	}
@@ -79,7 +79,7 @@ var tellingWords = [][]string{
 }
 
 // tellingErrors quotes a line for each fault that the errors of a problem name, unless a finding about that fault comes first anyway.
-func (s *Story) tellingErrors() (all []cause) {
+func (s *Story) tellingErrors() (all []headlineCause) {
 	for _, words := range tellingWords {
 		for _, f := range s.Findings {
 			i := slices.IndexFunc(f.Events, func(e Event) bool { return hasAny(strings.ToLower(cmp.Or(e.Err, e.Line.Text)), words) })
@@ -88,7 +88,7 @@ func (s *Story) tellingErrors() (all []cause) {
 			}
 
 			if !f.Topic.precedes(TopicReplication) {
-				all = append(all, cause{text: s.errorText(&f.Events[i]), sort: words[0]})
+				all = append(all, headlineCause{text: s.errorText(&f.Events[i]), sort: words[0]})
 			}
 			break
 		}

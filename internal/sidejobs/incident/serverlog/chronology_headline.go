@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// headline is what the first lines say. chronology_sentences.go words it.
-type headline struct {
+// storyHeadline is what the first lines say. chronology_sentences.go words it.
+type storyHeadline struct {
 	kind    headlineKind
-	finding *Finding // of headEpisode
-	cause   cause    // of headCause
-	missing missing
+	finding *Finding      // of headEpisode
+	cause   headlineCause // of headCause
+	missing missingEvidence
 
-	runs   []runGroup // of failures, unless an episode describes them
-	causes []cause    // that follow the sentences
+	runs   []runGroup      // of failures, unless an episode describes them
+	causes []headlineCause // that follow the sentences
 }
 
 // headlineKind says what the first sentence is about.
@@ -29,8 +29,8 @@ const (
 	headAllClear
 )
 
-// episode is an incident that the times without a leader do not describe.
-type episode struct {
+// incidentEpisode is an incident that the times without a leader do not describe.
+type incidentEpisode struct {
 	from, to time.Time // of its first line, and of its last one or of answer
 	servers  []string  // that are cut off, or the leader
 	peers    []string  // that they fail to reach
@@ -41,12 +41,12 @@ type episode struct {
 }
 
 // includes reports whether a time lies between the episode's first line and its last one.
-func (p *episode) includes(at time.Time) bool {
+func (p *incidentEpisode) includes(at time.Time) bool {
 	return !at.Before(p.from.Add(-resolution)) && !at.After(p.to.Add(resolution))
 }
 
-// missing is the evidence whose lack rules out an all-clear.
-type missing struct {
+// missingEvidence is the evidence whose lack rules out an all-clear.
+type missingEvidence struct {
 	logs   []string // servers without one
 	levels []string // servers whose logs lack raft's INFO lines
 	partly bool     // each of those logs has some
@@ -54,18 +54,18 @@ type missing struct {
 	leader bool     // it is unknown at some time after the first one, or always
 }
 
-func (m missing) any() bool { return m.logs != nil || m.levels != nil || m.files || m.leader }
+func (m missingEvidence) any() bool { return m.logs != nil || m.levels != nil || m.files || m.leader }
 
 // headline chooses what the story begins with. It needs a chronology.
-func (s *Story) headline() headline {
+func (s *Story) headline() storyHeadline {
 	ch := s.Chronology
-	h := headline{finding: s.mainEpisode(), missing: s.missing()}
+	h := storyHeadline{finding: s.mainEpisode(), missing: s.missing()}
 	h.causes = s.causes(h.finding)
 	if h.finding == nil {
 		h.runs = ch.mainRuns()
 	}
 
-	fault := slices.IndexFunc(h.causes, func(c cause) bool { return !c.isCaveat })
+	fault := slices.IndexFunc(h.causes, func(c headlineCause) bool { return !c.isCaveat })
 	problem := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Severity == Problem && !slices.Contains(caveats, f.Topic) })
 
 	switch {
@@ -81,7 +81,7 @@ func (s *Story) headline() headline {
 		h.kind = headFailures
 	case problem >= 0:
 		h.kind = headCause
-		h.cause = cause{text: s.Findings[problem].Headline}
+		h.cause = headlineCause{text: s.Findings[problem].Headline}
 	case len(s.StoreProblems) > 0:
 		h.kind = headState
 	case h.missing.any() || len(h.causes) > 0:
@@ -126,7 +126,7 @@ func (f *Finding) outranks(o *Outage) bool {
 	}
 }
 
-func (s *Story) missing() (m missing) {
+func (s *Story) missing() (m missingEvidence) {
 	m.logs = s.Chronology.withoutLogs
 	m.files = slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicUnread })
 	if i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Topic == TopicLevels }); i >= 0 {
@@ -134,6 +134,6 @@ func (s *Story) missing() (m missing) {
 		m.partly = !slices.ContainsFunc(m.levels, func(name string) bool { return !s.Server(name).Shows.Info })
 	}
 	endsVacant := s.Chronology.lastVacancy != nil && s.Chronology.Shutdown.IsZero()
-	m.leader = !s.Leadership.isComplete() || endsVacant || s.Chronology.overruled.term > 0
+	m.leader = !s.Leadership.isComplete() || endsVacant || s.Chronology.overrides.term > 0
 	return m
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // sentencesOf words a headline, in at least one sentence.
-func (s *Story) sentencesOf(h headline) []string {
+func (s *Story) sentencesOf(h storyHeadline) []string {
 	var opening []string
 	switch h.kind {
 	case headEpisode:
@@ -29,7 +29,7 @@ func (s *Story) sentencesOf(h headline) []string {
 	}
 
 	leader := []string{sayIf(h.kind == headUndecided, h.missing.sentence()), s.leaderSentence()}
-	all := slices.Concat(opening, details, leader, s.endSentences(h), s.Chronology.overruled.memberSentences())
+	all := slices.Concat(opening, details, leader, s.endSentences(h), s.Chronology.overrides.memberSentences())
 	all = append(all, s.Chronology.firewallSentence())
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
@@ -47,7 +47,7 @@ func (s *Story) allClearSentence() string {
 	return "The logs show no outage."
 }
 
-func (m missing) sentence() string {
+func (m missingEvidence) sentence() string {
 	why := "they do not always show who led"
 	switch {
 	case m.files:
@@ -73,7 +73,7 @@ func (s *Story) outageSentences() []string {
 		s.causeSentence(o),
 		o.lengthSentence(),
 		sayIf(ch.Outages > 1, "That is one of "+human.Count(ch.Outages, "outage")+"."),
-		sayIf(o.Ongoing && ch.overruled.term == 0, quorumOf(ch.storedVoters)),
+		sayIf(o.Ongoing && ch.overrides.term == 0, quorumOf(ch.storedVoters)),
 	}
 }
 
@@ -160,7 +160,7 @@ func (s *Story) episodeSentences(f *Finding) []string {
 	}
 }
 
-func (s *Story) episodeEnd(p *episode) string {
+func (s *Story) episodeEnd(p *incidentEpisode) string {
 	length := human.Lasting(p.to.Sub(p.from))
 	if e := p.answer; e != nil {
 		return fmt.Sprintf("%s reaches %s again %s later, at %s.", e.Server, e.Peer, length, s.timeText(e.At))
@@ -220,8 +220,8 @@ func (s *Story) runSentences(groups []runGroup) (all []string) {
 func (s *Story) leaderSentence() string {
 	ch := s.Chronology
 	switch last := ch.lastRow(); {
-	case ch.overruled.term > 0:
-		return s.laterTermSentence(&ch.overruled)
+	case ch.overrides.term > 0:
+		return s.laterTermSentence(&ch.overrides)
 	case ch.Worst != nil && ch.Worst.endsLogs:
 		return ""
 	case ch.LastLeader == "":
@@ -235,7 +235,7 @@ func (s *Story) leaderSentence() string {
 }
 
 // endSentences name the servers whose own last lines say that they do not work.
-func (s *Story) endSentences(h headline) (all []string) {
+func (s *Story) endSentences(h storyHeadline) (all []string) {
 	ch := s.Chronology
 	if ch.removed != nil {
 		all = append(all, "A leader has proposed to remove "+list(ch.removed)+".")

@@ -59,22 +59,22 @@ func (c *Change) resembles(other *Change) bool {
 	return slices.Equal(a.Callers, b.Callers) && a.Error == b.Error && c.At.Sub(other.At).Abs() <= resolution
 }
 
-// restarts has the server of each start, by what its log says of the end before it.
-type restarts struct {
+// restartsByCause has the server of each start, by what its log says of the end before it.
+type restartsByCause struct {
 	orderly []string
 	abrupt  []string // nothing, although it would show an orderly stop
 	others  []string // nothing, as in any log that only has raft's lines
 }
 
-func (ch *Chronology) restarts() (r restarts) {
+func (ch *Chronology) restarts() (r restartsByCause) {
 	stopped := map[string]bool{}
 	for _, c := range ch.Events {
 		switch {
-		case c.variant&startsUnannounced != 0:
+		case c.details&startsUnannounced != 0:
 			r.abrupt = append(r.abrupt, c.Server)
 		case c.Kind == ChangeStart && stopped[c.Server]:
 			r.orderly = append(r.orderly, c.Server)
-		case c.variant&startsAgain != 0:
+		case c.details&startsAgain != 0:
 			r.others = append(r.others, c.Server)
 		}
 

@@ -50,12 +50,12 @@ func (s *Story) rowOf(p Period) overview.Row {
 }
 
 // pluralAt returns what a change says of several servers, or nothing if it must stand alone.
-func pluralAt(now *moment) string {
+func pluralAt(now *claimMoment) string {
 	switch {
-	case now.variant&(startsUnannounced|lacksTime) != 0:
+	case now.details&(startsUnannounced|lacksTime) != 0:
 		return ""
 	case now.kind == ChangeStart:
-		return "start" + sayIf(now.variant&startsSealed != 0, " sealed")
+		return "start" + sayIf(now.details&startsSealed != 0, " sealed")
 	case now.kind == ChangeStop && now.line.Kind == ShuttingDown:
 		return "are asked to stop"
 	case now.kind == ChangeStop && now.line.Kind == ShutDown:

@@ -70,8 +70,8 @@ func TestEveryWarningOfRaft(t *testing.T) {
 	troubled := leads + strings.Repeat(at5+"[INFO]  raft: compacting logs: from=1 to=2\n", 20) + "panic: nil map\n"
 	for _, w := range all {
 		text := strings.TrimSuffix(w.message+":"+w.values, ":")
-		var rec record
-		newDictionary().parse(text, &rec)
+		var rec lineRecord
+		newWordingIndex().parse(text, &rec)
 		rec.Line.Text = text
 		if meaning, _ := meaningOf(&rec.Event); rec.Kind == Other && meaning == "" {
 			t.Errorf("%s: %q has neither a kind nor a meaning", w.file, w.message)

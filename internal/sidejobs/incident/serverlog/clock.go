@@ -10,7 +10,7 @@ import (
 
 // Clocks are aligned by causes and effects. If a line of a causes a line of b, then b's clock is
 // at most as far ahead of a's as the two times are apart. Terms give such pairs that are certain, but
-// often far apart (terms.go). Lines that only look like a request and its answer prove nothing, so most clocks stay undecided.
+// often far apart (see termBounds). Lines that only look like a request and its answer prove nothing, so most clocks stay undecided.
 
 const (
 	unbounded = time.Duration(math.MaxInt64 / 4)
@@ -22,11 +22,11 @@ const (
 	zoneStep = 15 * time.Minute
 )
 
-// bounds[a][b] is how far b's clock is ahead of a's at most.
-type bounds [][]time.Duration
+// offsetBounds[a][b] is how far b's clock is ahead of a's at most.
+type offsetBounds [][]time.Duration
 
-func newBounds(n int) bounds {
-	m := make(bounds, n)
+func newBounds(n int) offsetBounds {
+	m := make(offsetBounds, n)
 	for a := range m {
 		m[a] = slices.Repeat([]time.Duration{unbounded}, n)
 		m[a][a] = 0
@@ -35,8 +35,8 @@ func newBounds(n int) bounds {
 }
 
 // closed returns the bounds that follow from m (Floyd and Warshall), or nil if they contradict each other.
-func (m bounds) closed() bounds {
-	c := make(bounds, len(m))
+func (m offsetBounds) closed() offsetBounds {
+	c := make(offsetBounds, len(m))
 	for a := range m {
 		c[a] = slices.Clone(m[a])
 	}
@@ -55,19 +55,19 @@ func (m bounds) closed() bounds {
 	return c
 }
 
-func (m bounds) decided(a, b int) bool { return m[a][b]+m[b][a] <= 2*maxError }
+func (m offsetBounds) decided(a, b int) bool { return m[a][b]+m[b][a] <= 2*maxError }
 
 // resolution returns how much later than its time a line of the server can have been written.
-func (v *server) resolution() time.Duration {
-	if slices.ContainsFunc(v.streams, func(s *stream) bool { return s.whole }) {
+func (v *serverBuilder) resolution() time.Duration {
+	if slices.ContainsFunc(v.streams, func(s *logStream) bool { return s.whole }) {
 		return time.Second
 	}
 	return time.Millisecond
 }
 
 // align sets the clocks of the servers that have logs with times.
-func (r *reader) align(all []*server) {
-	clusters := make([][]*server, len(all))
+func (r *storyReader) align(all []*serverBuilder) {
+	clusters := make([][]*serverBuilder, len(all))
 	for _, v := range all {
 		if v.untimed = !v.timed(); v.HasLog() && !v.untimed {
 			clusters[v.Cluster] = append(clusters[v.Cluster], v)
@@ -88,7 +88,7 @@ func (r *reader) align(all []*server) {
 }
 
 // setClocks chooses offsets within the bounds, and shifts as few servers as it can.
-func setClocks(logs []*server, m bounds) {
+func setClocks(logs []*serverBuilder, m offsetBounds) {
 	reference, most := 0, 0
 	for a := range logs {
 		score := 0
@@ -137,7 +137,7 @@ func chooseOffset(lo, hi time.Duration, decided bool) time.Duration {
 	return nearest
 }
 
-func (r *reader) noteClocks(logs []*server) {
+func (r *storyReader) noteClocks(logs []*serverBuilder) {
 	var undecided []string
 	for _, v := range logs {
 		switch c := v.Clock; {
@@ -162,7 +162,7 @@ func (r *reader) noteClocks(logs []*server) {
 }
 
 // noteApart notes where no log continues what the earlier ones began.
-func (r *reader) noteApart(all []Server) {
+func (r *storyReader) noteApart(all []Server) {
 	logs := slices.DeleteFunc(slices.Clone(all), func(v Server) bool { return !v.HasLog() || v.untimed })
 	if len(logs) == 0 {
 		return

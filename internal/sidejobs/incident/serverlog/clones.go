@@ -5,15 +5,15 @@ import (
 	"slices"
 )
 
-// cloning says that a server's log has the ID of another one, as after a start from a copy of its data directory.
-type cloning struct {
+// clonedID says that a server's log has the ID of another one, as after a start from a copy of its data directory.
+type clonedID struct {
 	id       string
-	original *server
+	original *serverBuilder
 	line     Line // the first in which the clone has that ID
 }
 
 // findClones marks the logs that have taken the ID of another log.
-func (d *directory) findClones(logs []*server) {
+func (d *serverDirectory) findClones(logs []*serverBuilder) {
 	d.cloned = map[string]bool{}
 	for _, v := range logs {
 		for _, other := range logs {
@@ -26,7 +26,7 @@ func (d *directory) findClones(logs []*server) {
 			for _, id := range v.ids {
 				isNew := v.clone == nil || d.hadFirst(other, v.clone.original, id)
 				if isNew && slices.Contains(other.ids, id) && v.claimOf(id) != nil && d.hadFirst(other, v, id) {
-					v.clone = &cloning{id, other, v.claimOf(id).Line}
+					v.clone = &clonedID{id, other, v.claimOf(id).Line}
 					d.cloned[id] = true
 				}
 			}
@@ -35,7 +35,7 @@ func (d *directory) findClones(logs []*server) {
 }
 
 // claimOf returns the first line in which a server gives an ID as its own, or nil.
-func (v *server) claimOf(id string) *record {
+func (v *serverBuilder) claimOf(id string) *lineRecord {
 	for _, rec := range v.records {
 		if rec.self.id == id || rec.advertised.id == id {
 			return rec
@@ -45,7 +45,7 @@ func (v *server) claimOf(id string) *record {
 }
 
 // hadFirst reports whether an ID was a's before it was b's. The oldest configuration counts most, because a log can lack its beginning.
-func (d *directory) hadFirst(a, b *server, id string) bool {
+func (d *serverDirectory) hadFirst(a, b *serverBuilder, id string) bool {
 	for _, p := range d.pairs {
 		isOfA := slices.Contains(a.addresses, p.address)
 		if p.id == id && p.by != nil && isOfA != slices.Contains(b.addresses, p.address) {
@@ -63,10 +63,12 @@ func (d *directory) hadFirst(a, b *server, id string) bool {
 	return first.At.Before(second.At)
 }
 
-func (v *server) isCloneOf(other *server) bool { return v.clone != nil && v.clone.original == other }
+func (v *serverBuilder) isCloneOf(other *serverBuilder) bool {
+	return v.clone != nil && v.clone.original == other
+}
 
 // clones reports a server that has run with the ID of another one. Two clusters can use the same IDs.
-func (c *scene) clones(v *Server) {
+func (c *clusterLines) clones(v *Server) {
 	if v.clone == nil || v.clone.original.Cluster != v.Cluster {
 		return
 	}

@@ -11,7 +11,7 @@ import (
 // These are the clues to the ID of a server whose own lines do not have it. Each returns nothing if it does not apply.
 
 // free returns a test for whether an ID can be v's: no other log has it, and v sends no requests to it.
-func (d *directory) free(v *server) func(id string) bool {
+func (d *serverDirectory) free(v *serverBuilder) func(id string) bool {
 	taken := map[string]bool{}
 	for _, other := range d.servers {
 		for _, id := range other.ids {
@@ -32,26 +32,26 @@ func (d *directory) free(v *server) func(id string) bool {
 
 // byAddress finds the ID that belongs to a server's own address. Addresses are reused, so the
 // server's own lines count most, and then the newest line.
-func (d *directory) byAddress(v *server, _ string) ref {
+func (d *serverDirectory) byAddress(v *serverBuilder, _ string) serverRef {
 	free := d.free(v)
-	var best pair
+	var best idAddress
 	for _, p := range d.pairs {
 		if slices.Contains(v.addresses, cmp.Or(p.address, p.id)) && free(p.id) && (p.by == v || best.by != v) {
 			best = p
 		}
 	}
-	return ref{id: best.id}
+	return serverRef{id: best.id}
 }
 
 // only returns the server whose pairs pass a test, if exactly one does and it can be v.
-func (d *directory) only(v *server, test func(ref) bool) (found ref) {
+func (d *serverDirectory) only(v *serverBuilder, test func(serverRef) bool) (found serverRef) {
 	free := d.free(v)
 	for _, p := range d.pairs {
-		if free(p.id) && test(p.ref) {
+		if free(p.id) && test(p.serverRef) {
 			if found.id != "" && found.id != p.id {
-				return ref{}
+				return serverRef{}
 			}
-			found = ref{p.id, cmp.Or(p.address, found.address)}
+			found = serverRef{p.id, cmp.Or(p.address, found.address)}
 		}
 	}
 	if v.addresses != nil {
@@ -61,20 +61,20 @@ func (d *directory) only(v *server, test func(ref) bool) (found ref) {
 }
 
 // byName finds the server whose ID or host name is the name of the log.
-func (d *directory) byName(v *server, name string) ref {
+func (d *serverDirectory) byName(v *serverBuilder, name string) serverRef {
 	if name == "" {
-		return ref{}
+		return serverRef{}
 	}
-	return d.only(v, func(p ref) bool { return p.id == name || shortHost(p.address) == name })
+	return d.only(v, func(p serverRef) bool { return p.id == name || shortHost(p.address) == name })
 }
 
 // byLeadership uses that a leader that refuses a vote names itself as the leader. A log without INFO can lack
 // its step-down, so some line must also name that leader at a time when the server is known to lead.
-func (d *directory) byLeadership(v *server, _ string) ref {
+func (d *serverDirectory) byLeadership(v *serverBuilder, _ string) serverRef {
 	if v.addresses != nil || !v.timed() {
-		return ref{}
+		return serverRef{}
 	}
-	var led *record
+	var led *lineRecord
 	for _, rec := range v.records {
 		if role := kinds[rec.Kind].leaves; role == Leader {
 			led = rec
@@ -89,39 +89,39 @@ func (d *directory) byLeadership(v *server, _ string) ref {
 		}
 		break
 	}
-	return ref{}
+	return serverRef{}
 }
 
 // namesLeader reports whether any line names a leader at about some time.
-func (d *directory) namesLeader(leader ref, at time.Time) bool {
-	return slices.ContainsFunc(d.servers, func(v *server) bool {
-		return slices.ContainsFunc(v.records, func(rec *record) bool { return rec.leader == leader && rec.At.Sub(at).Abs() <= maxError })
+func (d *serverDirectory) namesLeader(leader serverRef, at time.Time) bool {
+	return slices.ContainsFunc(d.servers, func(v *serverBuilder) bool {
+		return slices.ContainsFunc(v.records, func(rec *lineRecord) bool { return rec.leader == leader && rec.At.Sub(at).Abs() <= maxError })
 	})
 }
 
-func (d *directory) hasLog(address string) bool {
-	return slices.ContainsFunc(d.servers, func(v *server) bool { return slices.Contains(v.addresses, address) })
+func (d *serverDirectory) hasLog(address string) bool {
+	return slices.ContainsFunc(d.servers, func(v *serverBuilder) bool { return slices.Contains(v.addresses, address) })
 }
 
 // ownEnd matches the local end of a connection in an error of package net.
 var ownEnd = regexp.MustCompile(`(?:read|write|dial) tcp (\S+:\d+)->`)
 
 // byConnection finds a server by the IP address that its failed connections come from.
-func (d *directory) byConnection(v *server, _ string) ref {
+func (d *serverDirectory) byConnection(v *serverBuilder, _ string) serverRef {
 	for _, rec := range v.records {
 		if v.addresses != nil || rec.Kind != RequestFailed || !strings.Contains(rec.Err, "->") {
 			continue
 		}
 		if m := ownEnd.FindStringSubmatch(rec.Err); m != nil {
-			return d.only(v, func(p ref) bool { return hostOf(p.address) == hostOf(m[1]) && !isLoopback(m[1]) })
+			return d.only(v, func(p serverRef) bool { return hostOf(p.address) == hostOf(m[1]) && !isLoopback(m[1]) })
 		}
 	}
-	return ref{}
+	return serverRef{}
 }
 
 // adoptFormerIDs adds the other IDs that a server's only address has had while it logged. Consul and Nomad make up a new one for
 // an empty data directory.
-func (d *directory) adoptFormerIDs(v *server) {
+func (d *serverDirectory) adoptFormerIDs(v *serverBuilder) {
 	if len(v.addresses) != 1 || isWildcard(v.addresses[0]) || v.ids == nil {
 		return
 	}

@@ -2,9 +2,9 @@ package serverlog
 
 import "slices"
 
-// divide numbers the clusters. Servers are of one cluster if their lines connect them. Two groups of
+// numberClusters numbers the clusters. Servers are of one cluster if their lines connect them. Two groups of
 // servers are only of different clusters if their configurations or their applications prove it.
-func divide(all []*server) {
+func numberClusters(all []*serverBuilder) {
 	parent := map[string]string{} // a forest of names
 	root := func(name string) string {
 		for parent[name] != "" {
@@ -42,7 +42,7 @@ func divide(all []*server) {
 		for _, member := range all {
 			if root(member.Name) == g.root {
 				g.app = max(g.app, member.app())
-				g.configured = g.configured || slices.ContainsFunc(member.records, func(rec *record) bool { return rec.Members != nil })
+				g.configured = g.configured || slices.ContainsFunc(member.records, func(rec *lineRecord) bool { return rec.Members != nil })
 			}
 		}
 		i := slices.IndexFunc(clusters, func(c group) bool {

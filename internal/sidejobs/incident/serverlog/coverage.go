@@ -18,15 +18,15 @@ type Coverage struct {
 	Leading  bool `json:"leading"`  // raft or the application logs when the server begins and ceases to lead
 }
 
-// product is an application whose defaults are known.
-type product struct {
+// knownProduct is an application whose defaults are known.
+type knownProduct struct {
 	setting  string // that turns raft's INFO lines on
 	ownLevel bool   // raft has a level of its own, and the application says at any level who leads
 	warns    bool   // raft's warnings are on by default, although it has its own level
 }
 
 // products are named as in appOf and lifecycleWordings.
-var products = map[string]product{
+var products = map[string]knownProduct{
 	"":       {setting: `set raft's Config.LogLevel, or the level of its Logger, to INFO`},
 	"consul": {setting: "start Consul with -log-level=info"},
 	"nomad":  {setting: "start Nomad with -log-level=INFO"},
@@ -36,7 +36,7 @@ var products = map[string]product{
 }
 
 // survey finds out what a log can show. The sample has the first and the last line of each kind, which is enough.
-func (v *server) survey() {
+func (v *serverBuilder) survey() {
 	app := v.app()
 	for _, rec := range v.records {
 		if app == "" && isLifecycle(rec.Kind) {
@@ -46,7 +46,7 @@ func (v *server) survey() {
 	}
 	v.product = products[app]
 
-	hasRaft := v.product.ownLevel || slices.ContainsFunc(v.records, func(rec *record) bool { return !isForeign(rec.Kind) })
+	hasRaft := v.product.ownLevel || slices.ContainsFunc(v.records, func(rec *lineRecord) bool { return !isForeign(rec.Kind) })
 	v.Shows = v.coverageOf(v.records)
 	v.lacksInfo = hasRaft && !v.Shows.Info
 	v.surveyLevels()
@@ -60,7 +60,7 @@ func (v *server) survey() {
 	v.ends = later(v.ends, v.runsUntil)
 }
 
-func (v *server) coverageOf(records []*record) Coverage {
+func (v *serverBuilder) coverageOf(records []*lineRecord) Coverage {
 	shows := Coverage{Warnings: v.product.warns}
 	for _, rec := range records {
 		level := v.raftLevelOf(&rec.Event)
@@ -72,7 +72,7 @@ func (v *server) coverageOf(records []*record) Coverage {
 }
 
 // extend notes for how long a server goes on logging about other things, if it has a file to itself.
-func (f *file) extend(last envelope.LastLine) {
+func (f *logFile) extend(last envelope.LastLine) {
 	if len(f.streams) != 1 || f.direction() < 0 {
 		return
 	}
@@ -86,17 +86,19 @@ func (f *file) extend(last envelope.LastLine) {
 }
 
 // stillRuns reports whether the server logs about other things after a time, and after its last line about raft.
-func (v *server) stillRuns(at time.Time) bool { return !at.Add(v.Clock.Offset).After(v.runsUntil) }
+func (v *serverBuilder) stillRuns(at time.Time) bool {
+	return !at.Add(v.Clock.Offset).After(v.runsUntil)
+}
 
 // raftLevelOf returns a level of raft's logger that a line shows to be on, or nothing.
-func (v *server) raftLevelOf(e *Event) string {
+func (v *serverBuilder) raftLevelOf(e *Event) string {
 	mayBeOfOthers := isForeign(e.Kind) || e.Kind == Other || e.Kind == Recovered // like the transport and the snapshot store
 	switch {
 	case mayBeOfOthers && v.product.ownLevel:
 		return ""
 	case mayBeOfOthers, e.Line.Level != "":
 		return e.Line.Level
-	case senseOf(e).traits&complaint == 0:
+	case kindMeaningOf(e).traits&complaint == 0:
 		return "INFO"
 	}
 	return sayIf(e.Err == "", "WARN")
@@ -104,13 +106,13 @@ func (v *server) raftLevelOf(e *Event) string {
 
 // covers reports whether a time lies within the log. A healthy server logs nothing, so a log that has ended may just be quiet.
 // But it may also have been copied earlier than the others.
-func (v *server) covers(at time.Time) bool {
+func (v *serverBuilder) covers(at time.Time) bool {
 	own := at.Add(v.Clock.Offset)
 	return !own.After(v.ends) && !own.Before(v.begins)
 }
 
 // missingLevels returns a finding if some logs lack raft's INFO lines, wholly or in part.
-func missingLevels(all []*server) []Finding {
+func missingLevels(all []*serverBuilder) []Finding {
 	var names, partly []string
 	var setting string
 	warns, leading := false, true

@@ -75,21 +75,21 @@ func (w *deathWatch) read(v *Server, e *Event) {
 		return
 	}
 
-	w.raftRuns = e.Kind != Launched && (w.raftRuns || !e.is(early))
+	w.raftRuns = e.Kind != Launched && (w.raftRuns || !e.hasTrait(early))
 	if v.Death == nil {
 		return
 	}
 
 	// Other goroutines can still log while a process dies. Much later, any line of raft is of a new process.
-	startIsHidden := !w.restarted && !e.is(early) && e.At.Sub(w.diedAt) > deathWindow
+	startIsHidden := !w.restarted && !e.hasTrait(early) && e.At.Sub(w.diedAt) > deathWindow
 	if e.Kind == Launched || e.Kind == Started || startIsHidden {
 		w.restarted = true
 		w.restartsAt = e.At
 	}
 
-	getsFurther := w.atStart && !e.is(early)
+	getsFurther := w.atStart && !e.hasTrait(early)
 	lasts := w.raftRuns && e.Until.Sub(w.restartsAt) > survivalMin
-	if w.restarted && (getsFurther || lasts || e.is(leading|following|answered)) {
+	if w.restarted && (getsFurther || lasts || e.hasTrait(leading|following|answered)) {
 		v.Death = nil
 	}
 }

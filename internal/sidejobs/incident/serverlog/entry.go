@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// entry is what is kept of a line and its repeats while the files are read. It is much smaller than their record, because it
+// compactRecord is what is kept of a line and its repeats while the files are read. It is much smaller than their record, because it
 // lacks all that can be parsed from the message again.
-type entry struct {
+type compactRecord struct {
 	at, until   time.Time
 	silence     time.Duration
 	text, level string
-	alarm       *alarm // nil for a line of raft's
+	alarm       *alarmDetails // nil for a line of raft's
 
 	number, count, place, life int // as in a record
 	weight                     int // of its record
@@ -21,8 +21,8 @@ type entry struct {
 	sameness uint64 // as in a record
 }
 
-// alarm is the meaning of a line that is not raft's. Its message alone does not tell that.
-type alarm struct {
+// alarmDetails is the meaning of a line that is not raft's. Its message alone does not tell that.
+type alarmDetails struct {
 	kind   Kind
 	reason Reason
 	err    string
@@ -32,9 +32,9 @@ type alarm struct {
 }
 
 // fill completes the record of the entry's message, except for its file. That of an alarm is replaced.
-func (e *entry) fill(rec *record) {
+func (e *compactRecord) fill(rec *lineRecord) {
 	if a := e.alarm; a != nil {
-		*rec = record{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}, undated: a.undated}
+		*rec = lineRecord{Kind: a.kind, Reason: a.reason, Err: a.err, Crash: a.crash, Line: Line{Text: e.text}, undated: a.undated}
 		if a.kind == Advertised || isLeaderNews(a.kind) {
 			parseLifecycle(nil, rec)
 		}

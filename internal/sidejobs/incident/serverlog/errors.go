@@ -13,8 +13,8 @@ import (
 // maxGist is how many characters of an error a headline has.
 const maxGist = 160
 
-// gist returns an error without the operations that wrap it: "connection refused", "remote error: tls: internal error".
-func gist(err string) string {
+// rootError returns an error without the operations that wrap it: "connection refused", "remote error: tls: internal error".
+func rootError(err string) string {
 	cause := err
 	for part, rest, ok := strings.Cut(err, ": "); ok; part, rest, ok = strings.Cut(rest, ": ") {
 		if isOperation(part) && strings.ContainsFunc(rest, unicode.IsLetter) {
@@ -36,10 +36,10 @@ func isOperation(part string) bool {
 	return strings.HasPrefix(part, "failed to ")
 }
 
-// gistOf remembers its result, because many rules ask for it.
-func gistOf(e *Event) string {
+// rootErrorOf remembers its result, because many rules ask for it.
+func rootErrorOf(e *Event) string {
 	if e.gist == "" && e.words == "" && e.Err != "" {
-		e.gist = gist(e.Err)
+		e.gist = rootError(e.Err)
 	}
 	return e.gist
 }
@@ -49,20 +49,20 @@ func withError(e *Event) string {
 	if e == nil || e.Err == "" {
 		return "."
 	}
-	if cause := gist(e.Err); strings.HasSuffix(cause, "…") {
+	if cause := rootError(e.Err); strings.HasSuffix(cause, "…") {
 		return ": " + cause
 	}
-	return ": " + gist(e.Err) + "."
+	return ": " + rootError(e.Err) + "."
 }
 
 // withErrors is withError for a sentence that counts failures. It does not claim the most frequent error for all of them.
-func withErrors(failed events) string {
+func withErrors(failed eventList) string {
 	common := failed.commonError()
 	differs := func(e *Event) bool {
 		if e.Err == "" {
 			return e.Thinned && strings.HasSuffix(e.Line.Text, differing)
 		}
-		return withoutDigits(gistOf(e)) != withoutDigits(gistOf(common))
+		return withoutDigits(rootErrorOf(e)) != withoutDigits(rootErrorOf(common))
 	}
 	if common != nil && slices.ContainsFunc(failed, differs) {
 		return ", most often with this error" + withError(common)
@@ -71,8 +71,8 @@ func withErrors(failed events) string {
 }
 
 // fullErrors quotes the errors of some lines, unless a text has them in full. A screen cuts the lines themselves.
-func fullErrors(lines events, text string) string {
-	groups := lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch && e.Reason != Exited }).commonest(gistOf)
+func fullErrors(lines eventList, text string) string {
+	groups := lines.where(func(e *Event) bool { return e.Err != "" && e.Kind != LogMismatch && e.Reason != Exited }).commonest(rootErrorOf)
 	var quotes []string
 	for _, same := range groups {
 		if !strings.Contains(text, same[0].Err) {
@@ -83,25 +83,25 @@ func fullErrors(lines events, text string) string {
 }
 
 // requestsIn names the requests that failed: "AppendEntries and heartbeats".
-func requestsIn(failed events) string {
-	return list(failed.of(RequestFailed).names(func(e *Event) string { return requestNames[e.Reason] }))
+func requestsIn(failed eventList) string {
+	return list(failed.ofKind(RequestFailed).names(func(e *Event) string { return requestNames[e.Reason] }))
 }
 
 var requestNames = map[Reason]string{Heartbeat: "heartbeats", Append: "AppendEntries", Vote: "vote requests", Snapshot: "snapshots"}
 
 // peersIn lists the peers of some lines. A line that is cut off can lack its peer.
-func peersIn(lines events) string { return cmp.Or(list(lines.names(peerOf)), "another server") }
+func peersIn(lines eventList) string { return cmp.Or(list(lines.names(peerOf)), "another server") }
 
-func writersIn(lines events) string { return list(lines.names(writerOf)) }
+func writersIn(lines eventList) string { return list(lines.names(writerOf)) }
 
 // diagnosis says what the most frequent error of some requests means. It is empty if the error has many possible causes.
-func diagnosis(failed events) string {
+func diagnosis(failed eventList) string {
 	common := failed.commonError()
 	if common == nil {
 		return ""
 	}
-	cause := gistOf(common)
-	failed = failed.where(func(e *Event) bool { return gistOf(e) == cause })
+	cause := rootErrorOf(common)
+	failed = failed.where(func(e *Event) bool { return rootErrorOf(e) == cause })
 	callers, peers, n := writersIn(failed), peersIn(failed), max(1, len(failed.names(peerOf)))
 	has := func(words ...string) bool { return hasAny(common.Err, words) }
 	switch {
@@ -141,7 +141,7 @@ func textOfLine(e *Event) string {
 func quoteOf(e *Event) string { return human.Clip(textOfLine(e), maxGist) }
 
 // likeThis qualifies one quotation for several lines, whose values can differ.
-func likeThis(same events) string { return sayIf(same.lines() > 1, " like this") }
+func likeThis(same eventList) string { return sayIf(same.lines() > 1, " like this") }
 
 // messageOf is quoteOf without the values of a message that has a Kind.
 func messageOf(e *Event) string {

@@ -14,10 +14,10 @@ type Event struct {
 	kept   bool // a finder needs it as it is
 	bounds bool // a series begins or ends here, so no count may reach past it
 	told   bool // a finding covers it
-	traits trait
-	marks  mark
+	traits lineTrait
+	marks  lineMark
 	reach  uint32 // how many seconds after At its repeats and those of all earlier events end
-	gist   string // of Err; see gistOf
+	gist   string // of Err; see rootErrorOf
 
 	Server string `json:"server"`
 	Kind   Kind   `json:"kind"`
@@ -43,8 +43,8 @@ type Event struct {
 	// Thinned is set if it counts similar lines of a long log, between which others were written. Its numbers are those of the first.
 	Thinned bool `json:"thinned,omitempty"`
 
-	moves *move  // see showsMove
-	words string // see wordsOf
+	moves *addressChange // see showsMove
+	words string         // see wordsOf
 }
 
 // Crash is what the lines tell about the end of a process, besides its error.

@@ -23,24 +23,24 @@ const (
 	maxStreams = 1024
 )
 
-// file is an input while it is read.
-type file struct {
+// logFile is an input while it is read.
+type logFile struct {
 	File
 	name    string // that the user gave its server
 	info    os.FileInfo
-	streams map[string]*stream // by host and application
-	loggers map[string]bool    // those with unusual names that have proven to be raft's
-	key     []byte             // a buffer
+	streams map[string]*logStream // by host and application
+	loggers map[string]bool       // those with unusual names that have proven to be raft's
+	key     []byte                // a buffer
 
-	sample  []*sampled // its first lines, until they have decided the places
+	sample  []*sampledLine // its first lines, until they have decided the places
 	decided bool
 	places  hostPlaces
 	path    string // the last one that grep has put before a line
 	stem    []byte // of path
 
-	latest *stream // that has raft's latest line
-	trace  trace
-	banner []*sampled // see readLifecycle
+	latest *logStream // that has raft's latest line
+	trace  stackReader
+	banner []*sampledLine // see readLifecycle
 
 	raftsLast int // the number of raft's latest line
 
@@ -48,7 +48,7 @@ type file struct {
 	guessed bool // a date does not tell the month from the day
 }
 
-func (r *reader) readFile(ctx context.Context, in Input) error {
+func (r *storyReader) readFile(ctx context.Context, in Input) error {
 	path := human.Clean(in.Path)
 	src, info, err := fsutil.OpenRegular(cmp.Or(in.From, in.Path))
 	if err == fsutil.ErrIrregular {
@@ -63,16 +63,16 @@ func (r *reader) readFile(ctx context.Context, in Input) error {
 			return nil
 		}
 	}
-	f := &file{Path: path, name: in.Name, info: info}
+	f := &logFile{Path: path, name: in.Name, info: info}
 	// A server may still be writing, and faster than we read.
 	return r.readFrom(ctx, f, io.LimitReader(src, info.Size()))
 }
 
-func (r *reader) readFrom(ctx context.Context, f *file, src io.Reader) error {
+func (r *storyReader) readFrom(ctx context.Context, f *logFile, src io.Reader) error {
 	ctx, r.stop = context.WithCancel(ctx)
 	defer r.stop()
-	r.files, f.streams, f.loggers = append(r.files, f), map[string]*stream{}, map[string]bool{}
-	lines := pipe[envelope.Line]{take: func(l *envelope.Line) { r.readLine(f, l) }}
+	r.files, f.streams, f.loggers = append(r.files, f), map[string]*logStream{}, map[string]bool{}
+	lines := stagePipe[envelope.Line]{take: func(l *envelope.Line) { r.readLine(f, l) }}
 	counts, err := scan(contextReader{ctx, io.TeeReader(src, &r.progress)}, math.MaxInt64, &envelope.Scanner{
 		Vocabulary: r.vocabulary,
 		Found: func(l envelope.Line) {
@@ -133,7 +133,7 @@ func scan(src io.Reader, limit int64, s *envelope.Scanner) (envelope.Counts, err
 func clipped(text []byte) string { return human.Clean(string(text[:min(len(text), maxMessage)])) }
 
 // readLine parses a message. One that is damaged counts as unread, and is only used if it still says who did what.
-func (r *reader) readLine(f *file, l *envelope.Line) {
+func (r *storyReader) readLine(f *logFile, l *envelope.Line) {
 	if l.Fatal { // raft has no such level
 		r.readOther(f, l)
 		return
@@ -159,7 +159,7 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 		f.cut++
 	case rafts && (rec.torn || l.Torn):
 		f.skip(UnreadForm, 1, rec.Line)
-		if rec.Kind == Started || kinds[rec.Kind].leaves == "" && rec.peer == (ref{}) {
+		if rec.Kind == Started || kinds[rec.Kind].leaves == "" && rec.peer == (serverRef{}) {
 			return
 		}
 	}
@@ -167,7 +167,7 @@ func (r *reader) readLine(f *file, l *envelope.Line) {
 }
 
 // admit keeps a line if it is raft's or an alarm. The first lines of a file wait until it is known how they name their server.
-func (r *reader) admit(f *file, l *envelope.Line, rec *record) {
+func (r *storyReader) admit(f *logFile, l *envelope.Line, rec *lineRecord) {
 	switch {
 	case !f.decided:
 		if f.sample = append(f.sample, newSampled(l, rec)); len(f.sample) == sampleSize {
@@ -177,20 +177,20 @@ func (r *reader) admit(f *file, l *envelope.Line, rec *record) {
 		r.keepLifecycle(f, l, rec)
 	case !isAlarm(rec.Kind) && f.isRafts(l, rec):
 		r.keep(f, l, rec)
-	case isAlarm(rec.Kind) || f.borrows(l, rec):
+	case isAlarm(rec.Kind) || f.reclassifyAsAlarm(l, rec):
 		r.keepAlarm(f, l, rec)
 	}
 }
 
 // decide finds where the lines of a file name their server, and keeps those that have waited for that.
-func (r *reader) decide(f *file) {
+func (r *storyReader) decide(f *logFile) {
 	sample := f.sample
 	f.sample = nil
-	rafts := slices.DeleteFunc(slices.Clone(sample), func(s *sampled) bool { return isForeign(s.rec.Kind) || !f.isRafts(&s.line, &s.rec) })
+	rafts := slices.DeleteFunc(slices.Clone(sample), func(s *sampledLine) bool { return isForeign(s.rec.Kind) || !f.isRafts(&s.line, &s.rec) })
 	switch {
 	case len(rafts) > 0:
 		f.places = rankPlaces(rafts)
-	case slices.ContainsFunc(sample, func(s *sampled) bool { return isForeign(s.rec.Kind) || f.borrows(&s.line, &s.rec) }):
+	case slices.ContainsFunc(sample, func(s *sampledLine) bool { return isForeign(s.rec.Kind) || f.reclassifyAsAlarm(&s.line, &s.rec) }):
 		f.places = rankPlaces(sample)
 	default:
 		return
@@ -213,8 +213,8 @@ func (r *reader) decide(f *file) {
 
 // alignCollected moves the times that only a collector has written into the zone of the program's own. It does for a file
 // without lines of raft what timeOfOther does for the others.
-func alignCollected(sample []*sampled) {
-	i := slices.IndexFunc(sample, func(s *sampled) bool { return s.line.Time.Outer >= envelope.NoZone })
+func alignCollected(sample []*sampledLine) {
+	i := slices.IndexFunc(sample, func(s *sampledLine) bool { return s.line.Time.Outer >= envelope.NoZone })
 	if i < 0 {
 		return
 	}
@@ -228,7 +228,7 @@ func alignCollected(sample []*sampled) {
 }
 
 // keep adds a line of raft's to its stream.
-func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
+func (r *storyReader) keep(f *logFile, l *envelope.Line, rec *lineRecord) {
 	s := r.streamOf(f, l, rec)
 	if s == nil {
 		f.skip(UnreadLimit, 1, rec.Line)
@@ -248,7 +248,7 @@ func (r *reader) keep(f *file, l *envelope.Line, rec *record) {
 }
 
 // isRafts reports whether raft wrote a line. An application can give raft's logger any name.
-func (f *file) isRafts(l *envelope.Line, rec *record) bool {
+func (f *logFile) isRafts(l *envelope.Line, rec *lineRecord) bool {
 	switch k := rec.Kind; {
 	case l.FromRaft(), k == Recovered, k == NoContact && rec.Silence > 0, k == Won && rec.Tally > 0:
 		return true
@@ -262,7 +262,7 @@ func (f *file) isRafts(l *envelope.Line, rec *record) bool {
 }
 
 // finish puts the streams of a file in order, and notes what was odd about it.
-func (r *reader) finish(f *file, counts envelope.Counts) {
+func (r *storyReader) finish(f *logFile, counts envelope.Counts) {
 	if !f.Used() && len(f.Unread) == 0 {
 		r.note("%s has no line of raft's.", f.Path)
 	}

@@ -75,38 +75,38 @@ var importance = []Topic{
 // maxCited is how many lines a finding shows.
 const maxCited = 8
 
-// scene is the part of a story that is about one cluster, and whose lines have a known order.
+// clusterLines is the part of a story that is about one cluster, and whose lines have a known order.
 //
 // Its rules state as a fact only what a line says. They say "may" about a cause, and look for lines that
 // rule it out first. The lines can be any excerpt, so a line that is missing proves nothing.
 //
 // A rule only counts warnings that are untold, and then covers them. What remains is counted by leftovers.
-type scene struct {
+type clusterLines struct {
 	*Story
 	where    string // how sentences refer to it
 	servers  []*Server
-	events   events
-	turns    events            // the few that show a campaign, a win, or that their server leads or follows
-	aside    events            // alarms that say nothing about a server's role
-	by       map[string]events // the lines of each server
-	about    map[string]events // the lines of others that have it as their peer
-	missed   map[string]events // the heartbeat timeouts that name it as the leader
-	reigns   []*reign
+	events   eventList
+	turns    eventList            // the few that show a campaign, a win, or that their server leads or follows
+	aside    eventList            // alarms that say nothing about a server's role
+	by       map[string]eventList // the lines of each server
+	about    map[string]eventList // the lines of others that have it as their peer
+	missed   map[string]eventList // the heartbeat timeouts that name it as the leader
+	reigns   []*leaderReign
 	findings []Finding
 
 	// See surveyServers.
-	surveys       map[*Server]*survey
-	campaigns     events
+	surveys       map[*Server]*serverSurvey
+	campaigns     eventList
 	formerLeaders []string
 
-	history   *history
-	past      *past
+	history   *finderInput
+	past      *thinnedFacts
 	chronicle *chronicle
 }
 
 // find returns the findings, most important first.
-func find(s *Story, h *history) (all []Finding) {
-	scenes := scenesOf(s, h)
+func find(s *Story, h *finderInput) (all []Finding) {
+	scenes := clusterLinesOf(s, h)
 	for _, c := range scenes {
 		if c.where = "in raft's lines"; len(scenes) > 1 {
 			c.where = "in raft's lines of " + writersIn(slices.Concat(c.events, c.aside))
@@ -115,14 +115,14 @@ func find(s *Story, h *history) (all []Finding) {
 		c.leaders()
 		if h.isLastRun() { // counts survive the thinning
 			c.leftovers()
-			c.settle()
+			c.markResolved()
 		}
 		if len(scenes) == 1 {
 			c.allClear()
 		}
 		all = append(all, c.findings...)
 	}
-	if clusters := slices.CompactFunc(scenes, func(a, b *scene) bool { return a.servers[0] == b.servers[0] }); len(clusters) > 1 {
+	if clusters := slices.CompactFunc(scenes, func(a, b *clusterLines) bool { return a.servers[0] == b.servers[0] }); len(clusters) > 1 {
 		all = append(all, mixed(clusters))
 	}
 	if unread := unreadIn(s.Files); unread != nil {
@@ -139,7 +139,7 @@ func find(s *Story, h *history) (all []Finding) {
 }
 
 // applyRules runs the rules. Those that explain lines come before those that only count them.
-func (c *scene) applyRules() {
+func (c *clusterLines) applyRules() {
 	each := func(rules ...func(*Server)) {
 		for _, rule := range rules {
 			for _, v := range c.servers {
@@ -170,25 +170,25 @@ func (c *scene) applyRules() {
 	c.elections()
 }
 
-// scenesOf returns the scenes by cluster. A file without times has its own, because nothing orders its lines among those of others.
-func scenesOf(s *Story, h *history) (scenes []*scene) {
+// clusterLinesOf returns the scenes by cluster. A file without times has its own, because nothing orders its lines among those of others.
+func clusterLinesOf(s *Story, h *finderInput) (scenes []*clusterLines) {
 	clusters := make([][]*Server, len(s.Servers))
 	for i, v := range s.Servers {
 		clusters[v.Cluster] = append(clusters[v.Cluster], &s.Servers[i])
 	}
-	sceneOf := map[string]*scene{}
+	sceneOf := map[string]*clusterLines{}
 	for _, servers := range clusters {
-		byFile := map[string]*scene{}
+		byFile := map[string]*clusterLines{}
 		for _, v := range servers {
 			if !v.HasLog() {
 				continue
 			}
 			file := sayIf(v.untimed, v.Files[0])
 			if n := len(scenes); byFile[file] == nil {
-				h.pasts[n] = cmp.Or(h.pasts[n], &past{spells: map[string]*pastSpells{}})
-				byFile[file] = &scene{
+				h.pasts[n] = cmp.Or(h.pasts[n], &thinnedFacts{spells: map[string]*pastSpells{}})
+				byFile[file] = &clusterLines{
 					Story: s, servers: servers, history: h, past: h.pasts[n], chronicle: h.chronicles[v.Name],
-					by: map[string]events{}, about: map[string]events{}, missed: map[string]events{},
+					by: map[string]eventList{}, about: map[string]eventList{}, missed: map[string]eventList{},
 				}
 				scenes = append(scenes, byFile[file])
 			}
@@ -203,7 +203,7 @@ func scenesOf(s *Story, h *history) (scenes []*scene) {
 }
 
 // reuseLists takes over the memory of the last run's longest lists. The thinning leaves none of them empty.
-func (c *scene) reuseLists() {
+func (c *clusterLines) reuseLists() {
 	if last := c.past.scene; last != nil {
 		c.events = last.events[:0]
 		for name, lines := range last.by {
@@ -217,7 +217,7 @@ func (c *scene) reuseLists() {
 }
 
 // distribute gives the scenes their lines, and prepares those for a run of the finders.
-func distribute(s *Story, lines events, sceneOf map[string]*scene) {
+func distribute(s *Story, lines eventList, sceneOf map[string]*clusterLines) {
 	var reach time.Time
 	for len(lines) > 0 {
 		name := lines[0].Server
@@ -237,14 +237,14 @@ func distribute(s *Story, lines events, sceneOf map[string]*scene) {
 	}
 }
 
-func (c *scene) take(e *Event) {
+func (c *clusterLines) take(e *Event) {
 	if e.Kind == AppError || e.Kind == NeighborFailed {
 		c.aside = append(c.aside, e)
 		return
 	}
 
 	c.events = append(c.events, e)
-	if e.is(newRound | winning | leading | following) {
+	if e.hasTrait(newRound | winning | leading | following) {
 		c.turns = append(c.turns, e)
 	}
 	if e.Kind == HeartbeatTimeout {
@@ -256,41 +256,45 @@ func (c *scene) take(e *Event) {
 }
 
 // mayHave reports whether the logs have a line of one of some kinds. A long log lacks most kinds, which saves the search for them.
-func (c *scene) mayHave(kinds ...Kind) bool {
+func (c *clusterLines) mayHave(kinds ...Kind) bool {
 	return slices.ContainsFunc(kinds, func(k Kind) bool { return !c.history.absent[k] })
 }
 
-// among is a faster events.of.
-func (c *scene) among(lines events, kinds ...Kind) events {
+// ofKind returns the lines of some kinds, faster than eventList.ofKind.
+func (c *clusterLines) ofKind(lines eventList, kinds ...Kind) eventList {
 	if !c.mayHave(kinds...) {
 		return nil
 	}
-	return lines.of(kinds...)
+	return lines.ofKind(kinds...)
 }
 
-// own returns a server's lines of some kinds, and naming those that have it as their peer.
-func (c *scene) own(v *Server, kinds ...Kind) events    { return c.among(c.by[v.Name], kinds...) }
-func (c *scene) naming(v *Server, kinds ...Kind) events { return c.among(c.about[v.Name], kinds...) }
+// linesBy returns the lines of some kinds that a server has written.
+func (c *clusterLines) linesBy(v *Server, kinds ...Kind) eventList {
+	return c.ofKind(c.by[v.Name], kinds...)
+}
+func (c *clusterLines) linesAbout(v *Server, kinds ...Kind) eventList {
+	return c.ofKind(c.about[v.Name], kinds...)
+}
 
 // report adds a finding. The first of its lines is the moment to look at.
-func (c *scene) report(severity Severity, topic Topic, headline, detail string, lines ...*Event) *Finding {
+func (c *clusterLines) report(severity Severity, topic Topic, headline, detail string, lines ...*Event) *Finding {
 	c.findings = append(c.findings, newFinding(severity, topic, headline, detail, lines))
 	return &c.findings[len(c.findings)-1]
 }
 
 // cover records that a finding counts or shows some lines, unless another one does.
-func (f *Finding) cover(lines ...events) {
+func (f *Finding) cover(lines ...eventList) {
 	for _, e := range slices.Concat(lines...) {
-		if !e.told && e.is(complaint) {
+		if !e.told && e.hasTrait(complaint) {
 			f.Covers[e.Server] += e.Count
 		}
 		e.told = true
 	}
 }
 
-func newFinding(severity Severity, topic Topic, headline, detail string, lines events) Finding {
+func newFinding(severity Severity, topic Topic, headline, detail string, lines eventList) Finding {
 	f := Finding{Topic: topic, Severity: severity, Headline: headline, Detail: detail, Covers: map[string]int{}}
-	var cited events
+	var cited eventList
 	for _, e := range lines {
 		if e != nil && len(cited) < maxCited {
 			cited = addNew(cited, e)
@@ -315,9 +319,9 @@ func newFinding(severity Severity, topic Topic, headline, detail string, lines e
 }
 
 // mixed is the finding that the logs are of several clusters.
-func mixed(scenes []*scene) Finding {
+func mixed(scenes []*clusterLines) Finding {
 	var groups []string
-	var lines events
+	var lines eventList
 	for i, c := range scenes {
 		var names []string
 		for _, v := range c.servers {
@@ -330,9 +334,9 @@ func mixed(scenes []*scene) Finding {
 		sentences(append(groups, "If they should be one cluster, they may have been bootstrapped separately. Otherwise, open them one by one.")...), lines)
 }
 
-// lasted returns the time from the first of some lines to the last one. It returns 0 if raftscope has made up a part of that time,
+// duration returns the time from the first of some lines to the last one. It returns 0 if raftscope has made up a part of that time,
 // because the lines have none or a clock was shifted.
-func (c *scene) lasted(lines events) time.Duration {
+func (c *clusterLines) duration(lines eventList) time.Duration {
 	for _, name := range lines.names(writerOf) {
 		if v := c.Server(name); v.untimed || v.Clock.Offset != c.Server(lines[0].Server).Clock.Offset {
 			return 0
@@ -341,11 +345,13 @@ func (c *scene) lasted(lines events) time.Duration {
 	return lines.duration()
 }
 
-// often counts some lines: "3 times in 2 s".
-func (c *scene) often(lines events) string { return howOften(lines.lines(), c.lasted(lines)) }
+// countText counts some lines: "3 times in 2 s".
+func (c *clusterLines) countText(lines eventList) string {
+	return howOften(lines.lines(), c.duration(lines))
+}
 
-// when returns the time of a line, or else its number.
-func (c *scene) when(e *Event) string {
+// timeOrLine returns the time of a line, or else its number.
+func (c *clusterLines) timeOrLine(e *Event) string {
 	if c.Server(e.Server).untimed {
 		return fmt.Sprint("line ", e.Line.Number)
 	}

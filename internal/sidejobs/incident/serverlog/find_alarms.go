@@ -13,14 +13,14 @@ import (
 // deathWindow is the longest time between lines about one death, as from the runtime, the kernel and systemd.
 const deathWindow = 10 * time.Second
 
-// death is the lines about one end of a process.
-type death struct {
-	lines events
+// deathLines is the lines about one end of a process.
+type deathLines struct {
+	lines eventList
 	led   bool // the server was the leader
 }
 
 // cause returns the line that says best why the process ended.
-func (d death) cause() *Event {
+func (d deathLines) cause() *Event {
 	rank := func(e *Event) int {
 		switch {
 		case e.Crash.Function != "":
@@ -36,7 +36,7 @@ func (d death) cause() *Event {
 }
 
 // continues reports whether the server's next line is about the same death. A supervisor can report one much later.
-func (d death) continues(e *Event) bool {
+func (d deathLines) continues(e *Event) bool {
 	repeats := slices.ContainsFunc(d.lines, func(old *Event) bool { return withoutDigits(old.Line.Text) == withoutDigits(e.Line.Text) })
 	if last := d.lines.last(); last.Reason != Exited && e.Reason != Exited && (last.Kind == StartFailed) != (e.Kind == StartFailed) {
 		return false
@@ -44,7 +44,7 @@ func (d death) continues(e *Event) bool {
 	return !repeats && (e.Reason == Exited || e.At.Sub(d.lines.end()) < deathWindow) && len(d.lines) < maxCited
 }
 
-func (c *scene) deathsOf(v *Server) (all []death) {
+func (c *clusterLines) deathsOf(v *Server) (all []deathLines) {
 	var before *Event
 	for _, e := range c.by[v.Name] {
 		if isLifecycle(e.Kind) && e.Kind != Launched { // a failed start logs a shutdown between its errors
@@ -56,7 +56,7 @@ func (c *scene) deathsOf(v *Server) (all []death) {
 		case n > 0 && endsProcess(before.Kind) && all[n-1].continues(e):
 			all[n-1].lines = append(all[n-1].lines, e)
 		default:
-			all = append(all, death{events{e}, before != nil && before.Role == Leader})
+			all = append(all, deathLines{eventList{e}, before != nil && before.Role == Leader})
 		}
 		before = e
 	}
@@ -64,9 +64,9 @@ func (c *scene) deathsOf(v *Server) (all []death) {
 }
 
 // deaths reports each cause for which a server's process ended, or did not start.
-func (c *scene) deaths(v *Server) {
-	var causes events
-	deathOf := map[*Event]death{}
+func (c *clusterLines) deaths(v *Server) {
+	var causes eventList
+	deathOf := map[*Event]deathLines{}
 	for _, d := range c.deathsOf(v) {
 		for _, e := range d.lines {
 			if c.recall(e, causesDeath, e == d.cause()) {
@@ -74,7 +74,7 @@ func (c *scene) deaths(v *Server) {
 			}
 		}
 	}
-	groups := causes.groups(func(e *Event) string { return string(e.Kind) + withoutDigits(gistOf(e)) })
+	groups := causes.groups(func(e *Event) string { return string(e.Kind) + withoutDigits(rootErrorOf(e)) })
 	if len(groups) > maxLosses {
 		groups = append(groups[:maxLosses-1], groups[len(groups)-1])
 	}
@@ -89,7 +89,7 @@ func (c *scene) deaths(v *Server) {
 		case e.Kind == StartFailed:
 			topic, verb = TopicFailedStart, "failed to start"
 		}
-		var counted events
+		var counted eventList
 		if same.lines() > 1 && !isBackOff(e) {
 			verb, counted = verb+" "+human.Times(same.lines()), same
 		}
@@ -97,7 +97,7 @@ func (c *scene) deaths(v *Server) {
 			verb += " in " + e.Crash.Function
 		}
 		c.report(Problem, topic, v.Name+" "+verb+withCause(e), sentences(meaningOfDeath(e), c.circumstances(deathOf[e]), c.aftermath(same.last())),
-			slices.Concat(events{e, same.last()}, deathOf[e].lines)...).cover(counted)
+			slices.Concat(eventList{e, same.last()}, deathOf[e].lines)...).cover(counted)
 	}
 }
 
@@ -134,7 +134,7 @@ func meaningOfDeath(e *Event) string {
 }
 
 // circumstances says where a process was when it died, and what raftscope had to assume.
-func (c *scene) circumstances(d death) string {
+func (c *clusterLines) circumstances(d deathLines) string {
 	e := d.cause()
 	var all []string
 	if e.Kind != Panicked && e.Crash.Function != "" {
@@ -161,16 +161,16 @@ func (c *scene) circumstances(d death) string {
 }
 
 // aftermath says whether a server runs again after a death.
-func (c *scene) aftermath(death *Event) string {
-	if next := c.by[death.Server].after(death).firstWhere(func(e *Event) bool { return !e.is(early) }); next != nil {
-		return fmt.Sprintf("It logs again at %s.", c.when(next))
+func (c *clusterLines) aftermath(death *Event) string {
+	if next := c.by[death.Server].after(death).firstWhere(func(e *Event) bool { return !e.hasTrait(early) }); next != nil {
+		return fmt.Sprintf("It logs again at %s.", c.timeOrLine(next))
 	}
 	return "Its log does not show that raft runs again."
 }
 
 // appErrors quotes the application's own errors about raft.
-func (c *scene) appErrors(v *Server) {
-	for _, same := range c.aside.of(AppError).where(func(e *Event) bool { return e.Server == v.Name }).commonest(subjectOf) {
+func (c *clusterLines) appErrors(v *Server) {
+	for _, same := range c.aside.ofKind(AppError).where(func(e *Event) bool { return e.Server == v.Name }).commonest(subjectOf) {
 		e, severity, what := same[0], Problem, "an error"
 		if e.Line.Level == "WARN" {
 			severity, what = Notice, "a warning"
@@ -187,7 +187,7 @@ func (c *scene) appErrors(v *Server) {
 		if e.Crash != nil { // the kernel or a supervisor
 			writer = "The host of"
 		}
-		c.report(severity, TopicAppErrors, fmt.Sprintf("%s %s logged %s %s: %s", writer, v.Name, what+likeThis(same), c.often(same), quoteOf(e)),
+		c.report(severity, TopicAppErrors, fmt.Sprintf("%s %s logged %s %s: %s", writer, v.Name, what+likeThis(same), c.countText(same), quoteOf(e)),
 			meaning, e, same.last()).cover(same)
 	}
 }
@@ -208,8 +208,8 @@ func meaningOfAppError(e *Event) (meaning string, leaderless bool) {
 }
 
 // neighbors quotes the failures of other programs on a server's host.
-func (c *scene) neighbors(v *Server) {
-	failed := c.aside.of(NeighborFailed).where(func(e *Event) bool { return e.Server == v.Name })
+func (c *clusterLines) neighbors(v *Server) {
+	failed := c.aside.ofKind(NeighborFailed).where(func(e *Event) bool { return e.Server == v.Name })
 	if failed == nil {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 	"raftscope/internal/base/human"
 )
 
-func (c *scene) hasProblem() bool {
+func (c *clusterLines) hasProblem() bool {
 	return slices.ContainsFunc(c.findings, func(f Finding) bool { return f.Severity == Problem })
 }
 
@@ -16,7 +16,7 @@ func (c *scene) hasProblem() bool {
 var routineTopics = []Topic{TopicLostLeader, TopicRecovery, TopicRestart, TopicTruncation, TopicSnapshot, TopicMembership, TopicLeaders, TopicLeftovers}
 
 // allClear describes lines that show no trouble. The lack of errors does not prove that a cluster works.
-func (c *scene) allClear() {
+func (c *clusterLines) allClear() {
 	open := func(f Finding) bool {
 		return f.Severity == Problem || f.wasProblem || !slices.Contains(routineTopics, f.Topic)
 	}
@@ -48,7 +48,7 @@ func (c *scene) allClear() {
 		why+" The lines cannot show slow writes, or that a server was killed after its last line.", proof)
 }
 
-func (c *scene) serversWithoutLog() (names []string) {
+func (c *clusterLines) serversWithoutLog() (names []string) {
 	for _, s := range c.Servers {
 		if !s.HasLog() {
 			names = append(names, s.Name)
@@ -59,7 +59,7 @@ func (c *scene) serversWithoutLog() (names []string) {
 
 // proofOfWork returns the line in which a follower accepts the entries of the last leader, or in which that leader needs no follower.
 // It returns nil if any later line casts doubt on that.
-func (c *scene) proofOfWork() *Event {
+func (c *clusterLines) proofOfWork() *Event {
 	if len(c.reigns) == 0 {
 		return nil
 	}
@@ -67,13 +67,13 @@ func (c *scene) proofOfWork() *Event {
 	for _, e := range slices.Backward(c.events) {
 		own := e.Server == r.leader
 		switch {
-		case r.end != nil, e.is(complaint | newRound | voting), e.Kind == Started:
+		case r.end != nil, e.hasTrait(complaint | newRound | voting), e.Kind == Started:
 			return nil
 		case own && e.Kind == Pipelining && e.Peer != r.leader, own && e.Kind == Won && e.Tally == 1:
 			return e
-		case own && !e.is(upkeep) && e.Kind != BecameLeader, !own && showsLeader(e) && leaderIn(e) != r.leader:
+		case own && !e.hasTrait(upkeep) && e.Kind != BecameLeader, !own && showsLeader(e) && leaderIn(e) != r.leader:
 			return nil
-		case !own && !e.is(upkeep|following) && e.At.Sub(r.start().At) > maxError: // it is no part of that election
+		case !own && !e.hasTrait(upkeep|following) && e.At.Sub(r.start().At) > maxError: // it is no part of that election
 			return nil
 		}
 	}
@@ -85,25 +85,25 @@ func subjectOf(e *Event) string {
 	if e.Err == "" && e.Kind != Other && !isAlarm(e.Kind) {
 		return string(e.Kind) + string(e.Reason)
 	}
-	return withoutDigits(attemptOf(e) + gistOf(e))
+	return withoutDigits(attemptOf(e) + rootErrorOf(e))
 }
 
 // maxLeftovers is how many different messages of a server are quoted.
 const maxLeftovers = 12
 
 // leftovers counts the warnings and errors that no finding counts or shows, by server and message.
-func (c *scene) leftovers() {
+func (c *clusterLines) leftovers() {
 	for i, f := range c.findings {
 		for _, e := range f.Events {
 			c.findings[i].cover(c.history.lines.from(e.order)[:1])
 		}
 	}
-	lines := slices.Concat(c.events, c.aside).having(complaint).untold()
+	lines := slices.Concat(c.events, c.aside).withTrait(complaint).uncovered()
 	if lines == nil {
 		return
 	}
 	var detail []string
-	var examples events
+	var examples eventList
 	for _, own := range lines.groups(writerOf) {
 		var quotes []string
 		rest := own.lines()

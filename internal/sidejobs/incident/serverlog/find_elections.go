@@ -17,17 +17,17 @@ func showsLeader(e *Event) bool { return leaderIn(e) != "" }
 
 // endsElections reports whether a line shows that there has been a leader, even if it names none.
 func endsElections(e *Event) bool {
-	return e.is(following) || e.marks&underLeader != 0 || showsLeader(e)
+	return e.hasTrait(following) || e.marks&underLeader != 0 || showsLeader(e)
 }
 
 // roundsIn counts campaigns, and those of the server with the most. Each has a timeout and a candidacy, but a log may have only one level.
-func roundsIn(lines events) (all, most int) {
+func roundsIn(lines eventList) (all, most int) {
 	for _, own := range lines.groups(writerOf) {
 		candidacies, timeouts := 0, 0
 		for _, e := range own {
 			if e.Kind == BecameCandidate {
 				candidacies += e.Count
-			} else if e.is(newRound) {
+			} else if e.hasTrait(newRound) {
 				timeouts += e.Count
 			}
 		}
@@ -37,7 +37,7 @@ func roundsIn(lines events) (all, most int) {
 }
 
 // stuckRounds counts campaigns that a split vote cannot explain, or returns 0.
-func stuckRounds(lines events) int {
+func stuckRounds(lines eventList) int {
 	if lines.lines() < minRounds {
 		return 0
 	}
@@ -50,9 +50,9 @@ func stuckRounds(lines events) int {
 }
 
 // termsIn returns the first and the last term that some lines campaign for, or zeros.
-func termsIn(lines events) (first, last uint64) {
+func termsIn(lines eventList) (first, last uint64) {
 	for _, e := range lines {
-		if e.Term > 0 && e.is(newRound|winning) {
+		if e.Term > 0 && e.hasTrait(newRound|winning) {
 			first, last = cmp.Or(first, e.Term), e.Term
 		}
 	}
@@ -60,27 +60,29 @@ func termsIn(lines events) (first, last uint64) {
 }
 
 // campaigned returns the beginning of a headline: "a and b campaigned 9 times in 12 s".
-func (c *scene) campaigned(lines events) string {
+func (c *clusterLines) campaigned(lines eventList) string {
 	if !c.history.isLastRun() {
 		return ""
 	}
 	n, _ := roundsIn(lines)
-	often := howOften(n, c.lasted(lines))
+	often := howOften(n, c.duration(lines))
 	if first, last := termsIn(lines); last >= first+uint64(n) { // the lines lack some
 		often = fmt.Sprintf("at least %s, from term %d to term %d", often, first, last)
-	} else if lines[0].is(voting) { // they begin within one
+	} else if lines[0].hasTrait(voting) { // they begin within one
 		often = "at least " + often
 	}
 	return writersIn(lines) + " campaigned " + often
 }
 
 // campaignsAlone reports a server that campaigns again and again while others have a leader.
-func (c *scene) campaignsAlone(v *Server) {
+func (c *clusterLines) campaignsAlone(v *Server) {
 	if !v.HasLog() {
 		return
 	}
-	lines := c.turns.where(func(e *Event) bool { return e.is(winning) || e.is(newRound|following|leading) && e.Server == v.Name })
-	ends := func(e *Event) bool { return e.is(following | leading) }
+	lines := c.turns.where(func(e *Event) bool {
+		return e.hasTrait(winning) || e.hasTrait(newRound|following|leading) && e.Server == v.Name
+	})
+	ends := func(e *Event) bool { return e.hasTrait(following | leading) }
 	rounds := c.heaviest(lines, spellRule{name: "campaigns of " + v.Name, pause: unbounded, ends: ends, weight: stuckRounds})
 	if rounds == nil {
 		return
@@ -90,13 +92,13 @@ func (c *scene) campaignsAlone(v *Server) {
 	signs := c.events.where(func(e *Event) bool {
 		return showsLeader(e) && leaderIn(e) != v.Name && e.Kind != HeartbeatTimeout && !c.mayLinger(e)
 	}).during(from, to).where(func(e *Event) bool {
-		mayOutlastReign := e.is(replicating) && !c.Server(e.Server).ShowsAt(e.At).Leading
+		mayOutlastReign := e.hasTrait(replicating) && !c.Server(e.Server).ShowsAt(e.At).Leading
 		return !mayOutlastReign || later(e.At, e.Until.Add(-lingerMax)).After(from)
 	})
 	if signs == nil || to.Sub(signs.end()) > to.Sub(from)/3 {
 		return
 	}
-	refusals := c.about[v.Name].because(HasLeader).during(from, to.Add(time.Second))
+	refusals := c.about[v.Name].withReason(HasLeader).during(from, to.Add(time.Second))
 	refused := sayIf(refusals != nil, fmt.Sprintf("%s refused it %s because of that.", writersIn(refusals), human.Times(refusals.lines())))
 	sign := signs.last()
 	although := "lines of that time show " + sign.Server + " as the leader"
@@ -108,34 +110,34 @@ func (c *scene) campaignsAlone(v *Server) {
 }
 
 // mayLinger reports whether a line can be about a request of a former leader.
-func (c *scene) mayLinger(e *Event) bool {
-	return e.is(replicating) && !showsOffice(e) && (e.Role != Leader || !c.Server(e.Server).ShowsAt(e.At).Leading)
+func (c *clusterLines) mayLinger(e *Event) bool {
+	return e.hasTrait(replicating) && !showsOffice(e) && (e.Role != Leader || !c.Server(e.Server).ShowsAt(e.At).Leading)
 }
 
 // campaignsAndSigns returns the lines of campaigns, and the signs of a leader that end them. It is a step of the survey.
-func (c *scene) campaignsAndSigns() events {
+func (c *clusterLines) campaignsAndSigns() eventList {
 	var led time.Time // the repeats of a leader's line can reach past later lines
 	return c.events.where(func(e *Event) bool {
 		if showsLeader(e) && !e.Thinned {
 			led = later(led, e.Until)
-		} else if e.is(newRound | voting) {
+		} else if e.hasTrait(newRound | voting) {
 			c.recall(e, underLeader, e.At.Before(led))
 		}
-		return e.is(newRound|voting) || endsElections(e)
+		return e.hasTrait(newRound|voting) || endsElections(e)
 	})
 }
 
 // elections reports the campaigns between two signs of a leader, and those after the last one.
-func (c *scene) elections() {
+func (c *clusterLines) elections() {
 	lines := c.campaigns
 	open := lines
 	if sign := lines.lastWhere(endsElections); sign != nil {
-		bound(sign)
+		keepAsBounds(sign)
 		open = lines.after(sign)
 	}
 	// If clocks differ, a loser can seem to begin after the winner has won.
 	_, term := termsIn(open)
-	lost := term > 0 && slices.ContainsFunc(c.reigns, func(r *reign) bool { return r.term == term })
+	lost := term > 0 && slices.ContainsFunc(c.reigns, func(r *leaderReign) bool { return r.term == term })
 	if len(open) > 0 && (!lost || stuckRounds(open) > 0) {
 		c.noLeader(open)
 	}
@@ -146,7 +148,7 @@ func (c *scene) elections() {
 }
 
 // noLeader reports campaigns with no sign of a leader between them. A few are only a problem in an outage, if nothing else is.
-func (c *scene) noLeader(rounds events) {
+func (c *clusterLines) noLeader(rounds eventList) {
 	if rounds.partlyTold() {
 		return
 	}
@@ -165,9 +167,9 @@ func (c *scene) noLeader(rounds events) {
 	if !isStuck && (c.hasProblem() || !hasFailed) {
 		severity, topic = Notice, TopicUnfinished
 	}
-	headline, cited := c.campaigned(rounds)+", and no line of raft shows a leader in that time.", events{rounds[0], rounds.last()}
+	headline, cited := c.campaigned(rounds)+", and no line of raft shows a leader in that time.", eventList{rounds[0], rounds.last()}
 	if n, _ := roundsIn(rounds); n < minRounds {
-		headline, cited = writersIn(rounds)+" campaigned, and no later line of raft shows a winner.", append(cited, rounds.having(complaint)...)
+		headline, cited = writersIn(rounds)+" campaigned, and no later line of raft shows a winner.", append(cited, rounds.withTrait(complaint)...)
 	}
 	outcome := "Raft only logs a win on the winner, and only as INFO."
 	if after := c.events.after(rounds.last()).firstWhere(showsLeader); after != nil {
@@ -184,15 +186,15 @@ func wrapped(e *Event) bool {
 }
 
 // leadsAt describes a line that shows a leader. A follower can be wrong about that, so it does not say who leads.
-func (c *scene) leadsAt(e *Event) string {
+func (c *clusterLines) leadsAt(e *Event) string {
 	if leaderIn(e) == e.Server {
-		return fmt.Sprintf("At %s, %s logs as the leader%s.", c.when(e), e.Server, sayIf(!provesReign(e), ", or as a former one"))
+		return fmt.Sprintf("At %s, %s logs as the leader%s.", c.timeOrLine(e), e.Server, sayIf(!provesReign(e), ", or as a former one"))
 	}
-	return fmt.Sprintf("At %s, %s names %s as its last known leader.", c.when(e), e.Server, e.Leader)
+	return fmt.Sprintf("At %s, %s names %s as its last known leader.", c.timeOrLine(e), e.Server, e.Leader)
 }
 
 // silentLeader reports heartbeat timeouts that are not near the end of a leadership, which has a finding of its own.
-func (c *scene) silentLeader(v *Server) {
+func (c *clusterLines) silentLeader(v *Server) {
 	var changes []time.Time
 	for _, r := range c.reigns {
 		for _, e := range []*Event{r.end, r.next.won()} {

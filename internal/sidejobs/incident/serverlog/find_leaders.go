@@ -19,8 +19,8 @@ const (
 )
 
 // sameTerm finds two winners of one term.
-func (c *scene) sameTerm() {
-	winners := map[uint64]*reign{}
+func (c *clusterLines) sameTerm() {
+	winners := map[uint64]*leaderReign{}
 	for _, r := range c.reigns {
 		if other := winners[r.term]; other != nil && r.term > 0 && other.leader != r.leader {
 			c.report(Problem, TopicSameTerm, fmt.Sprintf("Both %s and %s won term %d.", other.leader, r.leader, r.term),
@@ -34,12 +34,12 @@ func (c *scene) sameTerm() {
 
 // endsToTell returns the first leaderships that ended and the last one. Planned ends and restarts are chosen apart, and
 // each way to end is told at least once. So routine changes cannot hide a loss.
-func (c *scene) endsToTell() (told []*reign) {
+func (c *clusterLines) endsToTell() (told []*leaderReign) {
 	type way struct {
-		how       ending
+		how       reignEnd
 		overtaken bool
 	}
-	groups, seen := map[ending][]*reign{}, map[way]bool{}
+	groups, seen := map[reignEnd][]*leaderReign{}, map[way]bool{}
 	for _, r := range c.reigns {
 		unlogged := r.how == endUnseen || r.how == endStopped || r.how == endMissing
 		if unlogged && (r.next == nil || r.next.leader == r.leader) {
@@ -59,15 +59,15 @@ func (c *scene) endsToTell() (told []*reign) {
 	for _, group := range groups {
 		told = addNew(told, group[len(group)-1])
 	}
-	slices.SortFunc(told, func(a, b *reign) int { return a.number - b.number })
+	slices.SortFunc(told, func(a, b *leaderReign) int { return a.number - b.number })
 	for _, r := range told {
-		keep(r.start())
+		keepLines(r.start())
 	}
 	return told
 }
 
 // lostLeaders reports how leaderships ended.
-func (c *scene) lostLeaders() {
+func (c *clusterLines) lostLeaders() {
 	for _, r := range c.endsToTell() {
 		switch r.how {
 		case endLease:
@@ -95,14 +95,14 @@ func (c *scene) lostLeaders() {
 }
 
 // won returns the first line of a leadership, which may be nil.
-func (r *reign) won() *Event {
+func (r *leaderReign) won() *Event {
 	if r == nil {
 		return nil
 	}
 	return r.start()
 }
 
-func (r *reign) String() string {
+func (r *leaderReign) String() string {
 	if r.term == 0 {
 		return r.leader
 	}
@@ -110,34 +110,34 @@ func (r *reign) String() string {
 }
 
 // successor says who led next.
-func (c *scene) successor(r *reign) string {
+func (c *clusterLines) successor(r *leaderReign) string {
 	won := r.next.won()
 	if r.overtaken() && !c.mayHaveLedAgain(r) {
-		earlier := c.lasted(events{won, r.end})
+		earlier := c.duration(eventList{won, r.end})
 		if earlier <= maxDelay || r.end.Kind == PeerNewerTerm { // a step-down is logged a little late, and an answer can come long after it
 			return fmt.Sprintf("The next leader in raft's lines is %s.", r.next)
 		}
 		return fmt.Sprintf("By their clocks, %s had won %s earlier.", r.next, human.Lasting(earlier))
 	}
 	sign := c.events.from(r.end.order).firstWhere(func(e *Event) bool { return e == won || showsLeader(e) && leaderIn(e) != r.leader })
-	switch keep(sign); {
+	switch keepLines(sign); {
 	case sign == nil:
 		return "No later line of raft shows another leader."
 	case won == nil || won.order < sign.order || leaderIn(sign) != won.Server:
 		return c.leadsAt(sign)
 	}
-	after := c.lasted(events{r.end, won})
-	return fmt.Sprintf("The next leader in raft's lines is %s%s.", r.next, sayIf(won.is(winning) && after > 0, ", "+human.Lasting(after)+" later"))
+	after := c.duration(eventList{r.end, won})
+	return fmt.Sprintf("The next leader in raft's lines is %s%s.", r.next, sayIf(won.hasTrait(winning) && after > 0, ", "+human.Lasting(after)+" later"))
 }
 
 // mayHaveLedAgain reports whether the end of an overtaken reign can be that of a later one, whose win its log would not show.
-func (c *scene) mayHaveLedAgain(r *reign) bool {
+func (c *clusterLines) mayHaveLedAgain(r *leaderReign) bool {
 	return !c.Server(r.leader).ShowsAt(r.end.At).Leading
 }
 
-func (c *scene) lostLease(r *reign) {
+func (c *clusterLines) lostLease(r *leaderReign) {
 	silent := r.silent()
-	if r.overtaken() && silent.having(complaint) == nil { // no line blames its followers
+	if r.overtaken() && silent.withTrait(complaint) == nil { // no line blames its followers
 		c.report(Problem, TopicLostLeader, fmt.Sprintf("%s only stepped down after %s had won.", r.leader, r.next),
 			c.successor(r), r.end, r.next.won()).cover(silent)
 		return
@@ -152,15 +152,15 @@ func (c *scene) lostLease(r *reign) {
 		}
 	}
 	c.report(Problem, TopicLostLeader, fmt.Sprintf("%s lost its quorum and stepped down: %s.", r.leader, why),
-		sentences(c.successor(r), shortLease(silent)), slices.Concat(events{r.end, r.next.won()}, silent, earlier)...).cover(silent)
+		sentences(c.successor(r), shortLease(silent)), slices.Concat(eventList{r.end, r.next.won()}, silent, earlier)...).cover(silent)
 }
 
-func shortest(silent events) time.Duration {
+func shortest(silent eventList) time.Duration {
 	return slices.MinFunc(silent, func(a, b *Event) int { return cmp.Compare(a.Silence, b.Silence) }).Silence
 }
 
 // shortLease says so if a leader complained about a silence that is far shorter than the default lease.
-func shortLease(silent events) string {
+func shortLease(silent eventList) string {
 	if silent == nil || shortest(silent) == 0 || shortest(silent) > defaultLease/2 {
 		return ""
 	}
@@ -168,11 +168,11 @@ func shortLease(silent events) string {
 }
 
 // overtaken reports whether the next leader won before this one stepped down.
-func (r *reign) overtaken() bool {
-	return r.next != nil && r.next.leader != r.leader && r.next.start().is(winning) && r.next.start().order < r.end.order
+func (r *leaderReign) overtaken() bool {
+	return r.next != nil && r.next.leader != r.leader && r.next.start().hasTrait(winning) && r.next.start().order < r.end.order
 }
 
-func (c *scene) newerTerm(r *reign) {
+func (c *clusterLines) newerTerm(r *leaderReign) {
 	peer := cmp.Or(r.cause.Peer, "a peer")
 	if r.end == r.cause { // it may have stepped down before that line
 		c.report(problemIf(c.lost(r) || c.wasMissed(r)), TopicLostLeader, fmt.Sprintf("%s had been the leader, but %s answered with a newer term.", r.leader, peer),
@@ -183,7 +183,7 @@ func (c *scene) newerTerm(r *reign) {
 		c.successor(r), r.cause, r.end, r.next.won())
 }
 
-func (c *scene) steppedDown(r *reign) {
+func (c *clusterLines) steppedDown(r *leaderReign) {
 	why := ", and raft's lines of that moment do not say why."
 	switch {
 	case c.transferred(r):
@@ -201,20 +201,20 @@ func (c *scene) steppedDown(r *reign) {
 }
 
 // transferred reports whether the next leader went from follower to candidate without a timeout (raft.go, timeoutNow).
-func (c *scene) transferred(r *reign) bool {
+func (c *clusterLines) transferred(r *leaderReign) bool {
 	if r.how != endSilently || r.next == nil || r.next.leader == r.leader || unreadIn(c.Files) != nil { // the timeout may be unread
 		return false
 	}
 	won := r.next.start()
 	lines := c.by[won.Server].before(won.order)
-	rounds := lines[max(len(lines)-50, 0):].having(newRound).during(r.end.At.Add(-time.Second), won.At)
+	rounds := lines[max(len(lines)-50, 0):].withTrait(newRound).during(r.end.At.Add(-time.Second), won.At)
 	// Its request is what makes the old leader step down.
 	atOnce := len(rounds) == 1 && rounds[0].Kind == BecameCandidate && rounds[0].At.Sub(r.end.At) <= maxDelay
 	return c.recall(r.end, endsByTransfer, atOnce)
 }
 
 // vanished reports a leader that was replaced, and whose log does not have its step-down.
-func (c *scene) vanished(r *reign) {
+func (c *clusterLines) vanished(r *leaderReign) {
 	next, last := r.next.start(), r.lastProof()
 	timeout := c.missed[r.leader].during(r.start().At, next.At).last()
 	wouldShowEnd := c.Server(r.leader).ShowsAt(next.At).Leading
@@ -236,11 +236,11 @@ func (c *scene) vanished(r *reign) {
 }
 
 // wasMissed reports whether a follower timed out or a request to the leader failed, before the next leader had settled in.
-func (c *scene) wasMissed(r *reign) bool {
+func (c *clusterLines) wasMissed(r *leaderReign) bool {
 	last := cmp.Or(r.next.won(), r.end)
 	sign := cmp.Or(c.missed[r.leader].during(r.start().At, last.At).last(),
-		c.about[r.leader].during(last.At.Add(-maxError), last.At.Add(maxError)).having(unanswered).first())
-	keep(sign)
+		c.about[r.leader].during(last.At.Add(-maxError), last.At.Add(maxError)).withTrait(unanswered).first())
+	keepLines(sign)
 	return sign != nil
 }
 
@@ -253,7 +253,7 @@ func problemIf(shown bool) Severity {
 }
 
 // flapping finds the time in which the leadership was lost most often.
-func (c *scene) flapping() {
+func (c *clusterLines) flapping() {
 	for _, r := range c.reigns {
 		if r.end != nil {
 			c.recall(r.end, endsByLoss, r.proven && c.lost(r) && !c.transferred(r))
@@ -270,29 +270,29 @@ func (c *scene) flapping() {
 			first = r.lines.last()
 		}
 	}
-	oldest, newest := termsIn(c.turns.having(newRound|winning).during(first.At, spell.end().Add(repeatWindow)))
+	oldest, newest := termsIn(c.turns.withTrait(newRound|winning).during(first.At, spell.end().Add(repeatWindow)))
 	manyTerms := newest >= oldest+4
 	if losses < 3 && !manyTerms {
 		return
 	}
-	silent := c.among(c.events, NoContact).during(first.At, spell.end())
-	wins := c.among(c.turns, Won).having(winning).during(first.At, spell.end()).lines()
-	leases := spell.because(NoQuorum).lines()
+	silent := c.ofKind(c.events, NoContact).during(first.At, spell.end())
+	wins := c.ofKind(c.turns, Won).withTrait(winning).during(first.At, spell.end()).lines()
+	leases := spell.withReason(NoQuorum).lines()
 	short := shortLease(silent)
 	headline := fmt.Sprintf("The leadership flaps: it was lost at least %s%s.",
-		howOften(losses, c.lasted(events{first, spell.last()})), sayIf(short != "", ", and the timeouts may be too short"))
+		howOften(losses, c.duration(eventList{first, spell.last()})), sayIf(short != "", ", and the timeouts may be too short"))
 	c.report(Problem, TopicFlapping, headline, sentences(
 		sayIf(wins > 1, "At least "+human.Count(wins, "election")+" were won in that time."),
 		sayIf(manyTerms, fmt.Sprintf("Campaigns go from term %d to term %d.", oldest, newest)),
 		short,
 		sayIf(leases > 0, "A leader's lease expired "+human.Times(leases)+". Slow disks, busy CPUs or the network may have delayed the answers."),
-	), spell[0], first, spell.last(), silent.first()).cover(spell.because(NoQuorum))
+	), spell[0], first, spell.last(), silent.first()).cover(spell.withReason(NoQuorum))
 }
 
 // lossesIn counts the ends of leaderships. The repeats of one line are one end.
-func lossesIn(ends events) (n int) {
+func lossesIn(ends eventList) (n int) {
 	for _, e := range ends {
-		if e.Thinned && !e.is(unanswered) {
+		if e.Thinned && !e.hasTrait(unanswered) {
 			n += e.Count
 		} else {
 			n++
@@ -302,9 +302,9 @@ func lossesIn(ends events) (n int) {
 }
 
 // leaders lists who led, and whose logs are missing.
-func (c *scene) leaders() {
+func (c *clusterLines) leaders() {
 	var names []string
-	var lines events
+	var lines eventList
 	termless := map[string]bool{}
 	for _, r := range c.reigns {
 		continued := r.term == 0 && r.next != nil && r.next.leader == r.leader
@@ -312,13 +312,13 @@ func (c *scene) leaders() {
 			if names = addNew(names, r.String()); r.term == 0 {
 				termless[r.leader] = true
 			}
-			keep(r.start())
+			keepLines(r.start())
 		}
 		lines = append(lines, r.start())
 	}
 	count := c.past.winners.count + len(termless)
 	others := slices.DeleteFunc(c.formerLeaders, func(name string) bool {
-		return c.anyReign(func(r *reign) bool { return r.leader == name })
+		return c.anyReign(func(r *leaderReign) bool { return r.leader == name })
 	})
 	var absent []string
 	for _, v := range c.servers {
@@ -345,7 +345,7 @@ func (c *scene) leaders() {
 
 // formerLeader returns the server that must have led at some time before a line, or nothing.
 func formerLeader(e *Event) string {
-	if e.is(replicating) || e.Kind == PipelineEnded {
+	if e.hasTrait(replicating) || e.Kind == PipelineEnded {
 		return e.Server
 	}
 	return e.Leader

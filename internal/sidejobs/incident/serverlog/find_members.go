@@ -10,23 +10,23 @@ import (
 )
 
 // outsider reports a server that is not a voter, for the others or in its own configuration.
-func (c *scene) outsider(v *Server) {
+func (c *clusterLines) outsider(v *Server) {
 	// Its own lines, or a leader's, show if it took part later.
 	joined := func(after *Event) *Event {
 		return c.events.after(after).firstWhere(func(e *Event) bool {
-			return e.Peer == v.Name && e.is(answered) || e.Server == v.Name && (e.is(following|leading|newRound) || e.Kind == SnapshotTaken)
+			return e.Peer == v.Name && e.hasTrait(answered) || e.Server == v.Name && (e.hasTrait(following|leading|newRound) || e.Kind == SnapshotTaken)
 		})
 	}
-	if refusals := c.naming(v, RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
+	if refusals := c.linesAbout(v, RefusedVote).where(func(e *Event) bool { return e.Reason == NotMember || e.Reason == NotVoter }); refusals != nil {
 		refusers, what := refusals.names(writerOf), "in"
-		if refusals.because(NotVoter) != nil {
+		if refusals.withReason(NotVoter) != nil {
 			what = "a voter in"
 		}
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s asked for votes, but was not %s the configuration of %s.", v.Name, what, list(refusers)),
 			"It was refused "+human.Times(refusals.lines())+".", refusals[0], refusals.last()).cover(refusals)
 		return
 	}
-	last := c.own(v, CannotCampaign).last()
+	last := c.linesBy(v, CannotCampaign).last()
 	switch {
 	case last == nil || joined(last) != nil:
 	case last.Reason == NoPeers && slices.Contains(c.chronicle.stored.Joined, v.Name):
@@ -38,22 +38,22 @@ func (c *scene) outsider(v *Server) {
 			"It waits until it is bootstrapped, or until a leader adds it.", last)
 	default:
 		c.report(Problem, TopicNotMember, fmt.Sprintf("%s heard from no leader, and did not campaign because it is not a voter in its own configuration.", v.Name),
-			"It may be waiting for a promotion, it may have been removed or demoted, or its ID may have changed.", last, c.own(v, Started).during(time.Time{}, last.At).last())
+			"It may be waiting for a promotion, it may have been removed or demoted, or its ID may have changed.", last, c.linesBy(v, Started).during(time.Time{}, last.At).last())
 	}
 }
 
 // loneVoter reports a server that wins with its own vote although it has peers, unless it gives one a vote later.
 // Before raft logged terms, every peer had a vote.
-func (c *scene) loneVoter(v *Server) {
+func (c *clusterLines) loneVoter(v *Server) {
 	if !c.mayHave(Won) {
 		return
 	}
 	lines := c.by[v.Name]
 	won := lines.lastWhere(func(e *Event) bool { return e.Kind == Won && !e.PreVote })
-	if won == nil || won.Tally != 1 || won.Term == 0 || lines.after(won).because(AddVoter) != nil {
+	if won == nil || won.Tally != 1 || won.Term == 0 || lines.after(won).withReason(AddVoter) != nil {
 		return
 	}
-	var added events
+	var added eventList
 	for _, e := range lines.after(won) {
 		if e.Kind == Reconfigured || e.At.Sub(won.At) > time.Second {
 			break
@@ -65,19 +65,19 @@ func (c *scene) loneVoter(v *Server) {
 	if peers := added.names(peerOf); peers != nil {
 		c.report(Problem, TopicLoneVoter, fmt.Sprintf("%s won with its own vote alone, although it has %s.", v.Name, human.Count(len(peers), "peer")),
 			fmt.Sprintf("So it was the only voter, which may be a mistake. It commits without %s, and nobody can take over if it fails.", list(peers)),
-			append(events{won}, added...)...)
+			append(eventList{won}, added...)...)
 	}
 }
 
 // membership lists the changes of the configuration.
-func (c *scene) membership() {
-	changes := c.among(c.events, Reconfigured)
+func (c *clusterLines) membership() {
+	changes := c.ofKind(c.events, Reconfigured)
 	var parts []string
 	for _, change := range []struct {
 		reason Reason
 		words  string
 	}{{AddNonvoter, "add %s without a vote"}, {AddVoter, "give %s a vote"}, {Demote, "take the vote from %s"}, {Removed, "remove %s"}} {
-		if names := changes.because(change.reason).names(peerOf); names != nil {
+		if names := changes.withReason(change.reason).names(peerOf); names != nil {
 			if slices.ContainsFunc(changes, func(e *Event) bool { return e.Reason == change.reason && e.Peer == "" }) { // too many to name
 				names = append(names[:min(len(names), maxListed-1)], "others")
 			}
@@ -91,13 +91,13 @@ func (c *scene) membership() {
 }
 
 // recoveries reports the servers whose applications say that they were recovered. RecoverCluster logs nothing itself.
-func (c *scene) recoveries() {
-	said := c.among(c.events, Recovered)
+func (c *clusterLines) recoveries() {
+	said := c.ofKind(c.events, Recovered)
 	if said == nil {
 		return
 	}
 	var members []string
-	start := c.by[said.last().Server].after(said.last()).of(Started).first()
+	start := c.by[said.last().Server].after(said.last()).ofKind(Started).first()
 	if start != nil {
 		for _, m := range start.Members {
 			members = append(members, m.Name)
@@ -112,11 +112,11 @@ func (c *scene) recoveries() {
 }
 
 // restarts reports a server that started again.
-func (c *scene) restarts(v *Server) {
+func (c *clusterLines) restarts(v *Server) {
 	if !c.mayHave(Started, Restored) {
 		return
 	}
-	var starts events
+	var starts eventList
 	var restored *Event
 	ran := false
 	for _, e := range c.by[v.Name] {
@@ -126,15 +126,15 @@ func (c *scene) restarts(v *Server) {
 		if e.Kind == Restored && ran {
 			restored = e
 		}
-		ran = ran || !e.is(early)
+		ran = ran || !e.hasTrait(early)
 	}
 	if starts == nil && restored != nil { // raft only restores its own snapshot when it starts
 		c.report(Notice, TopicRestart, v.Name+" began to restart raft, and restored its snapshot.", "", restored)
 	}
-	unexplained := starts != nil && c.own(v, Panicked, Died, StartFailed, ShuttingDown, ShutDown, Sealing) == nil // these say more
+	unexplained := starts != nil && c.linesBy(v, Panicked, Died, StartFailed, ShuttingDown, ShutDown, Sealing) == nil // these say more
 	switch loop := c.heaviest(starts, spellRule{name: "starts of " + v.Name, pause: 5 * time.Minute}); {
 	case loop.lines() >= 3:
-		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s.", v.Name, c.often(loop)),
+		c.report(Problem, TopicRestart, fmt.Sprintf("%s restarted %s.", v.Name, c.countText(loop)),
 			sayIf(unexplained, "Raft does not log why. Look at the other lines of its log before each start."), loop[0], loop.last())
 	case starts != nil:
 		c.report(Notice, TopicRestart, fmt.Sprintf("%s restarted raft %s.", v.Name, human.Times(starts.lines())),

@@ -22,7 +22,7 @@ func namesLoopback(e *Event) bool {
 }
 
 // loopback finds a member with a loopback address in a cluster that is not on one host.
-func (c *scene) loopback() {
+func (c *clusterLines) loopback() {
 	if !c.history.hasLoopback {
 		return
 	}
@@ -43,7 +43,7 @@ func (c *scene) loopback() {
 			return true
 		})
 		// A leader that calls itself steps down at its first heartbeat. So the address works if one stays.
-		works := mentions != nil && c.anyReign(func(r *reign) bool {
+		works := mentions != nil && c.anyReign(func(r *leaderReign) bool {
 			used := r.lines.firstWhere(func(e *Event) bool { return e.Kind == Pipelining && e.Peer == v.Name && e.Address == address })
 			return used != nil && (r.end == nil || r.end.At.Sub(used.At) > 10*time.Second)
 		})
@@ -59,8 +59,8 @@ func (c *scene) loopback() {
 const selfCall = "A candidate that calls itself counts its own answer as a second vote. As the leader, it gets its own heartbeat and steps down."
 
 // callsItself reports a server that gets its own request for a vote, or that replicates to its own address.
-func (c *scene) callsItself(v *Server) {
-	own := c.own(v, DuplicateVote, AddedPeer).where(func(e *Event) bool { return e.Peer == v.Name })
+func (c *clusterLines) callsItself(v *Server) {
+	own := c.linesBy(v, DuplicateVote, AddedPeer).where(func(e *Event) bool { return e.Peer == v.Name })
 	if own != nil {
 		c.report(Problem, TopicLoopback, v.Name+" names its own address as a peer's, so it may be calling itself.",
 			selfCall, own[0], own.last())
@@ -71,17 +71,17 @@ func (c *scene) callsItself(v *Server) {
 func isWildcard(address string) bool { return net.ParseIP(hostOf(address)).IsUnspecified() }
 
 // sameAddress finds servers that give the same address as their own.
-func (c *scene) sameAddress() {
+func (c *clusterLines) sameAddress() {
 	for _, v := range c.servers {
 		wildcard := isWildcard(v.Address)
 		// A server that calls itself does not find its own log older.
-		refusal := c.own(v, RefusedVote).firstWhere(func(e *Event) bool {
+		refusal := c.linesBy(v, RefusedVote).firstWhere(func(e *Event) bool {
 			return e.Address != "" && e.Address == v.Address && (wildcard || e.Reason == ShorterLog || e.Reason == OlderTerm)
 		})
 		if refusal == nil && !wildcard {
 			continue
 		}
-		own := c.events.of(BecameFollower, BecameCandidate, BecameLeader).where(func(e *Event) bool { return c.Server(e.Server).Address == v.Address }).firstOfEach(writerOf)
+		own := c.events.ofKind(BecameFollower, BecameCandidate, BecameLeader).where(func(e *Event) bool { return c.Server(e.Server).Address == v.Address }).firstOfEach(writerOf)
 		who, detail := writersIn(own), ""
 		if len(own) < 2 {
 			if refusal == nil {
@@ -91,7 +91,7 @@ func (c *scene) sameAddress() {
 		}
 		c.report(Problem, TopicSameAddress, fmt.Sprintf("%s call themselves %s.", who, v.Address),
 			sentences(detail, "Raft remembers its vote and its leader by that address, so it cannot tell them apart. Each server must advertise its own."),
-			append(events{refusal}, own...)...)
+			append(eventList{refusal}, own...)...)
 		return
 	}
 }
@@ -109,33 +109,33 @@ func addressIn(e *Event, name string) string {
 
 // lostInNetwork reports whether a request failed as it does in a partition. Any other error shows that something has answered.
 func lostInNetwork(e *Event) bool {
-	return e.is(unanswered) && e.Peer != "" && hasAny(gistOf(e), []string{"timeout", "timed out", "deadline", "no route", "unreachable"})
+	return e.hasTrait(unanswered) && e.Peer != "" && hasAny(rootErrorOf(e), []string{"timeout", "timed out", "deadline", "no route", "unreachable"})
 }
 
 // wasRefused reports whether a request failed as it does if its peer is down, or if a firewall rejects it.
 func wasRefused(e *Event) bool {
-	return e.is(unanswered) && e.Peer != "" && hasAny(gistOf(e), []string{"refused", "not permitted"})
+	return e.hasTrait(unanswered) && e.Peer != "" && hasAny(rootErrorOf(e), []string{"refused", "not permitted"})
 }
 
 // contactAfter returns the first line after some failures in which a server gives or gets an answer.
-func (c *scene) contactAfter(name string, failures events) *Event {
+func (c *clusterLines) contactAfter(name string, failures eventList) *Event {
 	end := failures.end()
 	return c.events.after(failures.last()).firstWhere(func(e *Event) bool {
-		gives, gets := e.is(answered) && e.Peer == name, e.Kind == Pipelining && e.Server == name
+		gives, gets := e.hasTrait(answered) && e.Peer == name, e.Kind == Pipelining && e.Server == name
 		return (gives || gets) && !e.At.Before(end)
 	})
 }
 
 // answerAt describes such a line, or returns nothing for nil. Raft logs few answers, so their lack means little.
-func (c *scene) answerAt(e *Event) string {
+func (c *clusterLines) answerAt(e *Event) string {
 	if e == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s gets an answer from %s at %s.", e.Server, e.value("peer"), c.when(e))
+	return fmt.Sprintf("%s gets an answer from %s at %s.", e.Server, e.value("peer"), c.timeOrLine(e))
 }
 
 // unansweredBy is a step of the survey. Each spell has the lines of one failureRun, so a finding counts what a row of the table does.
-func (c *scene) unansweredBy(v *Server) (spells []events, times int) {
+func (c *clusterLines) unansweredBy(v *Server) (spells []eventList, times int) {
 	runs, runCount := c.spells(c.about[v.Name], spellRule{
 		name:   "requests to " + v.Name,
 		takes:  func(e *Event) bool { return e.marks&inRun != 0 },
@@ -147,8 +147,8 @@ func (c *scene) unansweredBy(v *Server) (spells []events, times int) {
 	// The table has no row for these. If there are many, they still show trouble, and must not become an all-clear.
 	rest, restCount := c.spells(c.about[v.Name], spellRule{
 		name:   "left-over requests to " + v.Name,
-		takes:  func(e *Event) bool { return e.marks&leftOver != 0 || e.is(answered) },
-		ends:   func(e *Event) bool { return e.is(answered) },
+		takes:  func(e *Event) bool { return e.marks&leftOver != 0 || e.hasTrait(answered) },
+		ends:   func(e *Event) bool { return e.hasTrait(answered) },
 		pause:  rowPause,
 		weight: weightOfFailures,
 	})
@@ -159,7 +159,7 @@ func (c *scene) unansweredBy(v *Server) (spells []events, times int) {
 }
 
 // weightOfFailures counts the lines of a spell, unless they are so few or so brief that each restart has as many.
-func weightOfFailures(spell events) int {
+func weightOfFailures(spell eventList) int {
 	n := spell.lines()
 	isBrief := max(spell.duration(), longestSilence(spell)) < time.Second
 	if n < 3 || n < 5 && isBrief {
@@ -169,10 +169,10 @@ func weightOfFailures(spell events) int {
 }
 
 // unreachable reports the longest time in which requests to a server failed. It leaves out the callers that were in a partition.
-func (c *scene) unreachable(v *Server) {
+func (c *clusterLines) unreachable(v *Server) {
 	spells := c.surveys[v].unanswered
 	times := c.surveys[v].unansweredTimes
-	var spell events
+	var spell eventList
 	for _, all := range spells {
 		cutOff := all.where(func(e *Event) bool { return e.told && e.Kind == RequestFailed }).names(writerOf)
 		if rest := all.where(func(e *Event) bool { return !slices.Contains(cutOff, e.Server) }); rest.lines() > spell.lines() {
@@ -185,11 +185,11 @@ func (c *scene) unreachable(v *Server) {
 		return
 	}
 
-	counted := spell.of(RequestFailed)
+	counted := spell.ofKind(RequestFailed)
 	var headline, detail string
 	if counted != nil {
 		if c.history.isLastRun() {
-			headline = fmt.Sprintf("Requests from %s to %s failed %s%s", writersIn(counted), v.Name, c.often(counted), withErrors(counted))
+			headline = fmt.Sprintf("Requests from %s to %s failed %s%s", writersIn(counted), v.Name, c.countText(counted), withErrors(counted))
 			detail = sentences("They were "+requestsIn(counted)+".", diagnosis(counted))
 		}
 	} else if counted = spell; spell.partlyTold() { // it has cost a leader its lease
@@ -208,28 +208,28 @@ func (c *scene) unreachable(v *Server) {
 }
 
 // meanwhile finds and describes a line about what a server did while requests to it failed, or soon after.
-func (c *scene) meanwhile(v *Server, failures events) (*Event, string) {
+func (c *clusterLines) meanwhile(v *Server, failures eventList) (*Event, string) {
 	from, to := failures[0].At, failures.end()
-	if e := c.own(v, Started).during(from, to.Add(repeatWindow)).first(); e != nil {
-		return e, fmt.Sprintf("%s starts at %s.", v.Name, c.when(e))
+	if e := c.linesBy(v, Started).during(from, to.Add(repeatWindow)).first(); e != nil {
+		return e, fmt.Sprintf("%s starts at %s.", v.Name, c.timeOrLine(e))
 	}
-	if e := c.by[v.Name].during(from, to).lastWhere(func(e *Event) bool { return !e.is(early) }); e != nil {
-		if c.own(v, Launched).during(from, e.At).first() != nil {
-			return e, fmt.Sprintf("%s has started by %s.", v.Name, c.when(e))
+	if e := c.by[v.Name].during(from, to).lastWhere(func(e *Event) bool { return !e.hasTrait(early) }); e != nil {
+		if c.linesBy(v, Launched).during(from, e.At).first() != nil {
+			return e, fmt.Sprintf("%s has started by %s.", v.Name, c.timeOrLine(e))
 		}
-		return e, fmt.Sprintf("%s still logs at %s.", v.Name, c.when(e))
+		return e, fmt.Sprintf("%s still logs at %s.", v.Name, c.timeOrLine(e))
 	}
 	return nil, ""
 }
 
 // noAnswer returns the headline for some lines of the kind NoContact.
-func noAnswer(silent events) string {
+func noAnswer(silent eventList) string {
 	longest := longestSilence(silent)
 	return fmt.Sprintf("%s led, and logged %s that %s had not answered%s.", writersIn(silent), human.Times(silent.lines()), peersIn(silent),
 		sayIf(longest > 0, " for "+sayIf(silent.lines() > 1, "up to ")+human.Lasting(longest)))
 }
 
-func longestSilence(lines events) (d time.Duration) {
+func longestSilence(lines eventList) (d time.Duration) {
 	for _, e := range lines {
 		d = max(d, e.Silence)
 	}
@@ -238,5 +238,5 @@ func longestSilence(lines events) (d time.Duration) {
 
 // isRefusal reports whether a request has failed because nothing listens at the address of its peer.
 func isRefusal(e *Event) bool {
-	return e.Kind == RequestFailed && strings.Contains(gistOf(e), "refused")
+	return e.Kind == RequestFailed && strings.Contains(rootErrorOf(e), "refused")
 }

@@ -12,7 +12,7 @@ type isolation struct {
 	server  string
 	peers   []string // that it fails to reach
 	first   *Event   // in which it misses them
-	out, in events
+	out, in eventList
 }
 
 func (a isolation) overlaps(b isolation) bool {
@@ -37,7 +37,7 @@ func (a isolation) mirrors(all []isolation) bool {
 }
 
 // partitions reports the servers that were cut off together, once for each side.
-func (c *scene) partitions() {
+func (c *clusterLines) partitions() {
 	var all []isolation
 	for _, v := range c.servers {
 		all = append(all, c.isolationsOf(v)...)
@@ -47,7 +47,7 @@ func (c *scene) partitions() {
 
 	reported := map[string]bool{}
 	for _, one := range all {
-		if reported[one.server] || len(one.out.untold().names(peerOf)) < 2 || one.mirrors(all) {
+		if reported[one.server] || len(one.out.uncovered().names(peerOf)) < 2 || one.mirrors(all) {
 			continue
 		}
 
@@ -64,17 +64,17 @@ func (c *scene) partitions() {
 
 // endsIsolation reports whether a line shows a start, or contact with a majority or its leader. Votes can come from the same side.
 func endsIsolation(e *Event) bool {
-	return e.Kind == Started || e.Kind == Launched || e.Kind == Pipelining || e.is(following|winning)
+	return e.Kind == Started || e.Kind == Launched || e.Kind == Pipelining || e.hasTrait(following|winning)
 }
 
 // unreachedBy is a step of the survey.
-func (c *scene) unreachedBy(v *Server) []events {
+func (c *clusterLines) unreachedBy(v *Server) []eventList {
 	takes := func(e *Event) bool {
 		return endsIsolation(e) || e.marks&whileLeaving == 0 && lostInNetwork(e)
 	}
 	spells, _ := c.spells(c.by[v.Name], spellRule{
 		name: "requests of " + v.Name, takes: takes, pause: 2 * repeatWindow, ends: endsIsolation, spare: 3,
-		weight: func(out events) int {
+		weight: func(out eventList) int {
 			if !slices.ContainsFunc(out, func(e *Event) bool { return e.Peer != out[0].Peer }) {
 				return 0
 			}
@@ -85,7 +85,7 @@ func (c *scene) unreachedBy(v *Server) []events {
 }
 
 // isolationsOf returns the worst times in which a server failed to reach several peers, while one of them failed to reach it.
-func (c *scene) isolationsOf(v *Server) (all []isolation) {
+func (c *clusterLines) isolationsOf(v *Server) (all []isolation) {
 	if c.chronicle.byName[v.Name].moved { // its own lines say why nobody reaches it
 		return nil
 	}
@@ -101,7 +101,7 @@ func (c *scene) isolationsOf(v *Server) (all []isolation) {
 }
 
 // withoutStalled leaves out the failures to reach a leader that may not have run at their time.
-func (c *scene) withoutStalled(out events) events {
+func (c *clusterLines) withoutStalled(out eventList) eventList {
 	for _, first := range out.firstOfEach(peerOf) {
 		next := c.by[first.Peer].from(first.order)
 		if len(next) == 0 {
@@ -123,7 +123,7 @@ func (c *scene) withoutStalled(out events) events {
 
 // withoutAbsent leaves out a server's failures to reach its last leader, unless that one misses it meanwhile.
 // A leader that is paused or stopping does not answer either.
-func (c *scene) withoutAbsent(out events) events {
+func (c *clusterLines) withoutAbsent(out eventList) eventList {
 	if len(out) == 0 {
 		return out
 	}
@@ -133,10 +133,10 @@ func (c *scene) withoutAbsent(out events) events {
 	if timeout == nil || out[0].Reason != Vote {
 		return out
 	}
-	keep(timeout)
+	keepLines(timeout)
 
 	miss := c.about[server].during(timeout.At, out.end()).firstWhere(func(e *Event) bool { return e.Server == timeout.Leader && missesPeer(e) })
-	keep(miss)
+	keepLines(miss)
 	return out.where(func(e *Event) bool { return miss != nil || e.Peer != timeout.Leader })
 }
 
@@ -144,7 +144,7 @@ func (c *scene) withoutAbsent(out events) events {
 func missesPeer(e *Event) bool { return lostInNetwork(e) || e.Kind == NoContact }
 
 // dropped returns the isolation in which a server's requests got no answer. It has no lines if there is none.
-func (c *scene) dropped(out events) isolation {
+func (c *clusterLines) dropped(out eventList) isolation {
 	peers := out.names(peerOf)
 	if len(peers) < 2 {
 		return isolation{}
@@ -176,7 +176,7 @@ func (c *scene) dropped(out events) isolation {
 }
 
 // missesFirst reports whether a server misses its peers before they miss it, since their last contact. A leader that runs does.
-func (c *scene) missesFirst(one isolation) bool {
+func (c *clusterLines) missesFirst(one isolation) bool {
 	earlier := c.about[one.server].before(one.first.order)
 	contact := c.by[one.server].before(one.first.order).lastWhere(endsIsolation)
 	if contact != nil {
@@ -184,55 +184,55 @@ func (c *scene) missesFirst(one isolation) bool {
 	}
 
 	miss := earlier.lastWhere(func(e *Event) bool { return missesPeer(e) && slices.Contains(one.peers, e.Server) })
-	keep(contact, miss)
+	keepLines(contact, miss)
 	return miss == nil
 }
 
 // ranThrough reports whether failures are more than those of a leader that wakes from a pause: all its requests expire at once.
-func ranThrough(failed events) bool {
-	return failed.because(Vote) != nil || failed.duration() >= time.Second
+func ranThrough(failed eventList) bool {
+	return failed.withReason(Vote) != nil || failed.duration() >= time.Second
 }
 
 // wasPaused reports whether the writer of a failure may just have woken up. Then its leadership ends at once.
-func (c *scene) wasPaused(failure *Event) bool {
+func (c *clusterLines) wasPaused(failure *Event) bool {
 	around := c.by[failure.Server].during(failure.At.Add(-time.Second), failure.At.Add(time.Second))
-	return around.of(SteppedDown, PeerNewerTerm, BecameFollower) != nil
+	return around.ofKind(SteppedDown, PeerNewerTerm, BecameFollower) != nil
 }
 
 // expiredInPause reports whether a leader's request may only have timed out because that leader did not run. One that runs would
 // have warned of the silence.
-func (c *scene) expiredInPause(failure *Event) bool {
+func (c *clusterLines) expiredInPause(failure *Event) bool {
 	if failure.Reason == Vote || failure.Count > 1 || !c.Server(failure.Server).ShowsAt(failure.At).Info {
 		return false
 	}
 
 	recent := c.by[failure.Server].during(failure.At.Add(-maxError), failure.At)
-	return c.wasPaused(failure) && recent.of(NoContact, BecameCandidate) == nil
+	return c.wasPaused(failure) && recent.ofKind(NoContact, BecameCandidate) == nil
 }
 
 // failTogether reports whether the requests to all peers fail at one time. Without INFO, a log lacks the answers between failures.
-func failTogether(out events) bool {
+func failTogether(out eventList) bool {
 	peers := out.groups(peerOf)
-	isInstant := func(sent events) bool { return !ranThrough(sent) }
+	isInstant := func(sent eventList) bool { return !ranThrough(sent) }
 	if ranThrough(out) && slices.ContainsFunc(peers, isInstant) { // it may have woken from a pause in that instant
 		return false
 	}
 
-	failsOnce := func(sent events) bool { return sent.lines() == 1 }
+	failsOnce := func(sent eventList) bool { return sent.lines() == 1 }
 	if out.lines() > len(peers) && slices.ContainsFunc(peers, failsOnce) { // that peer may have answered the other rounds
 		return false
 	}
 
 	last := peers[len(peers)-1][0].At
-	return !slices.ContainsFunc(peers, func(sent events) bool { return sent.during(last.Add(-maxError), last.Add(maxError)) == nil })
+	return !slices.ContainsFunc(peers, func(sent eventList) bool { return sent.during(last.Add(-maxError), last.Add(maxError)) == nil })
 }
 
 // firstMiss returns the line at which a server began to miss the others: the timeout or the step-down that leads to a failure.
 // It looks no further back than the last line that says how a request to that peer has ended.
-func (c *scene) firstMiss(failure *Event) *Event {
+func (c *clusterLines) firstMiss(failure *Event) *Event {
 	own := c.by[failure.Server].before(failure.order)
 	heard := c.about[failure.Server].before(failure.order).lastWhere(func(e *Event) bool {
-		return e.Server == failure.Peer && e.is(hearing|answered) && failure.At.Sub(e.At) > maxError // the clocks can differ
+		return e.Server == failure.Peer && e.hasTrait(hearing|answered) && failure.At.Sub(e.At) > maxError // the clocks can differ
 	})
 	if heard != nil {
 		own = own.after(heard)
@@ -245,18 +245,18 @@ func (c *scene) firstMiss(failure *Event) *Event {
 			first = e
 		}
 
-		isEarlierResult := e.Peer == failure.Peer && (e.is(answered) || e.Kind == RequestFailed && !lostInNetwork(e))
-		if isEarlierResult || endsIsolation(e) || e.Reason == NoQuorum || mayHideWin && e.is(newRound) {
-			keep(e)
+		isEarlierResult := e.Peer == failure.Peer && (e.hasTrait(answered) || e.Kind == RequestFailed && !lostInNetwork(e))
+		if isEarlierResult || endsIsolation(e) || e.Reason == NoQuorum || mayHideWin && e.hasTrait(newRound) {
+			keepLines(e)
 			break
 		}
 	}
-	keep(first, heard)
+	keepLines(first, heard)
 	return first
 }
 
-func (c *scene) reportPartition(side []isolation) {
-	var firsts, out events
+func (c *clusterLines) reportPartition(side []isolation) {
+	var firsts, out eventList
 	for _, one := range side {
 		firsts = append(firsts, one.first)
 		out = append(out, one.out...)
@@ -264,28 +264,28 @@ func (c *scene) reportPartition(side []isolation) {
 	slices.SortFunc(firsts, inOrder)
 	slices.SortFunc(out, inOrder)
 
-	p := &episode{from: firsts[0].At, servers: out.names(writerOf), peers: side[0].peers}
+	p := &incidentEpisode{from: firsts[0].At, servers: out.names(writerOf), peers: side[0].peers}
 	failsUntil := map[string]time.Time{}
 	for _, one := range side {
 		failsUntil[one.server] = one.out.end()
 	}
 	answer := c.events.from(max(out[0].order, side[0].in[0].order)).firstWhere(func(e *Event) bool {
-		return e.is(answered) && p.crosses(e) && !e.At.Before(later(failsUntil[e.Server], failsUntil[e.Peer]))
+		return e.hasTrait(answered) && p.crosses(e) && !e.At.Before(later(failsUntil[e.Server], failsUntil[e.Peer]))
 	})
-	failed := c.events.during(p.from, out.end().Add(maxError)).untold().where(func(e *Event) bool {
+	failed := c.events.during(p.from, out.end().Add(maxError)).uncovered().where(func(e *Event) bool {
 		return lostInNetwork(e) && p.crosses(e)
 	})
 	p.end(out, answer)
 
 	f := c.report(Problem, TopicPartition, fmt.Sprintf("%s may have been cut off from %s.", list(p.servers), list(p.peers)),
-		sentences("Requests between the two sides failed at least "+c.often(failed)+withErrors(failed), c.answerAt(answer)),
+		sentences("Requests between the two sides failed at least "+c.countText(failed)+withErrors(failed), c.answerAt(answer)),
 		firsts[0], failed[0], out[0], side[0].in[0], out.commonError(), out.last(), answer)
 	f.cover(failed)
 	f.episode = p
 }
 
 // end ends an episode at an answer or, if that is nil, at its last failure.
-func (p *episode) end(failed events, answer *Event) {
+func (p *incidentEpisode) end(failed eventList, answer *Event) {
 	p.to = failed.end()
 	if answer != nil {
 		p.to = answer.At
@@ -294,14 +294,14 @@ func (p *episode) end(failed events, answer *Event) {
 }
 
 // crosses reports whether a line is about a request from one side to the other.
-func (p *episode) crosses(e *Event) bool {
+func (p *incidentEpisode) crosses(e *Event) bool {
 	return slices.Contains(p.servers, e.Server) && slices.Contains(p.peers, e.Peer) ||
 		slices.Contains(p.peers, e.Server) && slices.Contains(p.servers, e.Peer)
 }
 
 // followFromPartition reports whether one partition explains some losses of the leadership. It can cost one when it begins,
 // and one for each server that returns with a newer term.
-func (c *scene) followFromPartition(losses events) bool {
+func (c *clusterLines) followFromPartition(losses eventList) bool {
 	return slices.ContainsFunc(c.findings, func(f Finding) bool {
 		p := f.episode
 		return f.Topic == TopicPartition && losses.lines() <= 1+len(p.servers) && p.includes(losses[0].At) && p.includes(losses.end())

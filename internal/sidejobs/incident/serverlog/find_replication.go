@@ -10,7 +10,7 @@ import (
 
 // failingReplication reports the longest time in which a server kept leading, but could not replicate to a majority.
 // Heartbeats are small and touch no disk, so they can pass meanwhile, and then no election ends it.
-func (c *scene) failingReplication(v *Server) {
+func (c *clusterLines) failingReplication(v *Server) {
 	spell := c.surveys[v].blocked
 	if spell == nil {
 		return
@@ -39,13 +39,13 @@ func (c *scene) failingReplication(v *Server) {
 }
 
 // blockedSpell is a step of the survey.
-func (c *scene) blockedSpell(v *Server) events {
+func (c *clusterLines) blockedSpell(v *Server) eventList {
 	takes := func(e *Event) bool {
 		return endsBlock(e) || failsToReplicate(e) || e.Kind == PipelineEnded && e.Role == Leader
 	}
 	return c.heaviest(c.by[v.Name], spellRule{
 		name: "replication of " + v.Name, takes: takes, pause: repeatWindow, ends: endsBlock,
-		weight: func(spell events) int {
+		weight: func(spell eventList) int {
 			if p := c.blockedIn(spell); p != nil {
 				return int(p.to.Sub(p.from) / time.Second)
 			}
@@ -56,8 +56,8 @@ func (c *scene) blockedSpell(v *Server) events {
 
 // endsBlock reports whether a line shows that replication works, or that the leadership is over.
 func endsBlock(e *Event) bool {
-	follows := e.Role == Follower && !e.is(replicating) // replication can still log after a step-down
-	reignIsOver := e.Kind == SteppedDown || follows || e.Kind == Launched || e.is(winning|newRound)
+	follows := e.Role == Follower && !e.hasTrait(replicating) // replication can still log after a step-down
+	reignIsOver := e.Kind == SteppedDown || follows || e.Kind == Launched || e.hasTrait(winning|newRound)
 	return e.Kind == Pipelining || reignIsOver
 }
 
@@ -68,33 +68,33 @@ func failsToReplicate(e *Event) bool {
 }
 
 // blockedIn returns the time in which a leader's lines show failures for too many voters at once, or nil.
-func (c *scene) blockedIn(spell events) *episode {
+func (c *clusterLines) blockedIn(spell eventList) *incidentEpisode {
 	if spell.duration() <= maxError {
 		return nil
 	}
 
-	failing := slices.DeleteFunc(withoutCatchUps(spell).groups(peerOf), func(own events) bool { return !keepsFailing(own) })
+	failing := slices.DeleteFunc(withoutCatchUps(spell).groups(peerOf), func(own eventList) bool { return !keepsFailing(own) })
 	if len(failing) == 0 {
 		return nil
 	}
 	voters := c.votersAt(spell[0])
-	failing = slices.DeleteFunc(failing, func(own events) bool { return !voters.hasPeerOf(own[0]) })
+	failing = slices.DeleteFunc(failing, func(own eventList) bool { return !voters.hasPeerOf(own[0]) })
 	spare := voters.most - election.Majority(voters.most)
 	if len(failing) <= spare || !voters.proven && len(failing) < 2 {
 		return nil
 	}
 
 	// It begins with the first failure for one voter too many, and ends with the last one.
-	slices.SortStableFunc(failing, func(a, b events) int { return b.end().Compare(a.end()) })
+	slices.SortStableFunc(failing, func(a, b eventList) int { return b.end().Compare(a.end()) })
 	to := failing[spare].end()
-	failing = slices.DeleteFunc(failing, func(own events) bool { return to.Sub(own[0].At) <= maxError })
+	failing = slices.DeleteFunc(failing, func(own eventList) bool { return to.Sub(own[0].At) <= maxError })
 	if len(failing) <= spare {
 		return nil
 	}
 
-	byFirstLine := func(a, b events) int { return inOrder(a[0], b[0]) }
+	byFirstLine := func(a, b eventList) int { return inOrder(a[0], b[0]) }
 	together := slices.MaxFunc(failing[:spare+1], byFirstLine)[0].At
-	failing = slices.DeleteFunc(failing, func(own events) bool { return own.during(together, to) == nil })
+	failing = slices.DeleteFunc(failing, func(own eventList) bool { return own.during(together, to) == nil })
 	if len(failing) <= spare {
 		return nil
 	}
@@ -110,10 +110,12 @@ func (c *scene) blockedIn(spell events) *episode {
 		return nil
 	}
 
-	p := &episode{from: from, to: to, servers: []string{leader}, peers: slices.Concat(failing...).names(peerOf)}
+	p := &incidentEpisode{from: from, to: to, servers: []string{leader}, peers: slices.Concat(failing...).names(peerOf)}
 	p.failure = failing[spare].lastWhere(failsToReplicate)
 	p.certain = voters.proven
-	differs := func(own events) bool { return gistOf(own.lastWhere(failsToReplicate)) != gistOf(p.failure) }
+	differs := func(own eventList) bool {
+		return rootErrorOf(own.lastWhere(failsToReplicate)) != rootErrorOf(p.failure)
+	}
 	if slices.ContainsFunc(failing, differs) {
 		p.failure = nil
 	}
@@ -122,7 +124,7 @@ func (c *scene) blockedIn(spell events) *episode {
 
 // withoutCatchUps leaves out the brief rejections with which a peer's lines begin, if a pause follows. Raft retries at once, so
 // the peer has caught up, which only an INFO line would say.
-func withoutCatchUps(spell events) events {
+func withoutCatchUps(spell eventList) eventList {
 	caughtUp := map[string]*Event{}
 	for _, own := range spell.groups(peerOf) {
 		for i, e := range own[:len(own)-1] {
@@ -139,19 +141,19 @@ func withoutCatchUps(spell events) events {
 }
 
 // keepsFailing reports whether the lines about a peer follow each other as closely as raft's retries do.
-func keepsFailing(own events) bool {
+func keepsFailing(own eventList) bool {
 	return slices.ContainsFunc(own, failsToReplicate) && own.duration() > maxError && own.duration()/repeatWindow < time.Duration(own.lines()-1)
 }
 
-// electorate is what a leader's log tells of its voters.
-type electorate struct {
+// knownVoters is what a leader's log tells of its voters.
+type knownVoters struct {
 	most    int
 	proven  bool     // otherwise, most counts the known servers
 	members []Member // nil unless it has changed them
 }
 
 // hasPeerOf reports whether the peer in a line has a vote. The line itself has the suffrage with which the replication began.
-func (v electorate) hasPeerOf(e *Event) bool {
+func (v knownVoters) hasPeerOf(e *Event) bool {
 	if v.members == nil {
 		return !hasAny(e.Line.Text, []string{"{Nonvoter ", "{Suffrage:Nonvoter "})
 	}
@@ -159,23 +161,23 @@ func (v electorate) hasPeerOf(e *Event) bool {
 }
 
 // votersAt returns the voters of a leader at one of its lines.
-func (c *scene) votersAt(e *Event) electorate {
+func (c *clusterLines) votersAt(e *Event) knownVoters {
 	proof := c.by[e.Server].before(e.order).lastWhere(func(e *Event) bool {
-		return e.Kind == Reconfigured || e.Kind == Won && !e.PreVote || e.is(newRound)
+		return e.Kind == Reconfigured || e.Kind == Won && !e.PreVote || e.hasTrait(newRound)
 	})
-	keep(proof)
+	keepLines(proof)
 
 	switch {
 	case proof != nil && len(proof.Members) > 0:
 		voters := slices.DeleteFunc(slices.Clone(proof.Members), func(m Member) bool { return m.Nonvoter })
-		return electorate{most: max(len(voters), 1), proven: true, members: voters}
+		return knownVoters{most: max(len(voters), 1), proven: true, members: voters}
 	case proof != nil && proof.Tally > 0: // a candidate stops counting at the quorum, and then names all its peers
-		return electorate{most: min(2*min(proof.Tally, maxServers)-1, len(c.servers)), proven: true}
+		return knownVoters{most: min(2*min(proof.Tally, maxServers)-1, len(c.servers)), proven: true}
 	}
 
 	quiet := slices.DeleteFunc(slices.Clone(c.Files), func(f File) bool { return f.Used() })
 	logged := slices.DeleteFunc(slices.Clone(c.servers), func(v *Server) bool { return !v.HasLog() })
-	return electorate{most: max(len(c.servers), len(logged)+len(quiet), c.chronicle.stored.voters())}
+	return knownVoters{most: max(len(c.servers), len(logged)+len(quiet), c.chronicle.stored.voters())}
 }
 
 // withReplicationError ends a sentence with what all peers have in common. e is nil if they fail in different ways.
@@ -186,7 +188,7 @@ func withReplicationError(e *Event) string {
 	return withError(e)
 }
 
-func (p *episode) quorumSentence() string {
+func (p *incidentEpisode) quorumSentence() string {
 	if !p.certain {
 		return "Unless it has a majority without them, it cannot commit writes while that lasts."
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // allBack returns the line by which all the peers of some failures are in contact again, or nil.
-func (c *scene) allBack(failures events) (last *Event) {
+func (c *clusterLines) allBack(failures eventList) (last *Event) {
 	for _, same := range failures.groups(peerOf) {
 		back := c.contactAfter(same[0].Peer, same)
 		if back == nil {
@@ -24,7 +24,7 @@ func (c *scene) allBack(failures events) (last *Event) {
 }
 
 // reportContact adds a finding about peers that did not answer. It is only a problem if one of them is not seen again.
-func (c *scene) reportContact(failures events, headline, detail string) {
+func (c *clusterLines) reportContact(failures eventList, headline, detail string) {
 	severity, back := Problem, c.allBack(failures)
 	if back != nil || areDelays(failures) {
 		severity = Notice
@@ -34,19 +34,19 @@ func (c *scene) reportContact(failures events, headline, detail string) {
 }
 
 // areDelays reports whether a leader has only warned once of each peer. It warns again if a silence lasts for another lease.
-func areDelays(failures events) bool {
-	return !slices.ContainsFunc(failures.groups(peerOf), func(own events) bool { return len(own) > 1 || !isDelay(own[0]) })
+func areDelays(failures eventList) bool {
+	return !slices.ContainsFunc(failures.groups(peerOf), func(own eventList) bool { return len(own) > 1 || !isDelay(own[0]) })
 }
 
 // isDelay reports whether a line is a single warning of a silence.
 func isDelay(e *Event) bool {
-	return e.Kind == NoContact && e.is(complaint) && e.Count == 1
+	return e.Kind == NoContact && e.hasTrait(complaint) && e.Count == 1
 }
 
 // failedRequests reports the failures that fit no pattern, as what they are.
-func (c *scene) failedRequests(v *Server) {
+func (c *clusterLines) failedRequests(v *Server) {
 	for _, same := range c.surveys[v].failures {
-		failed := same.untold().where(func(e *Event) bool { return e.marks&whileForming == 0 })
+		failed := same.uncovered().where(func(e *Event) bool { return e.marks&whileForming == 0 })
 		if failed == nil || same.partlyTold() && c.allBack(failed) != nil { // the edges of a time that has a finding
 			continue
 		}
@@ -62,23 +62,23 @@ func (c *scene) failedRequests(v *Server) {
 	}
 }
 
-func (c *scene) slowPeers(v *Server) {
+func (c *clusterLines) slowPeers(v *Server) {
 	if !c.mayHave(NoContact) {
 		return
 	}
-	failing := c.own(v, RequestFailed).names(peerOf) // their errors say more
-	silent := c.own(v, NoContact).where(func(e *Event) bool { return !slices.Contains(failing, e.Peer) })
+	failing := c.linesBy(v, RequestFailed).names(peerOf) // their errors say more
+	silent := c.linesBy(v, NoContact).where(func(e *Event) bool { return !slices.Contains(failing, e.Peer) })
 	if silent != nil && !silent.partlyTold() {
 		c.reportContact(silent, noAnswer(silent), "A leader steps down if too few voters answer it for that long.")
 	}
 }
 
 // refusals reports the votes that were refused, unless a line shows that a winner followed.
-func (c *scene) refusals() {
-	for _, same := range c.among(c.events, RefusedVote).groups(func(e *Event) string { return string(e.Reason) }) {
-		refused := same.untold()
+func (c *clusterLines) refusals() {
+	for _, same := range c.ofKind(c.events, RefusedVote).groups(func(e *Event) string { return string(e.Reason) }) {
+		refused := same.uncovered()
 		last := refused.last()
-		if last == nil || c.events.after(last).having(winning) != nil || c.allBack(refused) != nil {
+		if last == nil || c.events.after(last).withTrait(winning) != nil || c.allBack(refused) != nil {
 			continue
 		}
 		why, detail := "the voter's log was newer", last.fill("In the last case, the voter's log ends at $last and the candidate's at $index.")
@@ -96,16 +96,16 @@ func (c *scene) refusals() {
 }
 
 // mismatches reports a follower that rejects entries, unless a line shows that it catches up.
-func (c *scene) mismatches(v *Server) {
-	rejected := c.own(v, LogMismatch)
+func (c *clusterLines) mismatches(v *Server) {
+	rejected := c.linesBy(v, LogMismatch)
 	if rejected == nil {
-		rejected = c.naming(v, AppendRejected)
+		rejected = c.linesAbout(v, AppendRejected)
 	}
 	last := rejected.last()
-	if last == nil || c.about[v.Name].after(last).of(Pipelining) != nil || c.by[v.Name].after(last).of(InstalledSnapshot, Truncated, SnapshotTaken, BecameLeader) != nil {
+	if last == nil || c.about[v.Name].after(last).ofKind(Pipelining) != nil || c.by[v.Name].after(last).ofKind(InstalledSnapshot, Truncated, SnapshotTaken, BecameLeader) != nil {
 		return
 	}
-	if c.own(v, DiskFailed).during(rejected[0].At.Add(-maxError), rejected.end()) != nil { // that says more
+	if c.linesBy(v, DiskFailed).during(rejected[0].At.Add(-maxError), rejected.end()) != nil { // that says more
 		return
 	}
 
@@ -127,8 +127,8 @@ func isError(e *Event) bool {
 }
 
 // otherErrors quotes the errors and warnings that have no Kind.
-func (c *scene) otherErrors(v *Server) {
-	lines := c.own(v, Other)
+func (c *clusterLines) otherErrors(v *Server) {
+	lines := c.linesBy(v, Other)
 	warnings := lines.where(func(e *Event) bool { return e.Line.Level == "WARN" })
 	for _, same := range append(lines.where(isError).commonest(subjectOf), warnings.commonest(subjectOf)...) {
 		e := same[0]

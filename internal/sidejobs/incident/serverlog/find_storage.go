@@ -11,18 +11,18 @@ import (
 )
 
 // failures reports a server's deaths, and the errors of its disk and its snapshots.
-func (c *scene) failures(v *Server) {
+func (c *clusterLines) failures(v *Server) {
 	if !c.mayHave(Panicked, Died, StartFailed, DiskFailed, SnapshotFailed) {
 		return
 	}
 	c.deaths(v)
 	lines := c.by[v.Name]
-	if failed := lines.of(DiskFailed); failed != nil {
+	if failed := lines.ofKind(DiskFailed); failed != nil {
 		err := cmp.Or(failed.commonError(), failed[0])
 		c.report(Problem, TopicDisk, fmt.Sprintf("The storage of %s failed %s%s", v.Name, human.Times(failed.lines()), withErrors(failed)),
 			"One of these lines says “"+attemptOf(err)+"”.", failed[0], err, failed.last()).cover(failed)
 	}
-	for _, failed := range lines.of(SnapshotFailed).groups(snapshotVerb) {
+	for _, failed := range lines.ofKind(SnapshotFailed).groups(snapshotVerb) {
 		c.report(Problem, TopicSnapshotError, fmt.Sprintf("%s failed %s to %s a snapshot%s", v.Name, human.Times(failed.lines()), snapshotVerb(failed[0]), withErrors(failed)),
 			"", failed[0], failed.commonError(), failed.last()).cover(failed)
 	}
@@ -39,12 +39,12 @@ func snapshotVerb(e *Event) string {
 }
 
 // snapshots reports a follower that is sent snapshots.
-func (c *scene) snapshots(v *Server) {
+func (c *clusterLines) snapshots(v *Server) {
 	if !c.mayHave(InstalledSnapshot, SendingSnapshot) && !c.history.hasFailedSnapshot {
 		return
 	}
 
-	lines := append(c.own(v, InstalledSnapshot, Started), c.about[v.Name].where(func(e *Event) bool {
+	lines := append(c.linesBy(v, InstalledSnapshot, Started), c.about[v.Name].where(func(e *Event) bool {
 		return e.Kind == SendingSnapshot || e.Kind == Pipelining || e.Reason == Snapshot
 	})...)
 	slices.SortFunc(lines, inOrder)
@@ -55,31 +55,31 @@ func (c *scene) snapshots(v *Server) {
 	if spell == nil {
 		return
 	}
-	sent, failed, installed := spell.of(SendingSnapshot), spell.of(RequestFailed), spell.of(InstalledSnapshot)
+	sent, failed, installed := spell.ofKind(SendingSnapshot), spell.ofKind(RequestFailed), spell.ofKind(InstalledSnapshot)
 	switch arrived := max(installed.lines(), sent.lines()-failed.lines()); {
 	case arrived >= 2:
 		c.report(Problem, TopicSnapshotLoop, fmt.Sprintf("%s was sent a snapshot at least %s, and no line shows that it caught up in between.",
-			v.Name, howOften(arrived, c.lasted(spell))),
+			v.Name, howOften(arrived, c.duration(spell))),
 			"While it installs one, the leader may delete the entries that follow it. A larger TrailingLogs would keep them.",
 			spell[0], sent.last(), installed.first(), installed.last())
 	case failed.lines() >= 3:
 		c.failedSnapshots(v, failed)
-	case lines.of(InstalledSnapshot) != nil:
-		installed = lines.of(InstalledSnapshot)
+	case lines.ofKind(InstalledSnapshot) != nil:
+		installed = lines.ofKind(InstalledSnapshot)
 		c.report(Notice, TopicSnapshot, fmt.Sprintf("%s installed %s from a leader.", v.Name, human.Count(installed.lines(), "snapshot")),
 			"A leader sends one if its log no longer has the entries that a follower needs.", installed[0], installed.last())
 	}
 }
 
 // failedSnapshots reports that a leader could not send a snapshot, and whether one arrived in the end.
-func (c *scene) failedSnapshots(v *Server, failed events) {
-	headline := fmt.Sprintf("Sending a snapshot to %s failed %s", v.Name, c.often(failed))
+func (c *clusterLines) failedSnapshots(v *Server, failed eventList) {
+	headline := fmt.Sprintf("Sending a snapshot to %s failed %s", v.Name, c.countText(failed))
 	detail := "The leader no longer has the entries that it needs, so it cannot catch up without one."
 
-	installed := c.own(v, InstalledSnapshot).after(failed.last()).first()
-	caughtUp := c.naming(v, Pipelining).after(failed.last()).first()
+	installed := c.linesBy(v, InstalledSnapshot).after(failed.last()).first()
+	caughtUp := c.linesAbout(v, Pipelining).after(failed.last()).first()
 	if installed != nil {
-		detail = fmt.Sprintf("%s installed one at %s.", v.Name, c.when(installed))
+		detail = fmt.Sprintf("%s installed one at %s.", v.Name, c.timeOrLine(installed))
 	} else if caughtUp != nil {
 		detail = c.answerAt(caughtUp)
 	}
@@ -88,13 +88,13 @@ func (c *scene) failedSnapshots(v *Server, failed events) {
 }
 
 // truncation reports the entries that a follower deleted.
-func (c *scene) truncation(v *Server) {
-	cuts := c.own(v, Truncated)
+func (c *clusterLines) truncation(v *Server) {
+	cuts := c.linesBy(v, Truncated)
 	if cuts == nil {
 		return
 	}
 	headline := fmt.Sprintf("%s began to delete the end of its log %s, because it conflicted with the leader's.", v.Name, human.Times(cuts.lines()))
-	failed := c.own(v, DiskFailed).during(cuts[0].At, cuts.end().Add(time.Second)).first()
+	failed := c.linesBy(v, DiskFailed).during(cuts[0].At, cuts.end().Add(time.Second)).first()
 	if cuts.lines() == 1 && failed == nil {
 		headline = v.Name + cuts[0].fill(" deleted its [$entries|last entries], where the leader's log differs.")
 	}
@@ -102,19 +102,19 @@ func (c *scene) truncation(v *Server) {
 }
 
 // restores reports the backups that users gave to a leader. Older versions of raft log a wrong index for them.
-func (c *scene) restores() {
-	restored := c.among(c.events, UserRestored, LoadedBackup)
+func (c *clusterLines) restores() {
+	restored := c.ofKind(c.events, UserRestored, LoadedBackup)
 	if restored == nil {
 		return
 	}
 
 	last := restored.last()
-	headline := fmt.Sprintf("%s restored a backup at %s.", last.Server, c.when(last))
+	headline := fmt.Sprintf("%s restored a backup at %s.", last.Server, c.timeOrLine(last))
 	if n := restored.lines(); n > 1 {
-		headline = fmt.Sprintf("%s restored a backup %s, last at %s.", writersIn(restored), human.Times(n), c.when(last))
+		headline = fmt.Sprintf("%s restored a backup %s, last at %s.", writersIn(restored), human.Times(n), c.timeOrLine(last))
 	}
 	f := c.report(Problem, TopicRestore, headline, restoreEffect, last, restored[0])
-	f.episode = &episode{from: last.At, to: last.At, servers: []string{last.Server}}
+	f.episode = &incidentEpisode{from: last.At, to: last.At, servers: []string{last.Server}}
 }
 
 const restoreEffect = "That replaces the data, so it undoes any write that is not in the backup."

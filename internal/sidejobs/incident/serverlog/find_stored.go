@@ -3,8 +3,8 @@ package serverlog
 import "fmt"
 
 // beyondLogs reports what the data directories show and the lines do not.
-func (c *scene) beyondLogs() {
-	o := &c.chronicle.overruled
+func (c *clusterLines) beyondLogs() {
+	o := &c.chronicle.overrides
 	if o.term > 0 {
 		c.report(Notice, TopicDirectories, c.laterTermSentence(o), "A log or a level is missing, or the directories were copied after the logs.")
 	}
@@ -13,7 +13,7 @@ func (c *scene) beyondLogs() {
 	}
 }
 
-func (s *Story) laterTermSentence(o *overruled) string {
+func (s *Story) laterTermSentence(o *storedOverrides) string {
 	const unknown = "The last leader is unknown: the data directories "
 	switch {
 	case !o.led:
@@ -26,7 +26,7 @@ func (s *Story) laterTermSentence(o *overruled) string {
 	return fmt.Sprintf(unknown+"show that a server won term %d at %s.", o.term, s.timeText(o.began))
 }
 
-func (o *overruled) memberSentences() (all []string) {
+func (o *storedOverrides) memberSentences() (all []string) {
 	if o.stillMembers != nil {
 		all = append(all, "The configuration in the data directories has "+list(o.stillMembers)+", although a leader proposed a removal.")
 	}

@@ -30,7 +30,7 @@ func (s *Story) problemTimes() (times problemTimes) {
 		first := f.At
 		last := f.At
 		for _, e := range f.Events {
-			if !e.is(complaint) { // it is cited for context, and can be days away
+			if !e.hasTrait(complaint) { // it is cited for context, and can be days away
 				continue
 			}
 			if e.At.Before(first) {
@@ -52,7 +52,7 @@ func (s *Story) problemTimes() (times problemTimes) {
 }
 
 // quoteStrays adds a notice with the commonest other errors around the problems. It has no events, because its lines are no part of the story.
-func (s *Story) quoteStrays(strays events) {
+func (s *Story) quoteStrays(strays eventList) {
 	times := s.problemTimes()
 	groups := strays.where(times.areNear).commonest(strayWords)
 	if groups == nil {
@@ -66,8 +66,8 @@ func (s *Story) quoteStrays(strays events) {
 			elsewhere[strayWords(e)]++
 		}
 	}
-	isUsual := func(same events) bool { return elsewhere[strayWords(same[0])] >= len(same) }
-	if i := slices.IndexFunc(groups, func(same events) bool { return !isUsual(same) }); i > 0 {
+	isUsual := func(same eventList) bool { return elsewhere[strayWords(same[0])] >= len(same) }
+	if i := slices.IndexFunc(groups, func(same eventList) bool { return !isUsual(same) }); i > 0 {
 		groups = slices.Concat(groups[i:], groups[:i])
 	}
 
@@ -90,7 +90,7 @@ func (s *Story) quoteStrays(strays events) {
 }
 
 // strayText quotes the first of some errors. Their number is a lower bound, because a flood of them is only sampled.
-func (s *Story) strayText(same events, remark string) string {
+func (s *Story) strayText(same eventList, remark string) string {
 	e := same[0]
 	when := "an error at"
 	if len(same) > 1 {

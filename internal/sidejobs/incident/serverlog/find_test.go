@@ -99,7 +99,7 @@ func TestGist(t *testing.T) {
 		"tls: failed to verify certificate: x509: expired: 2 is after 1": "x509: expired: 2 is after 1",
 		"failed to read type: [12]":                                      "failed to read type: [12]",
 	} {
-		if got := gist(err); got != want {
+		if got := rootError(err); got != want {
 			t.Errorf("got %q, expected %q", got, want)
 		}
 	}
@@ -107,11 +107,11 @@ func TestGist(t *testing.T) {
 
 // findIn runs the finders on the events of a short story.
 func findIn(s *Story) []Finding {
-	h := &history{pasts: map[int]*past{}, clashes: map[uint64]bool{}}
+	h := &finderInput{pasts: map[int]*thinnedFacts{}, clashes: map[uint64]bool{}}
 	h.lines = s.Events
-	var servers []*server
+	var servers []*serverBuilder
 	for _, v := range s.Servers {
-		servers = append(servers, &server{Server: v})
+		servers = append(servers, &serverBuilder{Server: v})
 	}
 	h.chronicles = chroniclesOf(servers)
 	return find(s, h)
@@ -139,7 +139,7 @@ func TestUnopenedFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Lacks(Skipped{Path: "b.log.xz", What: "compressed with xz"})
+	s.Lacks(SkippedFile{Path: "b.log.xz", What: "compressed with xz"})
 	checkFirst(t, s, "b.log.xz was not read, so the findings may be incomplete.", "It is compressed with xz.")
 }
 

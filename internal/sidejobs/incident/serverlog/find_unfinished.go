@@ -10,7 +10,7 @@ import (
 )
 
 // unfinished reports what a server has begun, if no line shows its end.
-func (c *scene) unfinished(v *Server) {
+func (c *clusterLines) unfinished(v *Server) {
 	if !c.mayHave(SnapshotStarted, Transferring, SendingSnapshot, SnapshotArriving, Restoring) {
 		return
 	}
@@ -24,15 +24,15 @@ func (c *scene) unfinished(v *Server) {
 		c.report(Notice, TopicUnfinished, v.Name+" began to take a snapshot, and no line shows its end.",
 			"Until it ends, the log is not compacted.", step)
 	}
-	if e := lines.of(Transferring).last(); e != nil && !slices.ContainsFunc(lines.after(e), func(e *Event) bool { return e.Role != Leader }) {
+	if e := lines.ofKind(Transferring).last(); e != nil && !slices.ContainsFunc(lines.after(e), func(e *Event) bool { return e.Role != Leader }) {
 		c.report(Notice, TopicUnfinished, v.Name+" began to transfer its leadership, and no line shows that it steps down.",
 			"A leader refuses writes during a transfer, and gives up after an election timeout.", e)
 	}
 }
 
 // unfinishedInstall reports a snapshot that is on its way to a server, or that the server restores.
-func (c *scene) unfinishedInstall(v *Server) {
-	var steps events
+func (c *clusterLines) unfinishedInstall(v *Server) {
+	var steps eventList
 	died := false
 	for _, e := range c.by[v.Name] {
 		switch e.Kind {
@@ -54,9 +54,9 @@ func (c *scene) unfinishedInstall(v *Server) {
 		c.slowSnapshot(steps, died)
 		return
 	}
-	sent := c.naming(v, SendingSnapshot).last()
-	if sent == nil || arrived(sent) || c.about[v.Name].after(sent).because(Snapshot) != nil ||
-		c.own(v, InstalledSnapshot, SnapshotFailed).during(sent.At.Add(-maxError), c.events.end()) != nil {
+	sent := c.linesAbout(v, SendingSnapshot).last()
+	if sent == nil || arrived(sent) || c.about[v.Name].after(sent).withReason(Snapshot) != nil ||
+		c.linesBy(v, InstalledSnapshot, SnapshotFailed).during(sent.At.Add(-maxError), c.events.end()) != nil {
 		return
 	}
 	c.report(Notice, TopicUnfinished, fmt.Sprintf("%s began to send a snapshot to %s, and no line shows that it is installed.", sent.Server, v.Name),
@@ -67,20 +67,20 @@ func (c *scene) unfinishedInstall(v *Server) {
 func tellsProgress(e *Event) bool { return strings.Contains(e.Line.Text, " progress") }
 
 // slowSnapshot reports the lines about the progress of one snapshot, after which the process may have died.
-func (c *scene) slowSnapshot(steps events, died bool) {
+func (c *clusterLines) slowSnapshot(steps eventList, died bool) {
 	first, last := steps[0], steps.last()
 	headline := "A snapshot began to arrive at " + last.Server
 	if last.Kind == Restoring {
 		headline = last.Server + " began to restore a snapshot"
 	}
-	severity, lasted := Notice, c.lasted(steps)
+	severity, lasted := Notice, c.duration(steps)
 	if lasted > repeatWindow || died {
 		severity = Problem
 	}
 	progress := sayIf(lasted >= time.Second && last.Percent > 0,
 		fmt.Sprintf("It went from %.3g %% to %.3g %% in %s.", first.Percent, last.Percent, human.Lasting(lasted)))
 	stalled := steps.where(func(e *Event) bool { return e.Percent == last.Percent })
-	if keep(stalled[0]); last.Percent > 0 && c.lasted(stalled) > repeatWindow {
+	if keepLines(stalled[0]); last.Percent > 0 && c.duration(stalled) > repeatWindow {
 		progress = fmt.Sprintf("It stayed there for %s.", human.Lasting(stalled.duration()))
 	}
 	c.report(severity, TopicUnfinished, headline+last.fill("[, and reached $percent %]."),

@@ -11,7 +11,7 @@ import (
 
 // fingerprint sets two hashes, once. Lines have the same subject if they have the same kind, and name the same servers.
 // If they also have the same error, or the same unknown text, they have the same sameness: one repeats the other.
-func (r *record) fingerprint() {
+func (r *lineRecord) fingerprint() {
 	const offset, prime = 14695981039346656037, 1099511628211 // of FNV-1a
 	if r.subject != 0 {
 		return
@@ -46,7 +46,7 @@ func (e *Event) weight() int {
 }
 
 // recordExtra is how many more bytes a record takes than its event.
-const recordExtra = int(unsafe.Sizeof(record{}) - unsafe.Sizeof(Event{}))
+const recordExtra = int(unsafe.Sizeof(lineRecord{}) - unsafe.Sizeof(Event{}))
 
 // absorb makes e stand for other's lines too.
 func (e *Event) absorb(other *Event) {
@@ -73,7 +73,7 @@ const maxOpen = 256
 
 // add keeps the entry of a line, or counts it as a repeat. Only failures are folded, and only
 // while the server keeps its role and no peer comes back.
-func (r *reader) add(s *stream, rec *record) {
+func (r *storyReader) add(s *logStream, rec *lineRecord) {
 	s.closeAfterSilence(rec.At)
 
 	canRepeat := false
@@ -83,7 +83,7 @@ func (r *reader) add(s *stream, rec *record) {
 			return
 		}
 		if rec.Kind == NoContact { // a new silence, so a lone failure before it is of an older one
-			maps.DeleteFunc(s.open, func(_ uint64, e *entry) bool { return e.count == 1 && rec.At.Sub(e.at).Abs() > foldPause })
+			maps.DeleteFunc(s.open, func(_ uint64, e *compactRecord) bool { return e.count == 1 && rec.At.Sub(e.at).Abs() > foldPause })
 		}
 		canRepeat = true
 	case Started, BecameFollower, BecameCandidate, BecameLeader, HeartbeatTimeout, ElectionTimeout, SteppedDown, Pipelining, Launched,
@@ -94,12 +94,12 @@ func (r *reader) add(s *stream, rec *record) {
 		s.starts++
 	}
 	s.places.high++
-	kept := &entry{
+	kept := &compactRecord{
 		at: rec.At, until: rec.At, silence: rec.Silence, text: rec.Line.Text, level: rec.Line.Level, number: rec.Line.Number,
 		count: 1, place: s.places.high, life: s.starts, weight: rec.weight() + recordExtra, paste: rec.paste, sameness: rec.sameness,
 	}
 	if isForeign(rec.Kind) {
-		kept.alarm = &alarm{rec.Kind, rec.Reason, rec.Err, rec.Crash, rec.undated}
+		kept.alarm = &alarmDetails{rec.Kind, rec.Reason, rec.Err, rec.Crash, rec.undated}
 	}
 	s.unsaved = append(s.unsaved, kept)
 	r.sample.add(r.sample.classOf(s, rec), kept, r.budget)
@@ -115,7 +115,7 @@ func (r *reader) add(s *stream, rec *record) {
 }
 
 // closeAfterSilence ends all repeats if frequent ones have stopped for a while. The server may not have run or led in that time.
-func (s *stream) closeAfterSilence(now time.Time) {
+func (s *logStream) closeAfterSilence(now time.Time) {
 	silence := now.Sub(s.addedAt).Abs()
 	s.addedAt = now
 	if silence <= foldPause {
@@ -130,7 +130,7 @@ func (s *stream) closeAfterSilence(now time.Time) {
 }
 
 // changesPace reports whether a line comes much later or sooner than the repeats so far, with time for an election in between.
-func (e *entry) changesPace(at time.Time) bool {
+func (e *compactRecord) changesPace(at time.Time) bool {
 	if e.count < 2 {
 		return false
 	}
@@ -141,10 +141,10 @@ func (e *entry) changesPace(at time.Time) bool {
 }
 
 // pace returns the mean time between at least two lines.
-func (e *entry) pace() time.Duration { return e.until.Sub(e.at) / time.Duration(e.count-1) }
+func (e *compactRecord) pace() time.Duration { return e.until.Sub(e.at) / time.Duration(e.count-1) }
 
 // fold counts a line as a repeat, and reports whether it is one.
-func (s *stream) fold(rec *record) bool {
+func (s *logStream) fold(rec *lineRecord) bool {
 	first := s.open[rec.sameness]
 	if first == nil || first.level != rec.Line.Level || rec.At.Sub(first.until) >= repeatWindow || first.at.Sub(rec.At) >= repeatWindow {
 		return false
@@ -167,14 +167,14 @@ func (s *stream) fold(rec *record) bool {
 }
 
 // isSameSilence reports whether a leader's line is about the silence of some earlier ones. Then it has grown by the time between them.
-func (s *stream) isSameSilence(e *entry, rec *record) bool {
+func (s *logStream) isSameSilence(e *compactRecord, rec *lineRecord) bool {
 	grows := (rec.Silence > e.silence) == (s.forward >= s.back)
 	beginsApart := rec.At.Add(-rec.Silence).Sub(e.until.Add(-e.silence)).Abs()
 	return grows && beginsApart <= maxError
 }
 
 // saveAll adds the new entries to the spill.
-func (r *reader) saveAll() {
+func (r *storyReader) saveAll() {
 	waiting := 0
 	for _, s := range r.streams {
 		for _, e := range s.open {
@@ -195,10 +195,10 @@ func (r *reader) saveAll() {
 }
 
 // save adds the entries of a stream to the spill, except those that can still take a repeat or a stack.
-func (r *reader) save(s *stream) {
-	var waiting []*entry
+func (r *storyReader) save(s *logStream) {
+	var waiting []*compactRecord
 	crash := s.file.trace.crash
-	done := slices.DeleteFunc(s.unsaved, func(e *entry) bool {
+	done := slices.DeleteFunc(s.unsaved, func(e *compactRecord) bool {
 		if awaitsStack := crash != nil && e.alarm != nil && e.alarm.crash == crash; !awaitsStack && s.open[e.sameness] != e {
 			return false
 		}
@@ -209,6 +209,6 @@ func (r *reader) save(s *stream) {
 		return
 	}
 	direction := s.file.direction()
-	slices.SortFunc(done, func(a, b *entry) int { return cmp.Or(a.at.Compare(b.at), direction*(a.place-b.place)) })
+	slices.SortFunc(done, func(a, b *compactRecord) int { return cmp.Or(a.at.Compare(b.at), direction*(a.place-b.place)) })
 	s.batches = append(s.batches, r.spill.add(done))
 }

@@ -70,7 +70,7 @@ func readWithin(t testing.TB, budget int, src io.Reader) *Story {
 	r := newReader()
 	defer r.spill.close()
 	r.budget = budget
-	if err := r.readFrom(t.Context(), &file{Path: "a.log"}, src); err != nil {
+	if err := r.readFrom(t.Context(), &logFile{Path: "a.log"}, src); err != nil {
 		t.Fatal(err)
 	}
 	s, err := r.story(t.Context(), Options{})

@@ -237,7 +237,7 @@ func TestHostsAfterTheSample(t *testing.T) {
 }
 
 func TestEveryClueCanBeFound(t *testing.T) {
-	for _, c := range newDictionary().clues() {
+	for _, c := range newWordingIndex().clues() {
 		if len(c.Text) < envelope.MinClue {
 			t.Errorf("%q is too short", c.Text)
 		}

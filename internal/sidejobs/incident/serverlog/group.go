@@ -14,25 +14,25 @@ import (
 // maxLogs is how many servers can have a log.
 const maxLogs = 64
 
-// server is a Server while the story is put together.
-type server struct {
+// serverBuilder is a Server while the story is put together.
+type serverBuilder struct {
 	Server
-	streams   []*stream
-	records   []*record
+	streams   []*logStream
+	records   []*lineRecord
 	given     string   // the name that the user gave it
 	ids       []string // oldest first
 	addresses []string
-	mentions  map[ref]*server // whom its lines refer to
+	mentions  map[serverRef]*serverBuilder // whom its lines refer to
 
-	// See survey.
-	product      product
+	// See serverSurvey.
+	product      knownProduct
 	lacksInfo    bool
 	begins, ends time.Time // by its own clock
 	runsUntil    time.Time // the same; zero unless its log ends with lines about other things
 }
 
-// untangle returns the streams, with those split that have the lines of several servers but no hosts.
-func (r *reader) untangle() (all []*stream) {
+// splitMixedStreams returns the streams, with those split that have the lines of several servers but no hosts.
+func (r *storyReader) splitMixedStreams() (all []*logStream) {
 	hosts := hostsOf(r.streams)
 	for _, s := range r.streams {
 		ids, addresses := selves(s.records)
@@ -47,8 +47,8 @@ func (r *reader) untangle() (all []*stream) {
 			all = append(all, s)
 			continue
 		}
-		var parts []*stream
-		for _, run := range runs(s.records) {
+		var parts []*logStream
+		for _, run := range splitAtTimeJumps(s.records) {
 			if parts = append(parts, s.only(run).byWriter()...); len(parts) > maxLogs {
 				parts, s.unread = parts[:maxLogs], UnreadLimit
 				break
@@ -63,8 +63,8 @@ func (r *reader) untangle() (all []*stream) {
 }
 
 // hostsOf returns the hosts that each file names.
-func hostsOf(streams []*stream) map[*file][]string {
-	hosts := map[*file][]string{}
+func hostsOf(streams []*logStream) map[*logFile][]string {
+	hosts := map[*logFile][]string{}
 	for _, s := range streams {
 		if s.host != "" {
 			hosts[s.file] = addNew(hosts[s.file], s.host)
@@ -74,7 +74,7 @@ func hostsOf(streams []*stream) map[*file][]string {
 }
 
 // selves returns the IDs and the addresses that lines give as their server's own, the newest last.
-func selves(records []*record) (ids, addresses []string) {
+func selves(records []*lineRecord) (ids, addresses []string) {
 	add := func(all []string, one string) []string {
 		if one == "" || len(all) > maxLogs {
 			return all
@@ -87,8 +87,8 @@ func selves(records []*record) (ids, addresses []string) {
 	return ids, addresses
 }
 
-// runs cuts records where the time goes back, as it does between files that were concatenated.
-func runs(records []*record) (all [][]*record) {
+// splitAtTimeJumps cuts records where the time goes back, as it does between files that were concatenated.
+func splitAtTimeJumps(records []*lineRecord) (all [][]*lineRecord) {
 	start := 0
 	for i := 1; i < len(records); i++ {
 		if records[i-1].At.Sub(records[i].At) > time.Second && records[i-1].Count == 1 && records[i].Count == 1 {
@@ -99,8 +99,8 @@ func runs(records []*record) (all [][]*record) {
 }
 
 // interleaved reports whether a server's own address or ID changes without a restart.
-func interleaved(records []*record) bool {
-	var self ref
+func interleaved(records []*lineRecord) bool {
+	var self serverRef
 	changes := func(old *string, now string) bool {
 		was := *old
 		if now != "" {
@@ -110,7 +110,7 @@ func interleaved(records []*record) bool {
 	}
 	for i, rec := range records {
 		if i > 0 && rec.life != records[i-1].life {
-			self = ref{}
+			self = serverRef{}
 		}
 		if changes(&self.id, rec.self.id) || changes(&self.address, rec.self.address) {
 			return true
@@ -120,7 +120,7 @@ func interleaved(records []*record) bool {
 }
 
 // only returns the part of a stream that has some neighboring records.
-func (s *stream) only(records []*record) *stream {
+func (s *logStream) only(records []*lineRecord) *logStream {
 	part := *s
 	part.records, part.places = records, placesOf(records)
 	return &part
@@ -128,10 +128,10 @@ func (s *stream) only(records []*record) *stream {
 
 // byWriter cuts a run into the parts of its servers. Lines that any of them may have written belong to none.
 // Between two pastes with prose between them, the server can change.
-func (s *stream) byWriter() (parts []*stream) {
+func (s *logStream) byWriter() (parts []*logStream) {
 	run := s.records
 	if !interleaved(run) {
-		return []*stream{s}
+		return []*logStream{s}
 	}
 	s.origin.unread = UnreadWriter
 	rest, start := *s, 0
@@ -152,20 +152,20 @@ func (s *stream) byWriter() (parts []*stream) {
 }
 
 // bySelf returns a part for each address that lines give as their server's own.
-func (s *stream) bySelf() (parts []*stream) {
+func (s *logStream) bySelf() (parts []*logStream) {
 	_, addresses := selves(s.records)
 	for _, address := range addresses {
 		part := *s
 		part.address = address
-		part.records = slices.DeleteFunc(slices.Clone(s.records), func(rec *record) bool { return !part.has(rec) })
+		part.records = slices.DeleteFunc(slices.Clone(s.records), func(rec *lineRecord) bool { return !part.has(rec) })
 		parts = append(parts, &part)
 	}
 	return parts
 }
 
-// source is a stream, with what tells which server wrote it.
-type source struct {
-	*stream
+// identifiedStream is a stream, with what tells which server wrote it.
+type identifiedStream struct {
+	*logStream
 	given          string
 	stem           string // its file's path without what rotation adds
 	ids, addresses []string
@@ -174,17 +174,17 @@ type source struct {
 }
 
 // group puts the streams of each server together.
-func (r *reader) group(streams []*stream) (all []*server) {
-	var groups [][]source
+func (r *storyReader) group(streams []*logStream) (all []*serverBuilder) {
+	var groups [][]identifiedStream
 	for _, s := range r.sources(streams) {
-		i := slices.IndexFunc(groups, func(g []source) bool {
+		i := slices.IndexFunc(groups, func(g []identifiedStream) bool {
 			return slices.ContainsFunc(g, s.sameServer) && !slices.ContainsFunc(g, s.otherServer)
 		})
 		switch {
 		case i >= 0:
 			groups[i] = append(groups[i], s)
 		case len(groups) < maxLogs:
-			groups = append(groups, []source{s})
+			groups = append(groups, []identifiedStream{s})
 		default:
 			s.origin.unread = UnreadLimit
 		}
@@ -196,7 +196,7 @@ func (r *reader) group(streams []*stream) (all []*server) {
 }
 
 // sources describes the streams, and sorts them by time.
-func (r *reader) sources(streams []*stream) (all []source) {
+func (r *storyReader) sources(streams []*logStream) (all []identifiedStream) {
 	hosts := hostsOf(streams)
 	for _, f := range r.files {
 		if f.name != "" && len(hosts[f]) > 1 {
@@ -204,7 +204,7 @@ func (r *reader) sources(streams []*stream) (all []source) {
 		}
 	}
 	for _, s := range streams {
-		if jumps := len(runs(s.records)) - 1; jumps > 0 {
+		if jumps := len(splitAtTimeJumps(s.records)) - 1; jumps > 0 {
 			times := human.Times(jumps)
 			if s.sampled {
 				times = "at least " + times
@@ -212,7 +212,7 @@ func (r *reader) sources(streams []*stream) (all []source) {
 			r.note("In %s, the time goes back %s. Its lines are sorted by time.", s.file.Path, times)
 		}
 		sortByTime(s.records)
-		src := source{stream: s, stem: stemOf(s.file.Path)}
+		src := identifiedStream{logStream: s, stem: stemOf(s.file.Path)}
 		if !s.part && len(hosts[s.file]) <= 1 {
 			src.given = s.file.name
 		}
@@ -222,12 +222,12 @@ func (r *reader) sources(streams []*stream) (all []source) {
 		src.first, src.last = span(s.records)
 		all = append(all, src)
 	}
-	slices.SortStableFunc(all, func(a, b source) int { return a.first.Compare(b.first) })
+	slices.SortStableFunc(all, func(a, b identifiedStream) int { return a.first.Compare(b.first) })
 	return all
 }
 
 // addAdvertised adds what the application says of itself. Servers on different hosts can have the same loopback address.
-func (a *source) addAdvertised() {
+func (a *identifiedStream) addAdvertised() {
 	for _, rec := range a.records {
 		if id := rec.advertised.id; id != "" {
 			a.ids = addNew(a.ids, id)
@@ -247,7 +247,7 @@ func stemOf(path string) string {
 }
 
 // sameServer reports whether anything says that one server wrote both. b begins first.
-func (a source) sameServer(b source) bool {
+func (a identifiedStream) sameServer(b identifiedStream) bool {
 	arePlain := !a.part && !b.part
 	haveHosts := arePlain && a.host != "" && b.host != ""
 	switch {
@@ -272,7 +272,7 @@ func (a source) sameServer(b source) bool {
 }
 
 // endsStopped reports whether the last line that tells a role shows the end of the process.
-func (a source) endsStopped() bool {
+func (a identifiedStream) endsStopped() bool {
 	for _, rec := range slices.Backward(a.records) {
 		if role := kinds[rec.Kind].leaves; role != "" {
 			return role == Stopped && rec.Kind != Launched
@@ -282,17 +282,17 @@ func (a source) endsStopped() bool {
 }
 
 // hasOtherIdentity reports whether the IDs tell two servers apart. One that generates its ID gets a new one when it is wiped.
-func (a source) hasOtherIdentity(b source) bool {
+func (a identifiedStream) hasOtherIdentity(b identifiedStream) bool {
 	return areDisjoint(a.ids, b.ids) && (areDisjoint(a.addresses, b.addresses) || !uuid.MatchString(a.ids[0]))
 }
 
 // isCopyOf reports whether both have the same lines, and two servers cannot. Followers often log the same in the same second.
-func (a source) isCopyOf(b source) bool {
+func (a identifiedStream) isCopyOf(b identifiedStream) bool {
 	if a.form == envelope.NoTime || len(a.records) != len(b.records) || len(a.records) <= 2 {
 		return false
 	}
 
-	leads := slices.ContainsFunc(a.records, func(rec *record) bool { return senseOf(&rec.Event).traits&(leading|replicating) != 0 })
+	leads := slices.ContainsFunc(a.records, func(rec *lineRecord) bool { return kindMeaningOf(&rec.Event).traits&(leading|replicating) != 0 })
 	return (!a.whole || leads) && shared(a, b) == len(a.records)
 }
 
@@ -300,7 +300,7 @@ func (a source) isCopyOf(b source) bool {
 func areDisjoint(a, b []string) bool { return len(a) > 0 && len(b) > 0 && !shareAny(a, b) }
 
 // otherServer reports whether anything says that different servers wrote them.
-func (a source) otherServer(b source) bool {
+func (a identifiedStream) otherServer(b identifiedStream) bool {
 	switch {
 	case a.given != "" && b.given != "":
 		return a.given != b.given
@@ -325,10 +325,10 @@ type lineKey struct {
 	text string
 }
 
-func (r *record) key() lineKey { return lineKey{r.At.UnixMilli(), r.Line.Text} }
+func (r *lineRecord) key() lineKey { return lineKey{r.At.UnixMilli(), r.Line.Text} }
 
 // shared counts the records of b that a has too.
-func shared(a, b source) (n int) {
+func shared(a, b identifiedStream) (n int) {
 	if a.first.After(b.last) || b.first.After(a.last) {
 		return 0
 	}
@@ -345,69 +345,69 @@ func shared(a, b source) (n int) {
 }
 
 // merge makes a server from its sources.
-func merge(sources []source) *server {
-	v := &server{}
-	from := map[*record]*stream{}
+func merge(sources []identifiedStream) *serverBuilder {
+	v := &serverBuilder{}
+	from := map[*lineRecord]*logStream{}
 	for _, s := range sources {
 		for _, rec := range s.records {
-			v.records, from[rec] = append(v.records, rec), s.stream
+			v.records, from[rec] = append(v.records, rec), s.logStream
 		}
 		if s.given != "" {
 			v.given = s.given
 		}
-		v.streams, v.Files = append(v.streams, s.stream), addNew(v.Files, s.file.Path)
+		v.streams, v.Files = append(v.streams, s.logStream), addNew(v.Files, s.file.Path)
 	}
 	sortByTime(v.records)
-	c := newCopies(v)
-	v.records = slices.DeleteFunc(v.records, func(rec *record) bool { return c.repeats(from[rec], rec) })
+	c := newDuplicateFinder(v)
+	v.records = slices.DeleteFunc(v.records, func(rec *lineRecord) bool { return c.repeats(from[rec], rec) })
 	v.ids, v.addresses = selves(v.records)
 	v.adoptAdvertised()
 	v.survey()
 	return v
 }
 
-// copies finds the lines that several streams of a server have.
-type copies struct {
-	now   int64              // in milliseconds
-	seen  map[string]*stream // the lines of that time
-	found map[*stream]copied // nil if there is only one stream
+// duplicateFinder finds the lines that several streams of a server have.
+type duplicateFinder struct {
+	now   int64                         // in milliseconds
+	seen  map[string]*logStream         // the lines of that time
+	found map[*logStream]duplicateCount // nil if there is only one stream
 }
 
-// copied is what a stream repeats.
-type copied struct {
+// duplicateCount is what a stream repeats.
+type duplicateCount struct {
 	lines int
-	of    *stream
+	of    *logStream
 }
 
-func newCopies(v *server) (c copies) {
+func newDuplicateFinder(v *serverBuilder) (c duplicateFinder) {
 	if len(v.streams) > 1 {
-		c.found = map[*stream]copied{}
+		c.found = map[*logStream]duplicateCount{}
 	}
 	return c
 }
 
 // repeats reports whether another stream had a record. It must get them by time.
-func (c *copies) repeats(s *stream, rec *record) bool {
+func (c *duplicateFinder) repeats(s *logStream, rec *lineRecord) bool {
 	const few, most = 8, 1 << 14 // lines in one millisecond
 	if c.found == nil {
 		return false
 	}
 	switch now := rec.At.UnixMilli(); {
 	case c.seen == nil, now != c.now && len(c.seen) > few, len(c.seen) > most:
-		c.now, c.seen = now, map[string]*stream{}
+		c.now, c.seen = now, map[string]*logStream{}
 	case now != c.now:
 		c.now = now
 		clear(c.seen)
 	}
 	if other := c.seen[rec.Line.Text]; other != nil && other != s {
-		c.found[s] = copied{c.found[s].lines + rec.Count, other}
+		c.found[s] = duplicateCount{c.found[s].lines + rec.Count, other}
 		return true
 	}
 	c.seen[rec.Line.Text] = s
 	return false
 }
 
-func (r *reader) noteCopies(streams []*stream, c copies) {
+func (r *storyReader) noteCopies(streams []*logStream, c duplicateFinder) {
 	for _, s := range streams {
 		if found, ok := c.found[s]; ok {
 			r.note("%s repeats %s of %s. Each line counts once.", s.file.Path, human.Count(found.lines, "line"), found.of.file.Path)
@@ -416,7 +416,7 @@ func (r *reader) noteCopies(streams []*stream, c copies) {
 }
 
 // app returns the application that wrote the server's log, if its lines tell.
-func (v *server) app() string {
+func (v *serverBuilder) app() string {
 	for _, s := range v.streams {
 		if s.app != "" {
 			return s.app
@@ -426,11 +426,11 @@ func (v *server) app() string {
 }
 
 // ranRaft reports whether the server's log has a line of raft's, and not only alarms.
-func (v *server) ranRaft() bool {
-	return slices.ContainsFunc(v.streams, func(s *stream) bool { return s.process.seen })
+func (v *serverBuilder) ranRaft() bool {
+	return slices.ContainsFunc(v.streams, func(s *logStream) bool { return s.process.seen })
 }
 
 // timed reports whether the server's lines have times. Next to raft's lines, a file with only a panic needs none.
-func (v *server) timed() bool {
-	return !slices.ContainsFunc(v.streams, func(s *stream) bool { return s.form == envelope.NoTime && s.process.seen == v.ranRaft() })
+func (v *serverBuilder) timed() bool {
+	return !slices.ContainsFunc(v.streams, func(s *logStream) bool { return s.form == envelope.NoTime && s.process.seen == v.ranRaft() })
 }

@@ -71,14 +71,14 @@ func TestClonedID(t *testing.T) {
 		{"a new server", starts(id, 1, 3), starts(id, 2, 1), "a b c", true},
 		{"a move", starts(id, 1, 3), starts(id, 2, 1) + stops, "b c", false},
 	} {
-		s, err := readFiles(t, Options{Known: []Known{{"b", id, "10.1.0.2:7"}}}, "a.log", c.a, "b.log", c.b, "c.log", leader)
+		s, err := readFiles(t, Options{Known: []KnownServer{{"b", id, "10.1.0.2:7"}}}, "a.log", c.a, "b.log", c.b, "c.log", leader)
 		if err != nil {
 			t.Fatal(err)
 		}
 		checkStory(t, s)
 
 		isTold := strings.Contains(firstLines(s), "a ran with the ID of b, so it may be a clone.")
-		if logNames(s) != c.want || isTold != c.isClone || s.Server("b").Files[0] != "b.log" || events(s.Events).last().Peer != "b" {
+		if logNames(s) != c.want || isTold != c.isClone || s.Server("b").Files[0] != "b.log" || eventList(s.Events).last().Peer != "b" {
 			t.Errorf("%s: got\n%s", c.name, textOf(t, s))
 		}
 	}
@@ -87,7 +87,7 @@ func TestClonedID(t *testing.T) {
 func TestANamedHostIsNotTheUnnamedOne(t *testing.T) {
 	log := "red | " + follows + strings.ReplaceAll(follows, ".1:7", ".2:7") + "blue | 2025-03-09T10:00:01.000Z panic: boom\n"
 	s := readWithin(t, 1<<20, strings.NewReader(log))
-	if e := events(s.Events).last(); e.Kind != Panicked || e.Server != "blue" {
+	if e := eventList(s.Events).last(); e.Kind != Panicked || e.Server != "blue" {
 		t.Errorf("got %s of %s, expected the panic of blue", e.Kind, e.Server)
 	}
 }

@@ -15,15 +15,15 @@ import (
 // sampleSize is how many lines of a file decide where its lines name their server.
 const sampleSize = 2048
 
-// sampled is a line that waits for that decision.
-type sampled struct {
+// sampledLine is a line that waits until it is known where the lines of its file name their server.
+type sampledLine struct {
 	line envelope.Line
-	rec  record
+	rec  lineRecord
 }
 
-func newSampled(l *envelope.Line, rec *record) *sampled {
+func newSampled(l *envelope.Line, rec *lineRecord) *sampledLine {
 	clip := func(name []byte) []byte { return bytes.Clone(name[:min(len(name), maxName)]) }
-	s := &sampled{envelope.Line{Level: l.Level, Time: l.Time, Program: clip(l.Program), Logger: clip(l.Logger)}, *rec}
+	s := &sampledLine{envelope.Line{Level: l.Level, Time: l.Time, Program: clip(l.Program), Logger: clip(l.Logger)}, *rec}
 	s.rec.At = l.Time.Time
 	for _, n := range l.Names {
 		n.Place.Key = strings.Clone(n.Place.Key[:min(len(n.Place.Key), maxName)])
@@ -32,36 +32,36 @@ func newSampled(l *envelope.Line, rec *record) *sampled {
 	return s
 }
 
-// column is the names that the lines of a sample have at one place.
-type column struct {
+// nameColumn is the names that the lines of a sample have at one place.
+type nameColumn struct {
 	envelope.Place
 	lines     int
 	names     map[string]bool
-	writers   map[[2]string]*record // by name and application: the last line that has the server's own address
-	addresses map[string]string     // the first name of each such address
-	mixes     bool                  // a name has the lines of several servers
-	splits    bool                  // a server has several names
+	writers   map[[2]string]*lineRecord // by name and application: the last line that has the server's own address
+	addresses map[string]string         // the first name of each such address
+	mixes     bool                      // a name has the lines of several servers
+	splits    bool                      // a server has several names
 
 	components map[string]string // the first name of each: see componentOf
 	shares     bool              // a component has several names, so they are not its logger's prefix
 	hasRaft    bool              // a line is raft's
 }
 
-func newColumn(place envelope.Place) *column {
-	return &column{
-		Place: place, names: map[string]bool{}, writers: map[[2]string]*record{}, addresses: map[string]string{}, components: map[string]string{},
+func newColumn(place envelope.Place) *nameColumn {
+	return &nameColumn{
+		Place: place, names: map[string]bool{}, writers: map[[2]string]*lineRecord{}, addresses: map[string]string{}, components: map[string]string{},
 	}
 }
 
 // componentOf tells the parts of a program apart: by their loggers, or else by their messages.
-func componentOf(s *sampled) string {
+func componentOf(s *sampledLine) string {
 	if len(s.line.Logger) > 0 || !isForeign(s.rec.Kind) {
 		return string(s.line.Logger)
 	}
 	return withoutDigits(attemptOf(&s.rec.Event))
 }
 
-func (c *column) add(name string, s *sampled) {
+func (c *nameColumn) add(name string, s *sampledLine) {
 	c.lines++
 	c.names[name] = true
 	c.hasRaft = c.hasRaft || !isForeign(s.rec.Kind)
@@ -85,7 +85,7 @@ func (c *column) add(name string, s *sampled) {
 	}
 }
 
-func (c *column) all(test func(name string) bool) bool {
+func (c *nameColumn) all(test func(name string) bool) bool {
 	for name := range c.names {
 		if !test(name) {
 			return false
@@ -94,7 +94,7 @@ func (c *column) all(test func(name string) bool) bool {
 	return true
 }
 
-func (c *column) numbered() bool {
+func (c *nameColumn) numbered() bool {
 	return c.all(hasDigit)
 }
 
@@ -102,7 +102,7 @@ func hasDigit(name string) bool { return strings.ContainsAny(name, "0123456789")
 
 // namesServers reports whether the names can be those of servers. whole is the sample under one name,
 // and members has the IDs and hosts that its messages mention.
-func (c *column) namesServers(whole *column, members map[string]bool) bool {
+func (c *nameColumn) namesServers(whole *nameColumn, members map[string]bool) bool {
 	const largeCluster = 7
 	varies := len(c.names) > 1
 	separates := varies && whole.mixes && !c.mixes && !c.splits
@@ -135,11 +135,11 @@ type rankedPlace struct {
 }
 
 // rankPlaces prefers the places whose names tell the servers of a sample apart.
-func rankPlaces(sample []*sampled) (places hostPlaces) {
+func rankPlaces(sample []*sampledLine) (places hostPlaces) {
 	const maxPlaces = 64
-	var columns []*column
+	var columns []*nameColumn
 	whole, members := newColumn(envelope.Place{}), map[string]bool{}
-	mention := func(to ref) { members[to.id], members[shortHost(to.address)] = true, true }
+	mention := func(to serverRef) { members[to.id], members[shortHost(to.address)] = true, true }
 	for _, s := range sample {
 		if s.rec.Kind == Recovered { // another component writes it
 			continue
@@ -149,7 +149,7 @@ func rankPlaces(sample []*sampled) (places hostPlaces) {
 		mention(s.rec.advertised)
 		s.rec.eachRef(mention)
 		for _, n := range s.line.Names {
-			i := slices.IndexFunc(columns, func(c *column) bool { return c.Place == n.Place })
+			i := slices.IndexFunc(columns, func(c *nameColumn) bool { return c.Place == n.Place })
 			if i < 0 && len(columns) < maxPlaces {
 				i, columns = len(columns), append(columns, newColumn(n.Place))
 			}

@@ -1,36 +1,36 @@
 package serverlog
 
-// trait is something that a line shows.
-type trait uint16
+// lineTrait is something that a line shows.
+type lineTrait uint16
 
 const (
-	leading     trait = 1 << iota // its server leads
-	replicating                   // its server leads, or has led: the goroutines that replicate can log long after a step-down
-	following                     // its server has heard from a leader
-	winning                       // its server has just won
-	newRound                      // its server begins a campaign
-	voting                        // its server is in the middle of a campaign
-	answered                      // its peer has answered
-	unanswered                    // its peer has not
-	hearing                       // its server has got a message
-	early                         // a process can log it before "initial configuration"
-	upkeep                        // it does not change who leads, or who must answer
-	complaint                     // it is a warning or an error, even if the log has lost its level
+	leading     lineTrait = 1 << iota // its server leads
+	replicating                       // its server leads, or has led: the goroutines that replicate can log long after a step-down
+	following                         // its server has heard from a leader
+	winning                           // its server has just won
+	newRound                          // its server begins a campaign
+	voting                            // its server is in the middle of a campaign
+	answered                          // its peer has answered
+	unanswered                        // its peer has not
+	hearing                           // its server has got a message
+	early                             // a process can log it before "initial configuration"
+	upkeep                            // it does not change who leads, or who must answer
+	complaint                         // it is a warning or an error, even if the log has lost its level
 )
 
-// is reports whether a line has any of some traits.
-func (e *Event) is(some trait) bool { return e.traits&some != 0 }
+// hasTrait reports whether a line has any of some traits.
+func (e *Event) hasTrait(some lineTrait) bool { return e.traits&some != 0 }
 
-// sense is what the lines of a Kind mean.
-type sense struct {
+// kindMeaning is what the lines of a Kind mean.
+type kindMeaning struct {
 	// needs is the role that a server must have to write the line, and leaves the one that it has after it.
 	// Only the lines of raft's main goroutine have them.
 	needs, leaves Role
-	traits        trait
+	traits        lineTrait
 	sentence      string // see Event.fill
 }
 
-var kinds = map[Kind]sense{
+var kinds = map[Kind]kindMeaning{
 	Started:         {"", Follower, 0, "starts[ with $voters][ and $nonvoters]"},
 	Recovered:       {"", "", early, "recovers from peers.json"},
 	BecameFollower:  {"", Follower, 0, "becomes a follower[ of $leader]"},
@@ -123,8 +123,8 @@ var reasons = map[Kind]map[Reason]string{
 	RequestFailed: {Heartbeat: "a heartbeat", Append: "AppendEntries", Vote: "a vote request", Snapshot: "a snapshot"},
 }
 
-// senseOf returns the row of a line's Kind, with what the values in the line change.
-func senseOf(e *Event) sense {
+// kindMeaningOf returns the row of a line's Kind, with what the values in the line change.
+func kindMeaningOf(e *Event) kindMeaning {
 	s := kinds[e.Kind]
 	switch {
 	case e.Reason == Shutdown:
@@ -155,19 +155,19 @@ func senseOf(e *Event) sense {
 }
 
 // ProvesLeader reports whether only a server that leads at that time logs the line.
-func (e *Event) ProvesLeader() bool { return senseOf(e).traits&leading != 0 }
+func (e *Event) ProvesLeader() bool { return kindMeaningOf(e).traits&leading != 0 }
 
 // ProvesRole reports whether the line itself shows the Role of its server.
 func (e *Event) ProvesRole() bool {
-	s := senseOf(e)
+	s := kindMeaningOf(e)
 	return s.leaves != "" || s.traits&following != 0
 }
 
 // IsAnswer reports whether the line says that its peer has answered.
-func (e *Event) IsAnswer() bool { return senseOf(e).traits&answered != 0 }
+func (e *Event) IsAnswer() bool { return kindMeaningOf(e).traits&answered != 0 }
 
 // IsFailure reports whether the line names a peer that was not reached.
-func (e *Event) IsFailure() bool { return e.Peer != "" && senseOf(e).traits&unanswered != 0 }
+func (e *Event) IsFailure() bool { return e.Peer != "" && kindMeaningOf(e).traits&unanswered != 0 }
 
 // IsUndated reports whether the line tells of a death, and only has the time of the line before it.
 func (e *Event) IsUndated() bool { return e.Crash != nil && e.Crash.untimed && endsProcess(e.Kind) }
@@ -175,7 +175,7 @@ func (e *Event) IsUndated() bool { return e.Crash != nil && e.Crash.untimed && e
 // leaderIn returns the server that a line shows as the leader, or nothing.
 func leaderIn(e *Event) string {
 	steppedDown := e.Role != Leader && e.Role != ""
-	if e.is(leading) || e.is(replicating) && !steppedDown {
+	if e.hasTrait(leading) || e.hasTrait(replicating) && !steppedDown {
 		return e.Server
 	}
 	return e.Leader

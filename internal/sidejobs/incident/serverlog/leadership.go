@@ -12,20 +12,20 @@ type Leadership []Span
 // Span is a time in which the lines give one answer to who led.
 type Span struct {
 	From, To time.Time
-	Led      Led
+	Led      LeaderStatus
 	Leaders  []string // if it is LedByServer. Only a split cluster or differing clocks give several
 	Outage   bool     // nobody led, and that was no short election after a start, a transfer or an orderly stop
 
 	Begin, End Line // at From and at To. End is zero if the logs end first
 }
 
-// Led is an answer to who led.
-type Led uint8
+// LeaderStatus is an answer to who led.
+type LeaderStatus uint8
 
 // The answers.
 const (
-	LedByUnknown Led = iota // the logs cannot show it
-	LedByNobody             // each server's log would show that it leads, or too few servers can have had a leader
+	LedByUnknown LeaderStatus = iota // the logs cannot show it
+	LedByNobody                      // each server's log would show that it leads, or too few servers can have had a leader
 	LedByServer
 )
 
@@ -67,7 +67,7 @@ func (c *chronicle) leadership() (all Leadership) {
 	return all
 }
 
-func (c *chronicle) spanOf(p piece) Span {
+func (c *chronicle) spanOf(p claimInterval) Span {
 	s := Span{From: p.From, To: p.To, Outage: p.Outage, Begin: p.line}
 	for i, state := range p.States {
 		if state == StateLeads {
@@ -86,7 +86,7 @@ func (c *chronicle) spanOf(p piece) Span {
 }
 
 // ledDuring returns a server that leads between the first and the last of some lines, or nothing.
-func (c *chronicle) ledDuring(lines events) string {
+func (c *chronicle) ledDuring(lines eventList) string {
 	from, to := lines[0].At, lines.end()
 	for _, s := range c.spans.During(from, to) {
 		if s.Led == LedByServer && s.From.Before(to) && s.To.After(from) {

@@ -30,7 +30,7 @@ func (s *Server) MayHideStart(at time.Time) bool {
 }
 
 // mayRestartBetween reports whether some of a server's lines have a pause that can hide a start.
-func (s *Server) mayRestartBetween(own events) bool {
+func (s *Server) mayRestartBetween(own eventList) bool {
 	var reached time.Time
 	for i, e := range own {
 		if i > 0 && e.At.Sub(reached) > resolution && s.MayHideStart(e.At) {
@@ -49,7 +49,7 @@ func (c *chronicle) followLevels(now time.Time) {
 }
 
 // surveyLevels looks at each series of records between two INFO lines.
-func (v *server) surveyLevels() {
+func (v *serverBuilder) surveyLevels() {
 	v.levels = nil
 	v.lastInfo = time.Time{}
 	if !v.Shows.Info {
@@ -71,21 +71,21 @@ func (v *server) surveyLevels() {
 	}
 }
 
-func isLaunch(rec *record) bool { return rec.Kind == Launched }
+func isLaunch(rec *lineRecord) bool { return rec.Kind == Launched }
 
 func isInfo(level string) bool { return level == "INFO" || level == "DEBUG" }
 
 // surveySeries adds a span if some records without INFO can be of a process with a higher level.
-func (v *server) surveySeries(first, end int) {
+func (v *serverBuilder) surveySeries(first, end int) {
 	before, series, after := v.records[:first], v.records[first:end], v.records[end:]
-	atWork := func(rec *record) bool { return senseOf(&rec.Event).traits&early == 0 }
+	atWork := func(rec *lineRecord) bool { return kindMeaningOf(&rec.Event).traits&early == 0 }
 	if len(series) == 0 || len(v.levels) == maxLogs {
 		return
 	}
 
 	var span levelSpan
 	if len(after) > 0 {
-		isSampled := first > 0 && slices.ContainsFunc(v.records[first:end+1], func(rec *record) bool { return rec.afterDrop })
+		isSampled := first > 0 && slices.ContainsFunc(v.records[first:end+1], func(rec *lineRecord) bool { return rec.afterDrop })
 		next := slices.IndexFunc(after, atWork)
 		if isSampled || next < 0 || after[next].Kind != Started {
 			return
@@ -115,23 +115,23 @@ func (v *server) surveySeries(first, end int) {
 	}
 
 	span.shows = v.coverageOf(series)
-	span.hasRaft = slices.ContainsFunc(series, func(rec *record) bool { return atWork(rec) && !isForeign(rec.Kind) })
+	span.hasRaft = slices.ContainsFunc(series, func(rec *lineRecord) bool { return atWork(rec) && !isForeign(rec.Kind) })
 	v.levels = append(v.levels, span)
 }
 
 // skipsInfo reports whether some records need a change of the role, which raft would have logged as INFO.
-func (v *server) skipsInfo(before, series []*record) bool {
+func (v *serverBuilder) skipsInfo(before, series []*lineRecord) bool {
 	var role Role
 	for _, rec := range before {
-		if leaves := senseOf(&rec.Event).leaves; leaves != "" && !isLeaderNews(rec.Kind) {
+		if leaves := kindMeaningOf(&rec.Event).leaves; leaves != "" && !isLeaderNews(rec.Kind) {
 			role = leaves
 		}
 	}
 
-	series = slices.DeleteFunc(slices.Clone(series), func(rec *record) bool { return isForeign(rec.Kind) })
+	series = slices.DeleteFunc(slices.Clone(series), func(rec *lineRecord) bool { return isForeign(rec.Kind) })
 	lastInfo := before[len(before)-1].At
-	return slices.ContainsFunc(series, func(rec *record) bool {
-		s := senseOf(&rec.Event)
+	return slices.ContainsFunc(series, func(rec *lineRecord) bool {
+		s := kindMeaningOf(&rec.Event)
 		switch quiet := rec.At.Sub(lastInfo); {
 		case quiet <= maxDelay:
 			return false

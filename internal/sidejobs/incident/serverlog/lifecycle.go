@@ -138,7 +138,7 @@ func lifecycleWordingOf(text string) (*lifecycleWording, []string) {
 }
 
 // parseLifecycle gives a Kind to a line that is not raft's. It reports whether the line is about the server's lifecycle.
-func parseLifecycle(logger []byte, r *record) bool {
+func parseLifecycle(logger []byte, r *lineRecord) bool {
 	w, groups := lifecycleWordingOf(r.Line.Text)
 	if w == nil || w.loggers != nil && !slices.Contains(w.loggers, string(logger)) {
 		return false
@@ -170,7 +170,7 @@ const bannerLinesMax = 64
 
 // readLifecycle keeps a lifecycle line. A banner has no times, and belongs to the lines that follow it, because those before it
 // can be days older. So such a line waits for the next time.
-func (r *reader) readLifecycle(f *file, l *envelope.Line, rec *record) {
+func (r *storyReader) readLifecycle(f *logFile, l *envelope.Line, rec *lineRecord) {
 	if l.Time.Form == envelope.NoTime {
 		f.banner = append(f.banner, newSampled(l, rec))
 	} else {
@@ -179,7 +179,7 @@ func (r *reader) readLifecycle(f *file, l *envelope.Line, rec *record) {
 }
 
 // dateBanner keeps the lines that wait for a time, if a line has one or comes too late for them.
-func (r *reader) dateBanner(f *file, l *envelope.Line) {
+func (r *storyReader) dateBanner(f *logFile, l *envelope.Line) {
 	if f.banner == nil {
 		return
 	}
@@ -189,7 +189,7 @@ func (r *reader) dateBanner(f *file, l *envelope.Line) {
 }
 
 // admitBanner keeps the lines that wait for a time. Without one, they get that of the line before them.
-func (r *reader) admitBanner(f *file, at envelope.Stamp) {
+func (r *storyReader) admitBanner(f *logFile, at envelope.Stamp) {
 	for _, s := range f.banner {
 		s.line.Time = at
 		s.rec.undated = true
@@ -199,12 +199,12 @@ func (r *reader) admitBanner(f *file, at envelope.Stamp) {
 }
 
 // keepLifecycle adds a lifecycle line to the stream of its server. It drops that of another program on the host.
-func (r *reader) keepLifecycle(f *file, l *envelope.Line, rec *record) {
+func (r *storyReader) keepLifecycle(f *logFile, l *envelope.Line, rec *lineRecord) {
 	w, _ := lifecycleWordingOf(rec.Line.Text)
 	program := cmp.Or(string(l.Program), w.app)
 
 	near := r.streamsNear(f, l, rec)
-	i := slices.IndexFunc(near, func(s *stream) bool { return s.runs(program) })
+	i := slices.IndexFunc(near, func(s *logStream) bool { return s.runs(program) })
 	if i < 0 {
 		return
 	}
@@ -217,16 +217,16 @@ func (r *reader) keepLifecycle(f *file, l *envelope.Line, rec *record) {
 
 // withoutBystanders removes the logs that only have lifecycle lines, unless another log calls their address. So the log of a sealed
 // Vault counts, and that of a Nomad client does not.
-func withoutBystanders(logs []*server) []*server {
+func withoutBystanders(logs []*serverBuilder) []*serverBuilder {
 	called := map[string]bool{}
 	for _, v := range logs {
 		for _, rec := range v.records {
-			rec.eachRef(func(to ref) { called[to.address] = true })
+			rec.eachRef(func(to serverRef) { called[to.address] = true })
 		}
 	}
 
-	return slices.DeleteFunc(logs, func(v *server) bool {
-		takesPart := slices.ContainsFunc(v.records, func(rec *record) bool { return !isLifecycle(rec.Kind) || isLeaderNews(rec.Kind) })
+	return slices.DeleteFunc(logs, func(v *serverBuilder) bool {
+		takesPart := slices.ContainsFunc(v.records, func(rec *lineRecord) bool { return !isLifecycle(rec.Kind) || isLeaderNews(rec.Kind) })
 		isCalled := slices.ContainsFunc(v.addresses, func(address string) bool { return called[address] })
 		if takesPart || isCalled {
 			return false
@@ -242,8 +242,8 @@ func withoutBystanders(logs []*server) []*server {
 }
 
 // adoptAdvertised adds what a server says of itself outside of raft's lines, which lack the address in JSON.
-func (v *server) adoptAdvertised() {
-	var newest ref
+func (v *serverBuilder) adoptAdvertised() {
+	var newest serverRef
 	for _, rec := range v.records {
 		v.adopt(rec.advertised)
 		newest.id = cmp.Or(rec.self.id, rec.advertised.id, newest.id)

@@ -14,37 +14,37 @@ import (
 	"raftscope/internal/sidejobs/incident/serverlog/envelope"
 )
 
-// record is an Event whose servers have no names yet.
-type record struct {
+// lineRecord is an Event whose servers have no names yet.
+type lineRecord struct {
 	Event
-	self, peer, leader ref
-	advertised         ref    // unlike self, it can change before raft restarts
-	paste              int32  // see envelope.Line
-	place              int    // among the records of its stream, from 1
-	life               int    // how many starts its stream has up to here
-	afterDrop          bool   // the sample lacks the lines before it
-	subject, sameness  uint64 // see fingerprint
-	undated            bool   // it is a banner, and has the time of another line
-	torn               bool   // a value is cut off or garbled
+	self, peer, leader serverRef
+	advertised         serverRef // unlike self, it can change before raft restarts
+	paste              int32     // see envelope.Line
+	place              int       // among the records of its stream, from 1
+	life               int       // how many starts its stream has up to here
+	afterDrop          bool      // the sample lacks the lines before it
+	subject, sameness  uint64    // see fingerprint
+	undated            bool      // it is a banner, and has the time of another line
+	torn               bool      // a value is cut off or garbled
 }
 
-// ref is how a line refers to a server. Either part can be empty.
-type ref struct{ id, address string }
+// serverRef is how a line refers to a server. Either part can be empty.
+type serverRef struct{ id, address string }
 
-// dictionary finds the wording of a message by its first bytes.
-type dictionary map[[keyLength]byte][]*phrase
+// wordingIndex finds the wording of a message by its first bytes.
+type wordingIndex map[[keyLength]byte][]*wordingPhrase
 
 const keyLength = len("votes")
 
-// phrase is one text of a wording. Its parts alternate between constant text and keys.
-type phrase struct {
-	*wording
+// wordingPhrase is one text of a wording. Its parts alternate between constant text and keys.
+type wordingPhrase struct {
+	*messageWording
 	parts []string
 	clue  []byte // its longest constant text
 }
 
-func newDictionary() dictionary {
-	d := dictionary{}
+func newWordingIndex() wordingIndex {
+	d := wordingIndex{}
 	for i := range wordings {
 		for _, text := range wordings[i].texts {
 			key := [keyLength]byte([]byte(text))
@@ -54,8 +54,8 @@ func newDictionary() dictionary {
 	return d
 }
 
-func newPhrase(w *wording, text string) *phrase {
-	p := &phrase{wording: w, parts: strings.Split(strings.ReplaceAll(text, "}", "{"), "{")}
+func newPhrase(w *messageWording, text string) *wordingPhrase {
+	p := &wordingPhrase{messageWording: w, parts: strings.Split(strings.ReplaceAll(text, "}", "{"), "{")}
 	for i := 0; i < len(p.parts); i += 2 {
 		for part := range strings.SplitSeq(p.parts[i], `"`) {
 			if len(part) > len(p.clue) {
@@ -70,7 +70,7 @@ func newPhrase(w *wording, text string) *phrase {
 }
 
 // clues returns the texts by which the messages are found.
-func (d dictionary) clues() (all []envelope.Clue) {
+func (d wordingIndex) clues() (all []envelope.Clue) {
 	for _, phrases := range d {
 		for _, p := range phrases {
 			c := envelope.Clue{Text: string(p.clue)}
@@ -84,11 +84,11 @@ func (d dictionary) clues() (all []envelope.Clue) {
 }
 
 // isCutOff reports whether a text is only the beginning of a message, as in a line that was wrapped.
-func (d dictionary) isCutOff(text string) bool {
+func (d wordingIndex) isCutOff(text string) bool {
 	var key [keyLength]byte
 	copy(key[:], text)
 	text = strings.TrimRight(text, ">.…$\\ ") // pagers mark the cut
-	return slices.ContainsFunc(d[key], func(p *phrase) bool {
+	return slices.ContainsFunc(d[key], func(p *wordingPhrase) bool {
 		return p.kind != Other && strings.HasPrefix(p.parts[0], text) || len(p.parts) > 1 && p.parts[1] == "self" && strings.HasPrefix(text, p.parts[0])
 	})
 }
@@ -97,7 +97,7 @@ func (d dictionary) isCutOff(text string) bool {
 var plainQuotes = strings.NewReplacer(`“`, `"`, `”`, `"`, `„`, `"`, "&quot;", `"`, "&#34;", `"`, `\"`, `"`, `""`, `"`)
 
 // begins reports whether text begins like a message in the dictionary.
-func (d dictionary) begins(text []byte) bool {
+func (d wordingIndex) begins(text []byte) bool {
 	if len(text) < keyLength {
 		return false
 	}
@@ -112,15 +112,15 @@ func (d dictionary) begins(text []byte) bool {
 
 // messageCache remembers recent messages, because a long log has the same ones again and again.
 type messageCache struct {
-	dictionary
+	wordingIndex
 	seed   maphash.Seed
-	recent [1024]record
+	recent [1024]lineRecord
 	missed [1024]uint64 // the hash of the last message that was not found in each place
-	once   record       // for a message that has not come before: most of these never come again
+	once   lineRecord   // for a message that has not come before: most of these never come again
 }
 
 // recordOf returns what a message says, without cleaning it. The result is shared, and only valid until the next call.
-func (p *messageCache) recordOf(message []byte) *record {
+func (p *messageCache) recordOf(message []byte) *lineRecord {
 	hash := maphash.Bytes(p.seed, message)
 	i := hash % uint64(len(p.recent))
 	r := &p.recent[i]
@@ -130,14 +130,14 @@ func (p *messageCache) recordOf(message []byte) *record {
 	if p.missed[i] != hash {
 		p.missed[i], r = hash, &p.once
 	}
-	*r = record{}
+	*r = lineRecord{}
 	r.Line.Text = string(message)
 	p.parse(r.Line.Text, r)
 	return r
 }
 
 // parse fills r from a message, which must be clean.
-func (d dictionary) parse(text string, r *record) {
+func (d wordingIndex) parse(text string, r *lineRecord) {
 	var key [keyLength]byte
 	copy(key[:], text)
 	for _, p := range d[key] {
@@ -184,7 +184,7 @@ func isPostponed(err string) bool {
 }
 
 // match reports whether text is this phrase, and sets its values in r unless that is nil.
-func (p *phrase) match(text string, r *record) bool {
+func (p *wordingPhrase) match(text string, r *lineRecord) bool {
 	rest, ok := strings.CutPrefix(text, p.parts[0])
 	if !ok {
 		return false
@@ -219,7 +219,7 @@ func (p *phrase) match(text string, r *record) bool {
 }
 
 // canPrecede reports whether what follows the phrase is values or a remark, and not the rest of another sentence.
-func (p *phrase) canPrecede(rest string) bool {
+func (p *wordingPhrase) canPrecede(rest string) bool {
 	if rest == "" || rest[0] == ':' {
 		return true
 	}
@@ -307,7 +307,7 @@ func closingQuote(text string) (end int) {
 }
 
 // set stores the value that raft logs under a key.
-func (r *record) set(key, value string) {
+func (r *lineRecord) set(key, value string) {
 	switch key {
 	case "self":
 		r.self.address = value
@@ -365,15 +365,15 @@ func (r *record) set(key, value string) {
 }
 
 // setPeer reads {Voter ID ADDRESS}, or one of the two. log/slog adds the names of the fields, as in a configuration.
-func (r *record) setPeer(value string) {
+func (r *lineRecord) setPeer(value string) {
 	if strings.HasPrefix(value, "{Suffrage:") {
 		for _, m := range parseMembers("[" + value + "]") {
-			r.peer = ref{m.ID, m.Address}
+			r.peer = serverRef{m.ID, m.Address}
 		}
 	} else if server, ok := strings.CutPrefix(value, "{"); ok {
 		_, server, _ = strings.Cut(strings.TrimSuffix(server, "}"), " ")
 		if space := strings.LastIndexByte(server, ' '); space >= 0 {
-			r.peer = ref{server[:space], server[space+1:]}
+			r.peer = serverRef{server[:space], server[space+1:]}
 		}
 	} else if r.Kind == RefusedVote || r.Kind == DuplicateVote || r.Reason == Heartbeat {
 		r.peer.address = value
@@ -382,7 +382,7 @@ func (r *record) setPeer(value string) {
 	}
 }
 
-func (r *record) setID(value string) {
+func (r *lineRecord) setID(value string) {
 	switch r.Kind {
 	case VotedForSelf:
 		r.self.id = value

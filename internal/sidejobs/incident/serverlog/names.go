@@ -17,9 +17,9 @@ var vague = regexp.MustCompile(`(?i)^(\d*|\.+|[/\\]|logs?|var|tmp|data|server|ag
 
 // wishedNames returns for each log the name that the user, its host, its file or its folder gives it.
 // That is empty if none of them tells it from the other logs.
-func wishedNames(logs []*server) []string {
+func wishedNames(logs []*serverBuilder) []string {
 	names := make([]string, len(logs))
-	for _, nameOf := range []func(*server) string{givenName, hostName, hostAndApp, fileName, folderName} {
+	for _, nameOf := range []func(*serverBuilder) string{givenName, hostName, hostAndApp, fileName, folderName} {
 		offers := make([]string, len(logs))
 		for i, v := range logs {
 			offers[i] = nameOf(v)
@@ -34,9 +34,9 @@ func wishedNames(logs []*server) []string {
 	return names
 }
 
-func givenName(v *server) string { return v.given }
+func givenName(v *serverBuilder) string { return v.given }
 
-func hostName(v *server) string {
+func hostName(v *serverBuilder) string {
 	for _, s := range slices.Backward(v.streams) {
 		if s.host == "" || s.part {
 			continue
@@ -47,21 +47,21 @@ func hostName(v *server) string {
 	return ""
 }
 
-func hostAndApp(v *server) string {
+func hostAndApp(v *serverBuilder) string {
 	if hostName(v) == "" || v.app() == "" {
 		return ""
 	}
 	return hostName(v) + "-" + v.app()
 }
 
-func fileName(v *server) string {
+func fileName(v *serverBuilder) string {
 	if name := filepath.Base(stemOf(v.Files[len(v.Files)-1])); !vague.MatchString(name) {
 		return name
 	}
 	return ""
 }
 
-func folderName(v *server) string {
+func folderName(v *serverBuilder) string {
 	dir := filepath.Dir(v.Files[len(v.Files)-1])
 	for range 3 {
 		if name := archive.Stem(filepath.Base(dir)); !vague.MatchString(name) {
@@ -73,7 +73,7 @@ func folderName(v *server) string {
 }
 
 // giveNames names all servers. The first ones have logs, and wishes.
-func giveNames(all []*server, wishes []string, known []Known) {
+func giveNames(all []*serverBuilder, wishes []string, known []KnownServer) {
 	// A single file is often named after the problem. Next to s2 and s3, s1 is the better name.
 	if len(wishes) == 1 && known == nil && hostName(all[0]) == "" && namedLikePeer(all[0], all) {
 		wishes = nil
@@ -86,24 +86,24 @@ func giveNames(all []*server, wishes []string, known []Known) {
 		}
 		return slices.Concat(taken, wishes[:i], wishes[i+1:])
 	}
-	for _, nameOf := range []func(i int, v *server) string{
-		func(_ int, v *server) string { return v.given },
-		func(i int, v *server) string {
+	for _, nameOf := range []func(i int, v *serverBuilder) string{
+		func(_ int, v *serverBuilder) string { return v.given },
+		func(i int, v *serverBuilder) string {
 			isBorrowed := v.clone != nil && v.clone.id == v.ID
-			return knownName(known, barred(i), func(k Known) bool { return k.ID != "" && k.ID == v.ID && !isBorrowed })
+			return knownName(known, barred(i), func(k KnownServer) bool { return k.ID != "" && k.ID == v.ID && !isBorrowed })
 		},
-		func(i int, v *server) string {
-			return knownName(known, barred(i), func(k Known) bool {
+		func(i int, v *serverBuilder) string {
+			return knownName(known, barred(i), func(k KnownServer) bool {
 				return k.Address != "" && k.Address == v.Address && (k.ID == "" || v.ID == "")
 			})
 		},
-		func(i int, _ *server) string {
+		func(i int, _ *serverBuilder) string {
 			if i < len(wishes) {
 				return wishes[i]
 			}
 			return ""
 		},
-		func(_ int, v *server) string { return ownName(v, all) },
+		func(_ int, v *serverBuilder) string { return ownName(v, all) },
 	} {
 		for i, v := range all {
 			if name := nameOf(i, v); v.Name == "" && name != "" {
@@ -115,13 +115,13 @@ func giveNames(all []*server, wishes []string, known []Known) {
 }
 
 // namedLikePeer reports whether the own name of a server is a word, and that of another server except for its number.
-func namedLikePeer(v *server, all []*server) bool {
+func namedLikePeer(v *serverBuilder, all []*serverBuilder) bool {
 	stem := withoutDigits(ownName(v, all))
 	return strings.ContainsFunc(stem, unicode.IsLetter) && cmp.Or(v.ID, v.Address) != "" &&
-		slices.ContainsFunc(all, func(other *server) bool { return other != v && withoutDigits(ownName(other, all)) == stem })
+		slices.ContainsFunc(all, func(other *serverBuilder) bool { return other != v && withoutDigits(ownName(other, all)) == stem })
 }
 
-func knownName(known []Known, taken []string, is func(Known) bool) string {
+func knownName(known []KnownServer, taken []string, is func(KnownServer) bool) string {
 	for _, k := range known {
 		if k.Name != "" && is(k) && !slices.Contains(taken, k.Name) {
 			return k.Name
@@ -134,10 +134,10 @@ func knownName(known []Known, taken []string, is func(Known) bool) string {
 var uuid = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f]{4}-`)
 
 // ownName makes a name from a server's ID or address.
-func ownName(v *server, all []*server) string {
+func ownName(v *serverBuilder, all []*serverBuilder) string {
 	address := cmp.Or(v.Address, v.ID)
 	shares := func(part func(string) string) bool {
-		return slices.ContainsFunc(all, func(other *server) bool { return other != v && part(other.Address) == part(address) })
+		return slices.ContainsFunc(all, func(other *serverBuilder) bool { return other != v && part(other.Address) == part(address) })
 	}
 	switch {
 	case v.clone != nil && v.Address != "":

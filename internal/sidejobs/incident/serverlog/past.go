@@ -8,18 +8,18 @@ import (
 	"time"
 )
 
-// past is what the finders of a cluster have learned from the order of lines that are now thinned: see chapters.go.
-type past struct {
+// thinnedFacts is what the finders of a cluster have learned from the order of lines that are now thinned: see chapters.go.
+type thinnedFacts struct {
 	spells map[string]*pastSpells
-	mutex  sync.Mutex // for that map: see survey
-	scene  *scene     // of the last run
+	mutex  sync.Mutex    // for that map: see serverSurvey
+	scene  *clusterLines // of the last run
 
-	winners winners
+	winners termWinners
 	clashed bool // a term has two winners
 }
 
-// keep makes lines remain as they are, although no finding cites them. So does the leadership that they belong to.
-func keep(lines ...*Event) {
+// keepLines makes lines remain as they are, although no finding cites them. So does the leadership that they belong to.
+func keepLines(lines ...*Event) {
 	for _, e := range lines {
 		if e != nil {
 			e.kept = true
@@ -27,22 +27,22 @@ func keep(lines ...*Event) {
 	}
 }
 
-// bound is keep for lines between which a finder counts others.
-func bound(lines ...*Event) {
+// keepAsBounds keeps the lines between which a finder counts others.
+func keepAsBounds(lines ...*Event) {
 	for _, e := range lines {
 		e.kept, e.bounds = true, true
 	}
 }
 
-// mark is a fact about a line that follows from its neighbors.
-type mark uint32
+// lineMark is a fact about a line that follows from its neighbors.
+type lineMark uint32
 
 const (
-	underLeader    mark = 1 << iota // a campaign between the repeats of a leader's line
-	nearChange                      // a timeout around a change of the leader
-	endsByTransfer                  // the end of a leadership that was transferred
-	endsByLoss                      // or lost
-	causesDeath                     // the line that says best why a process ended
+	underLeader    lineMark = 1 << iota // a campaign between the repeats of a leader's line
+	nearChange                          // a timeout around a change of the leader
+	endsByTransfer                      // the end of a leadership that was transferred
+	endsByLoss                          // or lost
+	causesDeath                         // the line that says best why a process ended
 
 	// A chronicle sets these.
 	whileLeaving  // its server was asked to stop or to seal
@@ -59,7 +59,7 @@ const (
 )
 
 // recall returns is, unless a line has lost its neighbors. Then it returns what it was told before that.
-func (c *scene) recall(e *Event, m mark, is bool) bool {
+func (c *clusterLines) recall(e *Event, m lineMark, is bool) bool {
 	if e.order >= c.history.settled {
 		if e.marks &^= m; is {
 			e.marks |= m
@@ -70,13 +70,13 @@ func (c *scene) recall(e *Event, m mark, is bool) bool {
 
 // spellRule says how to cut events into stretches.
 type spellRule struct {
-	name   string            // unique in a scene
-	takes  func(*Event) bool // optional: other events are ignored. That is faster than to select them first
-	pause  time.Duration     // optional: a longer one ends a spell
-	begins func(*Event) bool // optional: such an event is the first of a spell
-	ends   func(*Event) bool // optional: such an event ends a spell, and belongs to none
-	weight func(events) int  // optional: 0 if a spell does not count. The default is its lines.
-	spare  int               // how many more than the heaviest spell are needed
+	name   string              // unique in a scene
+	takes  func(*Event) bool   // optional: other events are ignored. That is faster than to select them first
+	pause  time.Duration       // optional: a longer one ends a spell
+	begins func(*Event) bool   // optional: such an event is the first of a spell
+	ends   func(*Event) bool   // optional: such an event ends a spell, and belongs to none
+	weight func(eventList) int // optional: 0 if a spell does not count. The default is its lines.
+	spare  int                 // how many more than the heaviest spell are needed
 }
 
 // pastSpells is what remains of the spells of one rule.
@@ -87,12 +87,12 @@ type pastSpells struct {
 
 // spells returns the heaviest spell and the spare ones, and how many there are in all.
 // Call it in every run, or it misses those of that chapter.
-func (c *scene) spells(lines events, rule spellRule) (spells []events, count int) {
+func (c *clusterLines) spells(lines eventList, rule spellRule) (spells []eventList, count int) {
 	p := c.past.spellsOf(rule.name)
-	var all []weighed
+	var all []weighedSpell
 	var newest *Event // the start of the last spell that begins in settling lines: it may still grow
 	for spell := range rule.cut(lines, p.spans, c.history.settled) {
-		w := weighed{spell, spell.lines()}
+		w := weighedSpell{spell, spell.lines()}
 		if rule.weight != nil {
 			w.weight = rule.weight(spell)
 		}
@@ -100,8 +100,8 @@ func (c *scene) spells(lines events, rule spellRule) (spells []events, count int
 			newest = spell[0]
 		}
 	}
-	all = slices.DeleteFunc(all, func(w weighed) bool { return w.weight == 0 && w.lines[0] != newest })
-	slices.SortStableFunc(all, func(a, b weighed) int { return cmp.Compare(b.weight, a.weight) })
+	all = slices.DeleteFunc(all, func(w weighedSpell) bool { return w.weight == 0 && w.lines[0] != newest })
+	slices.SortStableFunc(all, func(a, b weighedSpell) int { return cmp.Compare(b.weight, a.weight) })
 	next := &pastSpells{dropped: p.dropped}
 	for _, w := range all {
 		if w.weight > 0 {
@@ -110,7 +110,7 @@ func (c *scene) spells(lines events, rule spellRule) (spells []events, count int
 		switch {
 		case w.lines[0].order >= c.history.settling:
 		case len(next.spans) == 0, w.lines[0] == newest, !c.history.crowded && len(next.spans) <= rule.spare:
-			bound(w.lines[0], w.lines.last())
+			keepAsBounds(w.lines[0], w.lines.last())
 			next.spans = append(next.spans, [2]int{w.lines[0].order, w.lines.last().order})
 		case w.weight > 0:
 			next.dropped++
@@ -122,7 +122,7 @@ func (c *scene) spells(lines events, rule spellRule) (spells []events, count int
 	return spells[:min(len(spells), 1+rule.spare)], count
 }
 
-func (p *past) spellsOf(rule string) *pastSpells {
+func (p *thinnedFacts) spellsOf(rule string) *pastSpells {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 
@@ -130,14 +130,14 @@ func (p *past) spellsOf(rule string) *pastSpells {
 	return p.spells[rule]
 }
 
-// weighed is a spell.
-type weighed struct {
-	lines  events
+// weighedSpell is a spell with its weight.
+type weighedSpell struct {
+	lines  eventList
 	weight int
 }
 
 // heaviest returns the first result of spells, or nil.
-func (c *scene) heaviest(lines events, rule spellRule) events {
+func (c *clusterLines) heaviest(lines eventList, rule spellRule) eventList {
 	if spells, _ := c.spells(lines, rule); spells != nil {
 		return spells[0]
 	}
@@ -145,9 +145,9 @@ func (c *scene) heaviest(lines events, rule spellRule) events {
 }
 
 // cut yields the spells by time. Settled lines only belong to those with the given spans.
-func (rule spellRule) cut(lines events, spans [][2]int, settled int) iter.Seq[events] {
-	return func(yield func(events) bool) {
-		spell := make(events, 0, len(lines)) // all spells share this array
+func (rule spellRule) cut(lines eventList, spans [][2]int, settled int) iter.Seq[eventList] {
+	return func(yield func(eventList) bool) {
+		spell := make(eventList, 0, len(lines)) // all spells share this array
 		var end time.Time
 		for len(lines) > 0 {
 			e := lines[0]
@@ -194,16 +194,16 @@ func (rule spellRule) breaksAt(e *Event, end time.Time) bool {
 }
 
 // anyReign reports whether a leadership passes a test, also in later runs.
-func (c *scene) anyReign(test func(*reign) bool) bool {
+func (c *clusterLines) anyReign(test func(*leaderReign) bool) bool {
 	i := slices.IndexFunc(c.reigns, test)
 	if i >= 0 {
-		keep(c.reigns[i].start())
+		keepLines(c.reigns[i].start())
 	}
 	return i >= 0
 }
 
-// winners remembers who has won which terms, in a bit for each.
-type winners struct {
+// termWinners remembers who has won which terms, in a bit for each.
+type termWinners struct {
 	pages  map[uint64][]winnerPage // by term / 64
 	count  int
 	forgot bool
@@ -218,7 +218,7 @@ type winnerPage struct {
 const maxWinnerPages = 1 << 17
 
 // add reports whether another server has won the term too.
-func (w *winners) add(leader string, term uint64) (clash bool) {
+func (w *termWinners) add(leader string, term uint64) (clash bool) {
 	if w.pages == nil || len(w.pages) > maxWinnerPages {
 		w.pages, w.forgot = map[uint64][]winnerPage{}, w.pages != nil
 	}
@@ -242,14 +242,14 @@ func (w *winners) add(leader string, term uint64) (clash bool) {
 }
 
 // addWinners records the winners of new terms. At the first term with two, it makes sure that the finders get both.
-func (c *scene) addWinners() {
+func (c *clusterLines) addWinners() {
 	p := c.past
 	for _, r := range c.reigns {
 		if r.term == 0 || r.start().order < c.history.settled || !p.winners.add(r.leader, r.term) || p.clashed {
 			continue
 		}
 		p.clashed, c.history.clashes[r.term] = true, true
-		if !slices.ContainsFunc(c.reigns, func(rival *reign) bool { return rival.term == r.term && rival.leader != r.leader }) {
+		if !slices.ContainsFunc(c.reigns, func(rival *leaderReign) bool { return rival.term == r.term && rival.leader != r.leader }) {
 			c.history.lacks = true
 		}
 	}

@@ -8,8 +8,8 @@ const (
 	pipeBatches   = 6
 )
 
-// pipe passes values to the next stage in their order. That stage runs on a second core while many values come in a row.
-type pipe[T any] struct {
+// stagePipe passes values to the next stage in their order. That stage runs on a second core while many values come in a row.
+type stagePipe[T any] struct {
 	take func(*T) // the value is only valid during the call
 
 	batch       []T
@@ -18,7 +18,7 @@ type pipe[T any] struct {
 }
 
 // next returns the place for the next value. It can hold an old one, whose buffers are free.
-func (p *pipe[T]) next() *T {
+func (p *stagePipe[T]) next() *T {
 	if len(p.batch) == pipeBatchSize {
 		p.send()
 	}
@@ -31,7 +31,7 @@ func (p *pipe[T]) next() *T {
 	return &p.batch[len(p.batch)-1]
 }
 
-func (p *pipe[T]) send() {
+func (p *stagePipe[T]) send() {
 	if p.full == nil {
 		p.full = make(chan []T, pipeBatches)
 		p.empty = make(chan []T, pipeBatches)
@@ -46,14 +46,14 @@ func (p *pipe[T]) send() {
 	p.batch = <-p.empty
 }
 
-func (p *pipe[T]) work() {
+func (p *stagePipe[T]) work() {
 	for batch := range p.full {
 		p.empty <- p.drain(batch)
 		p.pending.Done()
 	}
 }
 
-func (p *pipe[T]) drain(batch []T) []T {
+func (p *stagePipe[T]) drain(batch []T) []T {
 	take := p.take // the other core keeps writing next to it
 	for i := range batch {
 		take(&batch[i])
@@ -62,13 +62,13 @@ func (p *pipe[T]) drain(batch []T) []T {
 }
 
 // flush returns when all values are taken. Until the next one, the caller may use the state of the next stage.
-func (p *pipe[T]) flush() {
+func (p *stagePipe[T]) flush() {
 	p.pending.Wait()
 	p.batch = p.drain(p.batch)
 }
 
 // close is the last flush.
-func (p *pipe[T]) close() {
+func (p *stagePipe[T]) close() {
 	p.flush()
 	if p.full != nil {
 		close(p.full)

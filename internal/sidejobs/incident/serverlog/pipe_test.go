@@ -4,7 +4,7 @@ import "testing"
 
 func TestPipeKeepsTheOrder(t *testing.T) {
 	sent, taken := 0, 0
-	p := pipe[int]{take: func(n *int) {
+	p := stagePipe[int]{take: func(n *int) {
 		if *n != taken {
 			t.Errorf("got %d, expected %d", *n, taken)
 		}

@@ -1,7 +1,7 @@
 package serverlog
 
-// progress tells the caller how far Read is. Reading the files takes about two thirds of the time.
-type progress struct {
+// progressReporter tells the caller how far Read is. Reading the files takes about two thirds of the time.
+type progressReporter struct {
 	tell        func(done, total int64) // can be nil
 	bytes, size int64                   // of all files
 }
@@ -12,7 +12,7 @@ const (
 )
 
 // Write counts bytes of the files as read.
-func (p *progress) Write(read []byte) (int, error) {
+func (p *progressReporter) Write(read []byte) (int, error) {
 	if p.bytes += int64(len(read)); p.tell != nil && p.size > 0 {
 		p.tell(progressReading*min(p.bytes, p.size)/p.size, progressTotal)
 	}
@@ -20,7 +20,7 @@ func (p *progress) Write(read []byte) (int, error) {
 }
 
 // found says how many records the finders have got.
-func (p *progress) found(done, records int64) {
+func (p *progressReporter) found(done, records int64) {
 	if p.tell != nil {
 		p.tell(progressReading+(progressTotal-progressReading)*min(done, records)/records, progressTotal)
 	}

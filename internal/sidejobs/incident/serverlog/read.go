@@ -23,17 +23,17 @@ type Input struct {
 
 // Options are what the caller knows apart from the logs.
 type Options struct {
-	Known  []Known
-	Stored Stored
+	Known  []KnownServer
+	Stored StoredState
 	// Progress is optional. It is called often, with how much of the work is done.
 	Progress func(done, total int64)
 	// Garbage is optional. It is called when so many events remain that the garbage between two collections matters.
 	Garbage func()
 }
 
-// Known is a server that is known from other files. Any part can be empty. A server in the logs that has
+// KnownServer is a server that is known from other files. Any part can be empty. A server in the logs that has
 // this ID, or else this address, gets this name. One that has this name gets this ID and address.
-type Known struct {
+type KnownServer struct {
 	Name, ID, Address string
 }
 
@@ -43,7 +43,7 @@ func Read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 	return newReader().read(ctx, inputs, opts)
 }
 
-func (r *reader) read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
+func (r *storyReader) read(ctx context.Context, inputs []Input, opts Options) (*Story, error) {
 	defer r.spill.close()
 	r.progress.tell = opts.Progress
 	r.stored = opts.Stored
@@ -70,7 +70,7 @@ const RecognizeSize = 4 << 20
 
 // Recognize reports whether the beginning of a file has a line of raft's, even in a form that cannot be read, or an alarm.
 func Recognize(begin []byte) bool {
-	r, f := newReader(), &file{loggers: map[string]bool{}}
+	r, f := newReader(), &logFile{loggers: map[string]bool{}}
 	ctx, found := context.WithCancel(context.Background())
 	defer found()
 	// The beginning of a compressed file ends in an error.
@@ -98,36 +98,36 @@ func Recognize(begin []byte) bool {
 
 var timeOfDay = regexp.MustCompile(`\d:\d\d:\d\d`)
 
-// reader collects the records of all files.
-type reader struct {
+// storyReader collects the records of all files.
+type storyReader struct {
 	words      messageCache
 	vocabulary *envelope.Vocabulary
-	files      []*file
-	streams    []*stream
-	strays     []*stray
+	files      []*logFile
+	streams    []*logStream
+	strays     []*strayError
 	notes      []string
-	stored     Stored
+	stored     StoredState
 
-	progress progress
+	progress progressReporter
 	garbage  func()
 	// ballast makes the heap look larger, which saves up to a sixth of the time: most logs keep so little alive that Go would collect
 	// every few thousand lines. Unlike GOGC, it ends with the reader, and does not multiply a large heap. A crowded teller drops it.
 	ballast []byte
 
-	spill   spill
+	spill   spillFile
 	failure error  // of the spill
 	stop    func() // ends the reading of a file
 
 	budget  int // bytes for the sample, and later for the events
-	crowd   int // see teller
+	crowd   int // see chapterRunner
 	unsaved int // bytes of the records that are not in the spill yet
-	sample  sample
+	sample  recordSample
 }
 
 const maxBallast = 16 << 20
 
-func newReader() *reader {
-	r := &reader{words: messageCache{dictionary: newDictionary(), seed: maphash.MakeSeed()}, budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
+func newReader() *storyReader {
+	r := &storyReader{words: messageCache{wordingIndex: newWordingIndex(), seed: maphash.MakeSeed()}, budget: 16 << 20, crowd: 6 << 20, garbage: func() {}}
 	r.sample.absent = map[Kind]bool{}
 	for kind := range kinds {
 		r.sample.absent[kind] = true
@@ -137,16 +137,16 @@ func newReader() *reader {
 	return r
 }
 
-func (r *reader) note(format string, args ...any) {
+func (r *storyReader) note(format string, args ...any) {
 	r.notes = append(r.notes, fmt.Sprintf(format, args...))
 }
 
 // story takes the steps that follow reading.
-func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
+func (r *storyReader) story(ctx context.Context, opts Options) (*Story, error) {
 	r.sample.distribute(r.streams, &r.words)
 	form := r.completeTimes()
 	s := &Story{NoYear: form <= envelope.NoYear, NoDate: form <= envelope.NoDate, Zone: r.zone()}
-	logs := r.group(r.untangle())
+	logs := r.group(r.splitMixedStreams())
 	if err := r.countUnread(ctx, logs); err != nil {
 		return nil, err
 	}
@@ -160,12 +160,12 @@ func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
 	for _, v := range logs {
 		v.followRoles()
 	}
-	divide(d.servers)
+	numberClusters(d.servers)
 	beforeClocks := len(r.notes)
 	r.align(d.servers)
 	clocks := slices.Clone(r.notes[beforeClocks:])
 	r.dropSample(logs)
-	t, err := r.tell(ctx, s, d)
+	t, err := r.fillStory(ctx, s, d)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func (r *reader) story(ctx context.Context, opts Options) (*Story, error) {
 }
 
 // dropSample makes room for the events.
-func (r *reader) dropSample(logs []*server) {
+func (r *storyReader) dropSample(logs []*serverBuilder) {
 	for _, s := range r.streams {
 		s.records = nil
 	}
@@ -192,9 +192,9 @@ func (r *reader) dropSample(logs []*server) {
 }
 
 // noteTold notes what only all lines can tell.
-func (r *reader) noteTold(t *teller, d *directory) {
+func (r *storyReader) noteTold(t *chapterRunner, d *serverDirectory) {
 	for _, v := range t.logs {
-		r.noteCopies(v.streams, v.copies)
+		r.noteCopies(v.streams, v.duplicates)
 		r.noteGaps(&v.roles)
 	}
 	if d.full {
@@ -212,12 +212,12 @@ func (r *reader) noteTold(t *teller, d *directory) {
 	}
 }
 
-func sortByTime(records []*record) {
-	slices.SortStableFunc(records, func(a, b *record) int { return a.At.Compare(b.At) })
+func sortByTime(records []*lineRecord) {
+	slices.SortStableFunc(records, func(a, b *lineRecord) int { return a.At.Compare(b.At) })
 }
 
 // span returns the times of the first and the last line.
-func span(records []*record) (first, last time.Time) {
+func span(records []*lineRecord) (first, last time.Time) {
 	for i, rec := range records {
 		if i == 0 || rec.At.Before(first) {
 			first = rec.At

@@ -169,14 +169,14 @@ func TestNames(t *testing.T) {
 	other := strings.ReplaceAll(follows, "10.1.0.1", "10.1.0.2")
 	for _, c := range []struct {
 		want  string
-		known []Known
+		known []KnownServer
 		files []string
 	}{
 		{"east west", nil, []string{"east/logs/consul.log", follows, "west/logs/consul.log", other}},
 		{"a b", nil, []string{"a-1741514400000000000.log", follows, "b.log-20250309", other}},
 		{"my-name west", nil, []string{"my name=east.log", follows, "west.log", other}},
 		{"10.1.0.1 10.1.0.2", nil, []string{"1.log", follows, "2.log", other}},
-		{"one west", []Known{{"one", "id1", "10.1.0.1:7"}}, []string{"east.log", follows, "west.log", other}},
+		{"one west", []KnownServer{{"one", "id1", "10.1.0.1:7"}}, []string{"east.log", follows, "west.log", other}},
 	} {
 		s, err := readFiles(t, Options{Known: c.known}, c.files...)
 		if err != nil {
@@ -229,7 +229,7 @@ func FuzzRead(f *testing.F) {
 			r.budget = 10 << 10
 		}
 		for i, text := range []string{a, b} {
-			r.readFrom(t.Context(), &file{Path: "ab"[i : i+1]}, strings.NewReader(text))
+			r.readFrom(t.Context(), &logFile{Path: "ab"[i : i+1]}, strings.NewReader(text))
 		}
 		if s, err := r.story(t.Context(), Options{}); err == nil {
 			checkStory(t, s)

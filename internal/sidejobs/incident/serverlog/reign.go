@@ -7,39 +7,39 @@ import (
 	"time"
 )
 
-// reign is the time in which a server has the role of leader, by its own lines. Its chronicle begins and ends it.
+// leaderReign is the time in which a server has the role of leader, by its own lines. Its chronicle begins and ends it.
 // The spans say for how much of that time it is known to have led.
-type reign struct {
+type leaderReign struct {
 	leader string
-	term   uint64 // 0 if its start is not in the log
-	lines  events // that it wrote as the leader
-	left   *Event // its first line in another role; nil if the log ends first
-	end    *Event // that line, or an earlier one that shows the end
-	proven bool   // one of its lines cannot have been written after its end
-	how    ending
-	cause  *Event // the line that says why it ended, if there is one
-	next   *reign // the next one in the cluster
-	number int    // among all in the cluster
+	term   uint64    // 0 if its start is not in the log
+	lines  eventList // that it wrote as the leader
+	left   *Event    // its first line in another role; nil if the log ends first
+	end    *Event    // that line, or an earlier one that shows the end
+	proven bool      // one of its lines cannot have been written after its end
+	how    reignEnd
+	cause  *Event       // the line that says why it ended, if there is one
+	next   *leaderReign // the next one in the cluster
+	number int          // among all in the cluster
 
 	contested bool // a timeout or an outage goes with its end, so that was no transfer
 }
 
-// ending is how a leadership ended.
-type ending int
+// reignEnd is how a leadership ended.
+type reignEnd int
 
 const (
-	endUnseen    ending = iota // the log ends first
-	endMissing                 // in lines that the log lacks
-	endStopped                 // the server stopped or crashed
-	endLease                   // it heard from no quorum
-	endNewerTerm               // a peer answered with a newer term
-	endDisk                    // it could not store entries
-	endOnPurpose               // it transferred the leadership, or removed itself
-	endSilently                // it became a follower without a reason: a request had a newer term
+	endUnseen    reignEnd = iota // the log ends first
+	endMissing                   // in lines that the log lacks
+	endStopped                   // the server stopped or crashed
+	endLease                     // it heard from no quorum
+	endNewerTerm                 // a peer answered with a newer term
+	endDisk                      // it could not store entries
+	endOnPurpose                 // it transferred the leadership, or removed itself
+	endSilently                  // it became a follower without a reason: a request had a newer term
 )
 
 // lost reports whether the lines show that the server ran on, and did not want to step down.
-func (c *scene) lost(r *reign) bool {
+func (c *clusterLines) lost(r *leaderReign) bool {
 	switch r.how {
 	case endLease, endDisk:
 		return true
@@ -51,46 +51,46 @@ func (c *scene) lost(r *reign) bool {
 	return false
 }
 
-func (r *reign) start() *Event { return r.lines[0] }
+func (r *leaderReign) start() *Event { return r.lines[0] }
 
 // open reports whether the server still has the role before the line with an order.
-func (r *reign) open(order int) bool { return r.left == nil || r.left.order >= order }
+func (r *leaderReign) open(order int) bool { return r.left == nil || r.left.order >= order }
 
 // provesReign reports whether a line cannot have been written long after a step-down.
-func provesReign(e *Event) bool { return e.is(leading) || e.Kind == Pipelining }
+func provesReign(e *Event) bool { return e.hasTrait(leading) || e.Kind == Pipelining }
 
 // lastProof returns the last such line, or else the first line.
-func (r *reign) lastProof() *Event { return cmp.Or(r.lines.lastWhere(provesReign), r.start()) }
+func (r *leaderReign) lastProof() *Event { return cmp.Or(r.lines.lastWhere(provesReign), r.start()) }
 
 // isWonAgain reports whether a line tells of the win with which a reign has just begun. The reign may be nil.
 // Raft logs "election won" and then its new state, and an application can log it after the first failed requests.
-func (r *reign) isWonAgain(e *Event) bool {
-	if r == nil || !e.is(winning) {
+func (r *leaderReign) isWonAgain(e *Event) bool {
+	if r == nil || !e.hasTrait(winning) {
 		return false
 	}
 
 	first := r.start()
-	return e.Kind == BecameLeader && first.Kind == Won || e.Kind == NowLeads && !first.is(winning)
+	return e.Kind == BecameLeader && first.Kind == Won || e.Kind == NowLeads && !first.hasTrait(winning)
 }
 
 // followReign marks the lines at which a server takes or leaves the role of leader. The chronicle gets those back in cite.
-func (c *chronicle) followReign(m *member, e *Event, isSameWin bool) {
+func (c *chronicle) followReign(m *chronicleServer, e *Event, isSameWin bool) {
 	r := m.reign
 	isBack := !m.Shows.Leading && !m.deposedAt.IsZero() && e.Role == Leader && provesReign(e) && e.At.Sub(m.deposedAt) > maxError
 	switch {
 	case isSameWin:
 		e.marks |= beginsReign
-	case r == nil && e.Kind == SteppedDown, r != nil && (e.is(winning) || isBack && r.start().At.Before(m.deposedAt)):
+	case r == nil && e.Kind == SteppedDown, r != nil && (e.hasTrait(winning) || isBack && r.start().At.Before(m.deposedAt)):
 		e.marks |= beginsReign | endsReign
 	case r == nil:
-		if e.is(winning) || e.Role == Leader && e.is(leading|replicating) {
+		if e.hasTrait(winning) || e.Role == Leader && e.hasTrait(leading|replicating) {
 			e.marks |= beginsReign
 		}
 	case e.Role != Leader && e.Role != "", e.Kind == Launched:
 		e.marks |= endsReign
 	}
 
-	if r != nil && !r.proven && provesReign(e) && (isSameWin || !e.is(winning)) {
+	if r != nil && !r.proven && provesReign(e) && (isSameWin || !e.hasTrait(winning)) {
 		c.prove(r)
 	}
 }
@@ -108,13 +108,13 @@ func (c *chronicle) cite(e *Event) {
 
 	if m.reign != nil { // the second line of its win
 		if e.Kind == BecameLeader {
-			m.reign.lines = events{e}
+			m.reign.lines = eventList{e}
 		}
 		return
 	}
 
-	r := &reign{leader: m.Name, lines: events{e}, number: c.reignCount}
-	if e.is(winning) {
+	r := &leaderReign{leader: m.Name, lines: eventList{e}, number: c.reignCount}
+	if e.hasTrait(winning) {
 		r.term = e.Term
 	}
 	m.reign = r
@@ -129,12 +129,12 @@ func (c *chronicle) cite(e *Event) {
 	}
 }
 
-func (c *chronicle) leave(m *member, e *Event) {
+func (c *chronicle) leave(m *chronicleServer, e *Event) {
 	r := m.reign
 	r.left = e
 	m.reign = nil
 
-	isChallenged := e.marks&endsLate != 0 || slices.ContainsFunc(c.members, func(other *member) bool { return other.timedOut })
+	isChallenged := e.marks&endsLate != 0 || slices.ContainsFunc(c.members, func(other *chronicleServer) bool { return other.timedOut })
 	r.contested = isChallenged && c.contestedAt.Sub(r.start().At) > maxDelay
 }
 
@@ -153,7 +153,7 @@ func (c *chronicle) contest(at time.Time) {
 }
 
 // prove makes a reign the successor of the earlier ones that have none. Without aligned clocks, those can be of a later term.
-func (c *chronicle) prove(r *reign) {
+func (c *chronicle) prove(r *leaderReign) {
 	r.proven = true
 	for _, earlier := range slices.Backward(c.reigns) {
 		if earlier.number+maxLogs < r.number {
@@ -168,7 +168,7 @@ func (c *chronicle) prove(r *reign) {
 }
 
 // explain gives a reign the lines that remain of it, and finds out why it ended, unless the lines around its end are thinned.
-func (r *reign) explain(own events, settled int) {
+func (r *leaderReign) explain(own eventList, settled int) {
 	rest := own.after(r.start())
 	if r.left != nil {
 		rest = rest.before(r.left.order)
@@ -188,7 +188,7 @@ func (r *reign) explain(own events, settled int) {
 }
 
 // endAtNewerTerm ends a leadership at an answer with a newer term, if the log lacks the step-down, as one without INFO does.
-func (r *reign) endAtNewerTerm(own events) {
+func (r *leaderReign) endAtNewerTerm(own eventList) {
 	if r.how != endUnseen && r.how != endMissing && r.how != endStopped {
 		return
 	}
@@ -204,7 +204,7 @@ func (r *reign) endAtNewerTerm(own events) {
 }
 
 // finish records the line that ends a leadership, and finds out why.
-func (r *reign) finish(end *Event, next events) {
+func (r *leaderReign) finish(end *Event, next eventList) {
 	r.end = end
 	switch {
 	case end.marks&whileLeaving != 0 && end.Kind != Launched:
@@ -224,16 +224,16 @@ func (r *reign) finish(end *Event, next events) {
 }
 
 // findCause looks among the lines around a step-down for one that explains it.
-func (r *reign) findCause(recent events) {
+func (r *leaderReign) findCause(recent eventList) {
 	switch {
-	case recent.of(Transferring, HandsOver) != nil:
-		r.how, r.cause = endOnPurpose, recent.of(Transferring, HandsOver).last()
-	case recent.of(PeerNewerTerm) != nil:
-		r.how, r.cause = endNewerTerm, recent.of(PeerNewerTerm).first()
+	case recent.ofKind(Transferring, HandsOver) != nil:
+		r.how, r.cause = endOnPurpose, recent.ofKind(Transferring, HandsOver).last()
+	case recent.ofKind(PeerNewerTerm) != nil:
+		r.how, r.cause = endNewerTerm, recent.ofKind(PeerNewerTerm).first()
 	case recent.where(failsToCommit) != nil:
 		r.how, r.cause = endDisk, recent.lastWhere(failsToCommit)
 	default:
-		r.how, r.cause = endSilently, recent.of(AskedInNewerTerm).lastWhere(func(e *Event) bool { return !e.PreVote })
+		r.how, r.cause = endSilently, recent.ofKind(AskedInNewerTerm).lastWhere(func(e *Event) bool { return !e.PreVote })
 	}
 }
 
@@ -243,8 +243,8 @@ func failsToCommit(e *Event) bool {
 }
 
 // silent returns the last line about each peer that did not answer before the lease expired.
-func (r *reign) silent() (lines events) {
-	for _, e := range slices.Backward(r.lines.of(NoContact).during(r.end.At.Add(-maxDelay), r.end.At)) {
+func (r *leaderReign) silent() (lines eventList) {
+	for _, e := range slices.Backward(r.lines.ofKind(NoContact).during(r.end.At.Add(-maxDelay), r.end.At)) {
 		if !slices.Contains(lines.names(peerOf), e.Peer) {
 			lines = append(lines, e)
 		}
@@ -254,11 +254,11 @@ func (r *reign) silent() (lines events) {
 
 // longSilent returns the last line about each other peer, if that is a failure. Raft only warns of a silence for three leases,
 // and then logs it as DEBUG (raft.go, checkLeaderLease).
-func (r *reign) longSilent(silent events) (lines events) {
-	recent := r.lines.having(answered|unanswered).during(r.end.At.Add(-repeatWindow), r.end.At)
+func (r *leaderReign) longSilent(silent eventList) (lines eventList) {
+	recent := r.lines.withTrait(answered|unanswered).during(r.end.At.Add(-repeatWindow), r.end.At)
 	for _, about := range recent.groups(peerOf) {
 		last := slices.MaxFunc(about, func(a, b *Event) int { return cmp.Or(a.Until.Compare(b.Until), inOrder(a, b)) })
-		hasAnswered := about.having(answered) != nil && about.having(answered).last().order > last.order
+		hasAnswered := about.withTrait(answered) != nil && about.withTrait(answered).last().order > last.order
 		isOnlySlow := last.Kind == NoContact && (silent == nil || last.Silence < 2*shortest(silent))
 		if last.IsFailure() && !hasAnswered && !isOnlySlow && !slices.Contains(silent.names(peerOf), last.Peer) {
 			lines = append(lines, last)
@@ -279,5 +279,5 @@ func beginsBackoff(e *Event) bool {
 
 // showsOffice reports whether a line shows that its server leads, whatever came before it.
 func showsOffice(e *Event) bool {
-	return provesReign(e) || e.is(replicating) && e.Count > 2 && (e.Until.Sub(e.At) > lingerMax || beginsBackoff(e))
+	return provesReign(e) || e.hasTrait(replicating) && e.Count > 2 && (e.Until.Sub(e.At) > lingerMax || beginsBackoff(e))
 }

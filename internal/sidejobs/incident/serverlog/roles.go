@@ -7,9 +7,9 @@ import (
 	"raftscope/internal/base/human"
 )
 
-// follower follows the role of a server from line to line, and finds the gaps.
-type follower struct {
-	*server
+// roleTracker follows the role of a server from line to line, and finds the gaps.
+type roleTracker struct {
+	*serverBuilder
 	shows    Coverage // at the current line
 	role     Role
 	campaign uint64    // the term of the current candidacy
@@ -23,10 +23,10 @@ type follower struct {
 }
 
 // followRoles sets the role in each record in memory.
-func (v *server) followRoles() {
-	f := follower{server: v}
+func (v *serverBuilder) followRoles() {
+	f := roleTracker{serverBuilder: v}
 	for _, rec := range v.records {
-		f.follow(rec, senseOf(&rec.Event))
+		f.follow(rec, kindMeaningOf(&rec.Event))
 	}
 	for _, rec := range v.records {
 		v.doubtRole(&rec.Event)
@@ -34,7 +34,7 @@ func (v *server) followRoles() {
 }
 
 // follow sets the role and the traits in the next record.
-func (f *follower) follow(rec *record, general sense) {
+func (f *roleTracker) follow(rec *lineRecord, general kindMeaning) {
 	f.shows = f.ShowsAt(rec.At)
 	s := f.senseHere(&rec.Event, general)
 	needs, leaves := s.needs, s.leaves
@@ -42,7 +42,7 @@ func (f *follower) follow(rec *record, general sense) {
 	case f.won && rec.Kind == BecameLeader:
 		needs = Leader
 	case f.shows.Leading || leaves != "":
-	case rec.is(following): // such a log lacks "entering follower state"
+	case rec.hasTrait(following): // such a log lacks "entering follower state"
 		needs, leaves = Follower, Follower
 	case showsOffice(&rec.Event): // and "entering leader state"
 		needs, leaves = Leader, Leader
@@ -64,15 +64,15 @@ func (f *follower) follow(rec *record, general sense) {
 	}
 	f.followTerm(rec, leaves)
 	if leaves != "" {
-		f.role, f.won = leaves, rec.is(winning) && leaves == Candidate
+		f.role, f.won = leaves, rec.hasTrait(winning) && leaves == Candidate
 		if rec.Kind != ElectionTimeout || f.proven.IsZero() {
 			f.proven = rec.Until
 		}
-	} else if f.role == "" || f.role == Stopped && !rec.is(early) {
+	} else if f.role == "" || f.role == Stopped && !rec.hasTrait(early) {
 		f.role, f.proven = "", rec.At
-		if rec.is(leading | replicating) {
+		if rec.hasTrait(leading | replicating) {
 			f.role = Leader
-		} else if rec.is(following) {
+		} else if rec.hasTrait(following) {
 			f.role = Follower
 		}
 	}
@@ -82,16 +82,16 @@ func (f *follower) follow(rec *record, general sense) {
 	if rec.Role, f.previous = f.role, rec.At; f.won {
 		f.role = Leader
 	}
-	if !rec.is(early) || endsProcess(rec.Kind) && !f.alive.IsZero() {
+	if !rec.hasTrait(early) || endsProcess(rec.Kind) && !f.alive.IsZero() {
 		f.alive = later(f.alive, rec.Until)
 	}
 }
 
 // senseHere returns what a line means in this log. The application hears late of a change, so raft's own lines count if they are on.
-func (f *follower) senseHere(e *Event, s sense) sense {
+func (f *roleTracker) senseHere(e *Event, s kindMeaning) kindMeaning {
 	switch {
 	case f.shows.Info && isLeaderNews(e.Kind):
-		return sense{traits: early | upkeep}
+		return kindMeaning{traits: early | upkeep}
 	case e.Kind == KnowsNoLeader && f.role == Leader:
 		s.leaves = Follower
 	}
@@ -99,11 +99,11 @@ func (f *follower) senseHere(e *Event, s sense) sense {
 }
 
 // followTerm gives a win the term of its campaign, unless an excerpt may lack other campaigns between them.
-func (f *follower) followTerm(rec *record, leaves Role) {
+func (f *roleTracker) followTerm(rec *lineRecord, leaves Role) {
 	switch {
-	case rec.Kind == BecameCandidate, rec.is(winning) && rec.Term > 0:
+	case rec.Kind == BecameCandidate, rec.hasTrait(winning) && rec.Term > 0:
 		f.campaign, f.asked = rec.Term, rec.At
-	case rec.is(winning) && rec.At.Sub(f.asked) < repeatWindow:
+	case rec.hasTrait(winning) && rec.At.Sub(f.asked) < repeatWindow:
 		rec.Term = f.campaign
 	case rec.Kind == ElectionTimeout:
 		f.asked = time.Time{}
@@ -134,7 +134,7 @@ func (v *Server) addGap(from, to time.Time, why GapCause) {
 	v.Gaps = append(v.Gaps, Gap{from, to, why})
 }
 
-func (r *reader) noteGaps(f *follower) {
+func (r *storyReader) noteGaps(f *roleTracker) {
 	switch {
 	case f.missing > 0 && !f.Shows.Leading:
 		r.note("The log of %s has only warnings and errors. Raft logs changes of role as INFO, so its role is often unknown.", f.Name)

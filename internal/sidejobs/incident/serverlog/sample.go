@@ -5,23 +5,23 @@ import (
 	"time"
 )
 
-// sample has the records that decide who wrote a line, and how the clocks relate. It has all those of a short log. Of a long one,
+// recordSample has the records that decide who wrote a line, and how the clocks relate. It has all those of a short log. Of a long one,
 // it has the first and the last ones of each class, so rare lines stay. No finding rests on it.
-type sample struct {
-	classes []*class
+type recordSample struct {
+	classes []*recordClass
 	absent  map[Kind]bool // no line has these kinds
 	weight  int           // bytes
 	ends    int           // how many records stay at each end of a class; 0 while all do
 }
 
-// class is the records of a stream that have the same kind, and name the same servers.
-type class struct {
-	stream  *stream
-	entries []*entry
-	jumps   []*entry // from its middle: see markJump
+// recordClass is the records of a stream that have the same kind, and name the same servers.
+type recordClass struct {
+	stream  *logStream
+	entries []*compactRecord
+	jumps   []*compactRecord // from its middle: see markJump
 }
 
-// maxEnds is the first limit on sample.ends.
+// maxEnds is the first limit on recordSample.ends.
 const maxEnds = 2048
 
 // Limits on classes. Beyond them, only the kind and the writer count.
@@ -36,11 +36,11 @@ type classKey struct {
 	indexed uint64 // 0 or 1, because a start at index 0 resets the term
 }
 
-func (m *sample) classOf(s *stream, rec *record) *class {
+func (m *recordSample) classOf(s *logStream, rec *lineRecord) *recordClass {
 	key := classKey{rec.subject, min(rec.Index, 1)}
 	c := s.classes[key]
 	if c == nil && (len(m.classes) >= maxClasses || len(s.classes) >= maxStreamClasses) {
-		rough := record{Kind: rec.Kind}
+		rough := lineRecord{Kind: rec.Kind}
 		if len(m.classes) < 2*maxClasses {
 			rough.self = rec.self
 		}
@@ -49,7 +49,7 @@ func (m *sample) classOf(s *stream, rec *record) *class {
 		c = s.classes[key]
 	}
 	if c == nil {
-		c = &class{stream: s}
+		c = &recordClass{stream: s}
 		delete(m.absent, rec.Kind)
 		s.classes[key], m.classes = c, append(m.classes, c)
 	}
@@ -57,7 +57,7 @@ func (m *sample) classOf(s *stream, rec *record) *class {
 }
 
 // add takes the next entry of a class's stream, and stays within a budget.
-func (m *sample) add(c *class, e *entry, budget int) {
+func (m *recordSample) add(c *recordClass, e *compactRecord, budget int) {
 	c.stream.markJump(e)
 	c.entries, m.weight = append(c.entries, e), m.weight+e.weight
 	if m.ends > 0 && len(c.entries) > 2*m.ends+m.ends/4 {
@@ -72,14 +72,14 @@ func (m *sample) add(c *class, e *entry, budget int) {
 	}
 }
 
-func (m *sample) trimAll() {
+func (m *recordSample) trimAll() {
 	for _, c := range m.classes {
 		m.trim(c)
 	}
 }
 
 // trim removes the middle of a class.
-func (m *sample) trim(c *class) {
+func (m *recordSample) trim(c *recordClass) {
 	from, to := m.ends, len(c.entries)-m.ends
 	if m.ends == 0 || from >= to {
 		return
@@ -95,8 +95,8 @@ func (m *sample) trim(c *class) {
 	}
 }
 
-// markJump keeps an entry and the one before it in the sample if another log may begin between them: see runs.
-func (s *stream) markJump(e *entry) {
+// markJump keeps an entry and the one before it in the sample if another log may begin between them: see splitAtTimeJumps.
+func (s *logStream) markJump(e *compactRecord) {
 	before := s.newest
 	if s.newest = e; before == nil {
 		return
@@ -112,7 +112,7 @@ func (s *stream) markJump(e *entry) {
 }
 
 // distribute gives each stream its records, oldest first.
-func (m *sample) distribute(streams []*stream, words *messageCache) {
+func (m *recordSample) distribute(streams []*logStream, words *messageCache) {
 	m.trimAll() // so copies of a log have the same sample
 	for _, c := range m.classes {
 		for _, e := range append(c.entries, c.jumps...) {
@@ -123,7 +123,7 @@ func (m *sample) distribute(streams []*stream, words *messageCache) {
 		c.entries = nil
 	}
 	for _, s := range streams {
-		slices.SortFunc(s.records, func(a, b *record) int { return s.direction * (a.place - b.place) })
+		slices.SortFunc(s.records, func(a, b *lineRecord) int { return s.direction * (a.place - b.place) })
 		for i := 1; i < len(s.records); i++ {
 			s.records[i].afterDrop = s.records[i].place != s.records[i-1].place+s.direction
 		}

@@ -13,7 +13,7 @@ import (
 )
 
 // Sentence says what the line means, and no more than it does. The server's name goes before it.
-func (e *Event) Sentence() string { return e.fill(senseOf(e).sentence) }
+func (e *Event) Sentence() string { return e.fill(kindMeaningOf(e).sentence) }
 
 // fill puts the values of a line into a template like "hears [nothing from $leader|from no leader][ in term $term]".
 // Brackets divide it into parts. Each part becomes its first alternative whose values the line has, or else nothing.

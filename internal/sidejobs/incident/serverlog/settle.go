@@ -11,8 +11,8 @@ var lasting = []Topic{
 	TopicLoneVoter, TopicTwoLeaders, TopicSealed, TopicStopped, TopicRecovery, TopicRestore, TopicReplication, TopicNeighbors, TopicLeaders,
 }
 
-// settle turns the findings into notices whose trouble has ended, and did not overlap an outage.
-func (c *scene) settle() {
+// markResolved turns the findings into notices whose trouble has ended, and did not overlap an outage.
+func (c *clusterLines) markResolved() {
 	for i := range c.findings {
 		f := &c.findings[i]
 		if c.chronicle.mayBeOfUnloggedStop(f) {
@@ -36,7 +36,7 @@ func (c *chronicle) mayBeOfUnloggedStop(f *Finding) bool {
 		return false
 	}
 
-	runsOn := func(m *member) bool { return m.stillRuns(v.From.Add(briefFailure)) }
+	runsOn := func(m *chronicleServer) bool { return m.stillRuns(v.From.Add(briefFailure)) }
 	isEarlier := func(e Event) bool { return c.end.Sub(e.At) > briefFailure }
 	isAboutRequests := f.Topic == TopicRequests || f.Topic == TopicUnreachable
 	return isAboutRequests && !slices.ContainsFunc(c.members, runsOn) && !slices.ContainsFunc(f.Events, isEarlier)
@@ -44,9 +44,9 @@ func (c *chronicle) mayBeOfUnloggedStop(f *Finding) bool {
 
 // settles reports whether the trouble in a finding's lines is over.
 func (c *chronicle) settles(f *Finding) bool {
-	var trouble events
+	var trouble eventList
 	for i := range f.Events {
-		if e := &f.Events[i]; e.is(complaint) || e.marks&showsMove != 0 {
+		if e := &f.Events[i]; e.hasTrait(complaint) || e.marks&showsMove != 0 {
 			trouble = append(trouble, e)
 		}
 	}
@@ -54,7 +54,7 @@ func (c *chronicle) settles(f *Finding) bool {
 		if f.Severity == Notice {
 			return false
 		}
-		trouble = events{&f.Events[len(f.Events)-1]}
+		trouble = eventList{&f.Events[len(f.Events)-1]}
 	}
 
 	// Each orderly stop has errors, such as that the transport is closed. So has the start of a cluster.
@@ -98,19 +98,19 @@ func (c *chronicle) isOver(e *Event) bool {
 
 // hasRestartedSince reports whether a server runs again after a failed request to it, and none has failed since.
 // A process opens its port some time after its first line.
-func (m *member) hasRestartedSince(e *Event) bool {
+func (m *chronicleServer) hasRestartedSince(e *Event) bool {
 	r := m.run
-	return r != nil && r.restarts && m.life == lifeRunning && later(r.last, e.Until).Sub(m.since) <= briefFailure
+	return r != nil && r.restarts && m.stage == lifeRunning && later(r.last, e.Until).Sub(m.since) <= briefFailure
 }
 
 // wasAwayInOrder reports whether a line lies between the server's last orderly stop and the start of its raft.
-func (m *member) wasAwayInOrder(e *Event) bool {
+func (m *chronicleServer) wasAwayInOrder(e *Event) bool {
 	if m.leftAt.IsZero() || e.At.Before(m.leftAt.Add(-briefFailure)) {
 		return false
 	}
-	isBack := m.life == lifeRunning
-	isStarting := m.life == lifeLaunched
-	return m.life.isLeaving() || (isBack || isStarting) && !e.Until.After(m.since.Add(briefFailure))
+	isBack := m.stage == lifeRunning
+	isStarting := m.stage == lifeLaunched
+	return m.stage.isLeaving() || (isBack || isStarting) && !e.Until.After(m.since.Add(briefFailure))
 }
 
 // endsInShutdown reports whether the logs end because all their servers were stopped, at about the same time.
@@ -118,7 +118,7 @@ func (c *chronicle) endsInShutdown() bool {
 	stopped := 0
 	for _, m := range c.members {
 		switch {
-		case m.life == lifeStopping, m.life == lifeStopped:
+		case m.stage == lifeStopping, m.stage == lifeStopped:
 			stopped++
 		case m.HasLog() && !m.removed:
 			return false
@@ -131,7 +131,7 @@ func (c *chronicle) endsInShutdown() bool {
 func (c *chronicle) firstStop() time.Time {
 	first := c.end
 	for _, m := range c.members {
-		if m.life.isLeaving() && !m.removed && m.since.Before(first) {
+		if m.stage.isLeaving() && !m.removed && m.since.Before(first) {
 			first = m.since
 		}
 	}

@@ -113,7 +113,7 @@ func TestTornSlogTextIsCounted(t *testing.T) {
 func TestSlogTextKeepsTheSuffrage(t *testing.T) {
 	for _, suffrage := range []raft.ServerSuffrage{raft.Voter, raft.Nonvoter} {
 		e := Event{Line: Line{Text: fmt.Sprintf(`failed to appendEntries to: peer="%+v"`, raft.Server{Suffrage: suffrage, ID: "a"})}}
-		if votes := (electorate{}).hasPeerOf(&e); votes != (suffrage == raft.Voter) {
+		if votes := (knownVoters{}).hasPeerOf(&e); votes != (suffrage == raft.Voter) {
 			t.Errorf("%s: it votes: %v", e.Line.Text, votes)
 		}
 	}

@@ -15,8 +15,8 @@ import (
 	"raftscope/internal/base/fsutil"
 )
 
-// spill holds all entries, until it is known who wrote them and what the clocks say. Only long logs need its file.
-type spill struct {
+// spillFile holds all entries, until it is known who wrote them and what the clocks say. Only long logs need its file.
+type spillFile struct {
 	file    *os.File
 	flushed int64  // bytes in the file
 	pending []byte // those that follow
@@ -24,30 +24,30 @@ type spill struct {
 	weight  int64 // of their events
 }
 
-// batch is some records of one stream in a spill, by time.
-type batch struct {
+// spillBatch is some records of one stream in a spill, by time.
+type spillBatch struct {
 	offset, size int64
 	at           time.Time // of its first record
 	number       int       // the line of that record
-	places       places
+	places       placeRange
 }
 
-// places is a range of record.place.
-type places struct{ low, high int }
+// placeRange is a range of lineRecord.place.
+type placeRange struct{ low, high int }
 
-func (p places) has(rec *record) bool { return p.low <= rec.place && rec.place <= p.high }
+func (p placeRange) has(rec *lineRecord) bool { return p.low <= rec.place && rec.place <= p.high }
 
 // placesOf needs records in the order of their lines, or in reverse.
-func placesOf(records []*record) places {
+func placesOf(records []*lineRecord) placeRange {
 	first, last := records[0].place, records[len(records)-1].place
-	return places{min(first, last), max(first, last)}
+	return placeRange{min(first, last), max(first, last)}
 }
 
-// header is the numbers of an entry. A batch has them as varints, each as the difference from that of the entry before.
+// entryHeader is the numbers of an entry. A batch has them as varints, each as the difference from that of the entry before.
 //
 // The bytes from changeStart to changeEnd of the text follow. The others are as in the last text of the same length, because
 // such lines are much alike.
-type header [headerFields]int64
+type entryHeader [headerFields]int64
 
 const (
 	atSeconds = iota
@@ -70,16 +70,16 @@ const lengthSlots = 64
 var levels = []string{"INFO", "ERROR", "WARN", "DEBUG", "TRACE", ""}
 
 // add stores at least one entry.
-func (s *spill) add(entries []*entry) batch {
+func (s *spillFile) add(entries []*compactRecord) spillBatch {
 	first, data := entries[0], s.pending
-	b := batch{offset: s.flushed + int64(len(data)), at: first.at, number: first.number, places: places{first.place, first.place}}
-	var previous header
+	b := spillBatch{offset: s.flushed + int64(len(data)), at: first.at, number: first.number, places: placeRange{first.place, first.place}}
+	var previous entryHeader
 	var texts [lengthSlots]string
 	for _, e := range entries {
 		text := e.packedText()
-		start, end := change(texts[len(text)%lengthSlots], text)
+		start, end := changedPart(texts[len(text)%lengthSlots], text)
 		texts[len(text)%lengthSlots] = text
-		for i, n := range (header{
+		for i, n := range (entryHeader{
 			atSeconds: e.at.Unix(), atNanos: int64(e.at.Nanosecond()), repeatNanos: e.until.UnixNano() - e.at.UnixNano(), silenceNanos: int64(e.silence),
 			lineNumber: int64(e.number), lineCount: int64(e.count), linePlace: int64(e.place), lineLevel: int64(slices.Index(levels, e.level)),
 			textLength: int64(len(text)), changeStart: int64(start), changeEnd: int64(end),
@@ -87,7 +87,7 @@ func (s *spill) add(entries []*entry) batch {
 			data, previous[i] = binary.AppendVarint(data, n-previous[i]), n
 		}
 		data = append(data, text[start:end]...)
-		b.places = places{min(b.places.low, e.place), max(b.places.high, e.place)}
+		b.places = placeRange{min(b.places.low, e.place), max(b.places.high, e.place)}
 		s.weight += int64(e.weight - recordExtra)
 	}
 	s.records += int64(len(entries))
@@ -95,8 +95,8 @@ func (s *spill) add(entries []*entry) batch {
 	return b
 }
 
-// change returns a part of a text outside which it is the same as an old one.
-func change(old, text string) (start, end int) {
+// changedPart returns a part of a text outside which it is the same as an old one.
+func changedPart(old, text string) (start, end int) {
 	const step = 8
 	if end = len(text); len(old) != end {
 		return 0, end
@@ -113,7 +113,7 @@ func change(old, text string) (start, end int) {
 }
 
 // packedText returns the message. The texts of an alarm come with it, each after a line break, which no clean text has.
-func (e *entry) packedText() string {
+func (e *compactRecord) packedText() string {
 	a := e.alarm
 	if a == nil {
 		return e.text
@@ -126,16 +126,16 @@ func (e *entry) packedText() string {
 }
 
 // unpackAlarm undoes packedText.
-func (e *entry) unpackAlarm(packed string) {
+func (e *compactRecord) unpackAlarm(packed string) {
 	parts := strings.Split(packed, "\n")
-	e.text, e.alarm = parts[1], &alarm{kind: Kind(parts[2]), reason: Reason(parts[3]), err: parts[4], undated: parts[5] == "true"}
+	e.text, e.alarm = parts[1], &alarmDetails{kind: Kind(parts[2]), reason: Reason(parts[3]), err: parts[4], undated: parts[5] == "true"}
 	if c := parts[6:]; len(c) > 0 {
 		e.alarm.crash = &Crash{c[0], c[1], c[2], c[3], c[4] == "true", c[5] == "true"}
 	}
 }
 
 // flush moves what was added to the file.
-func (s *spill) flush() (err error) {
+func (s *spillFile) flush() (err error) {
 	if s.file == nil {
 		s.file, err = fsutil.CreateNameless(os.TempDir())
 	}
@@ -146,7 +146,7 @@ func (s *spill) flush() (err error) {
 	return spillError(err)
 }
 
-func (s *spill) close() {
+func (s *spillFile) close() {
 	if s.file != nil {
 		s.file.Close()
 	}
@@ -163,11 +163,11 @@ func spillError(err error) error {
 type batchReader struct {
 	in     *bufio.Reader
 	words  *messageCache
-	header header
+	header entryHeader
 	texts  [lengthSlots][]byte
 }
 
-func (s *spill) open(b batch, words *messageCache) *batchReader {
+func (s *spillFile) open(b spillBatch, words *messageCache) *batchReader {
 	var from io.Reader = io.NewSectionReader(s.file, b.offset, b.size)
 	if b.offset >= s.flushed {
 		from = bytes.NewReader(s.pending[b.offset-s.flushed:][:b.size])
@@ -176,7 +176,7 @@ func (s *spill) open(b batch, words *messageCache) *batchReader {
 }
 
 // read fills in the next record, except for its file. It returns io.EOF after the last one.
-func (b *batchReader) read(rec *record) error {
+func (b *batchReader) read(rec *lineRecord) error {
 	h := &b.header
 	data, err := b.in.Peek(headerFields * binary.MaxVarintLen64)
 	if err != nil && err != io.EOF {
@@ -195,7 +195,7 @@ func (b *batchReader) read(rec *record) error {
 	if _, err := io.ReadFull(b.in, (*text)[h[changeStart]:h[changeEnd]]); err != nil {
 		return spillError(err)
 	}
-	e := entry{
+	e := compactRecord{
 		at: time.Unix(h[atSeconds], h[atNanos]).UTC(), until: time.Unix(h[atSeconds], h[atNanos]+h[repeatNanos]).UTC(),
 		silence: time.Duration(h[silenceNanos]), level: levels[h[lineLevel]],
 		number: int(h[lineNumber]), count: int(h[lineCount]), place: int(h[linePlace]),

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Stored is what the data directories say about terms and members. It overrules what the lines only suggest, but not what they prove:
+// StoredState is what the data directories say about terms and members. It overrules what the lines only suggest, but not what they prove:
 // the directories can be newer or older than the logs. The zero value says nothing.
-type Stored struct {
+type StoredState struct {
 	Term uint64    // the highest one that a server is in
 	Led  []LedTerm // by term
 
@@ -24,14 +24,14 @@ type LedTerm struct {
 }
 
 // newest returns zero if no term has entries.
-func (s *Stored) newest() LedTerm {
+func (s *StoredState) newest() LedTerm {
 	if len(s.Led) == 0 {
 		return LedTerm{}
 	}
 	return s.Led[len(s.Led)-1]
 }
 
-func (s *Stored) voters() (n int) {
+func (s *StoredState) voters() (n int) {
 	for _, m := range s.Members {
 		if !m.Nonvoter {
 			n++
@@ -41,7 +41,7 @@ func (s *Stored) voters() (n int) {
 }
 
 // lists reports whether the newest configuration has a server.
-func (s *Stored) lists(v *Server) bool { return slices.ContainsFunc(s.Members, v.is) }
+func (s *StoredState) lists(v *Server) bool { return slices.ContainsFunc(s.Members, v.is) }
 
 // is reports whether a server is a member. Without an ID, its address or its name tells.
 func (s *Server) is(m Member) bool {
@@ -53,10 +53,10 @@ func (s *Server) is(m Member) bool {
 
 // identifyMembers gives an ID to each log of a directory that can only be one member's. Otherwise, the lines that mention that
 // member would add a server that does not exist.
-func (d *directory) identifyMembers(logs []*server, names []string, stored *Stored) {
-	candidates := &directory{servers: d.servers, pairs: slices.Clone(d.pairs)}
+func (d *serverDirectory) identifyMembers(logs []*serverBuilder, names []string, stored *StoredState) {
+	candidates := &serverDirectory{servers: d.servers, pairs: slices.Clone(d.pairs)}
 	for _, m := range stored.EverMembers {
-		candidates.pairs = append(candidates.pairs, pair{ref: ref{m.ID, m.Address}})
+		candidates.pairs = append(candidates.pairs, idAddress{serverRef: serverRef{m.ID, m.Address}})
 	}
 
 	for found := true; found; {
@@ -66,7 +66,7 @@ func (d *directory) identifyMembers(logs []*server, names []string, stored *Stor
 				continue
 			}
 
-			v.adopt(candidates.only(v, func(ref) bool { return true }))
+			v.adopt(candidates.only(v, func(serverRef) bool { return true }))
 			found = found || v.ids != nil
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"raftscope/internal/sidejobs/incident/serverlog/overview"
 )
 
-func sketchWith(t *testing.T, stored Stored, lines string) *Story {
+func sketchWith(t *testing.T, stored StoredState, lines string) *Story {
 	t.Helper()
 	s, err := readFiles(t, Options{Stored: stored}, filesOfSketch(lines)...)
 	if err != nil {
@@ -19,12 +19,12 @@ func sketchWith(t *testing.T, stored Stored, lines string) *Story {
 }
 
 // ledFor returns a term of a sketch with entries between two seconds.
-func ledFor(term uint64, from, to int) Stored {
+func ledFor(term uint64, from, to int) StoredState {
 	at := func(second int) time.Time { return time.Date(2025, 3, 9, 10, 0, second, 0, time.UTC) }
-	return Stored{Term: term, Led: []LedTerm{{Term: term, Began: at(from), Last: at(to)}}}
+	return StoredState{Term: term, Led: []LedTerm{{Term: term, Began: at(from), Last: at(to)}}}
 }
 
-func configured(names ...string) (s Stored) {
+func configured(names ...string) (s StoredState) {
 	for _, name := range names {
 		s.Members = append(s.Members, Member{Name: name, ID: name, Address: name + ":1"})
 	}
@@ -41,26 +41,26 @@ func TestStoredTerms(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		lines  string
-		stored Stored
+		stored StoredState
 		end    overview.Leadership
 		says   string
 	}{
 		"the same term":         {quiet, ledFor(2, 2, 50), overview.Led, "The last leader is a."},
-		"a later term":          {quiet, Stored{Term: 3}, overview.UnknownLeader, "unknown: the data directories have reached term 3"},
+		"a later term":          {quiet, StoredState{Term: 3}, overview.UnknownLeader, "unknown: the data directories have reached term 3"},
 		"a later leader":        {quiet, ledFor(3, 3, 3), overview.UnknownLeader, "won term 3 at 10:00:03.000"},
 		"newer files":           {quiet, ledFor(3, 50, 50), overview.Led, "won term 3, after the last line"},
-		"no directories":        {stuck, Stored{}, overview.NoLeader, "By the last line about raft, there seems to have been no leader"},
+		"no directories":        {stuck, StoredState{}, overview.NoLeader, "By the last line about raft, there seems to have been no leader"},
 		"older entries":         {stuck, ledFor(2, -50, 0), overview.NoLeader, "By the last line about raft, there seems to have been no leader"},
 		"entries in the outage": {stuck, ledFor(3, 10, 40), overview.UnknownLeader, "cannot rule one out"},
 		"entries after it":      {stuck, ledFor(3, 40, 40), overview.NoLeader, "By the last line about raft, there seems to have been no leader"},
 		"three voters":          {unconfigured, configured("a", "b", "c"), overview.NoLeader, "has 3 voters, so a leader needs 2"},
 		"more voters":           {unconfigured, configured("a", "b", "c", "d", "e"), overview.UnknownLeader, "is unknown"},
-		"only campaigns":        {lost, Stored{Term: 9}, overview.NoLeader, "until the logs end"},
-		"entries without times": {lost, Stored{Led: []LedTerm{{Term: 3}}}, overview.UnknownLeader, "won term 3, maybe after the logs end"},
+		"only campaigns":        {lost, StoredState{Term: 9}, overview.NoLeader, "until the logs end"},
+		"entries without times": {lost, StoredState{Led: []LedTerm{{Term: 3}}}, overview.UnknownLeader, "won term 3, maybe after the logs end"},
 	} {
 		s := sketchWith(t, c.stored, c.lines)
 		rows := s.Page().Rows
-		spans := map[Led]overview.Leadership{LedByServer: overview.Led, LedByNobody: overview.NoLeader, LedByUnknown: overview.UnknownLeader}
+		spans := map[LeaderStatus]overview.Leadership{LedByServer: overview.Led, LedByNobody: overview.NoLeader, LedByUnknown: overview.UnknownLeader}
 		agree := rows[len(rows)-1].Leadership == c.end && spans[s.Leadership[len(s.Leadership)-1].Led] == c.end
 		isOngoing := s.Chronology.Worst != nil && s.Chronology.Worst.Ongoing
 		if !agree || !strings.Contains(firstLines(s), c.says) || isOngoing != (c.end == overview.NoLeader) {
@@ -86,14 +86,14 @@ func TestStoredMembers(t *testing.T) {
 	const calls = "1 one asks b refused; 1 one asks c refused; 2 three appends b refused"
 	stored := configured("a", "b", "c")
 	stored.Joined = []string{"one", "three", "b"}
-	if alone, both := sketchWith(t, Stored{}, calls), sketchWith(t, stored, calls); len(alone.Servers) != 4 || len(both.Servers) != 3 {
+	if alone, both := sketchWith(t, StoredState{}, calls), sketchWith(t, stored, calls); len(alone.Servers) != 4 || len(both.Servers) != 3 {
 		t.Errorf("got the servers %v alone, and %v with the configuration", alone.Chronology.Servers, both.Chronology.Servers)
 	}
 
-	isOutsider := func(stored Stored) bool {
+	isOutsider := func(stored StoredState) bool {
 		return slices.Contains(topicsOfProblems(sketchWith(t, stored, "0 b follows; 1 b idles")), TopicNotMember)
 	}
-	if !isOutsider(Stored{}) || isOutsider(stored) {
+	if !isOutsider(StoredState{}) || isOutsider(stored) {
 		t.Error("b must only be an outsider without its directory")
 	}
 

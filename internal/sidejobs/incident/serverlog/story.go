@@ -54,7 +54,7 @@ type Server struct {
 	Clock Clock     `json:"clock,omitzero"`
 	Gaps  []Gap     `json:"gaps,omitempty"` // by time
 
-	clone *cloning // nil unless it has taken the ID of another server
+	clone *clonedID // nil unless it has taken the ID of another server
 
 	Shows      Coverage   `json:"shows,omitzero"`
 	Leadership Leadership `json:"-"` // of its cluster, or of its file if that has no times
@@ -112,7 +112,7 @@ type File struct {
 	Failures  int    `json:"failure_lines,omitempty"`   // other lines that tell of a crash, a failed start or an error about raft
 	Lifecycle int    `json:"lifecycle_lines,omitempty"` // other lines that tell of a start, a stop, a seal or an address
 
-	Unread []Unread `json:"unread,omitempty"` // one for each cause
+	Unread []UnreadLines `json:"unread,omitempty"` // one for each cause
 
 	firstError *Line // among the lines that are skipped
 }
@@ -121,7 +121,7 @@ type File struct {
 func (f *File) Used() bool { return f.RaftLines+f.Failures+f.Lifecycle > 0 }
 
 // count adds to the number of lines of a record's sort.
-func (f *File) count(rec *record, lines int) {
+func (f *File) count(rec *lineRecord, lines int) {
 	switch {
 	case isAlarm(rec.Kind):
 		f.Failures += lines
@@ -145,8 +145,8 @@ type Finding struct {
 	// Settled is set if later lines show that the trouble has ended, and it did not overlap an outage. It is a Notice then.
 	Settled bool `json:"settled,omitempty"`
 
-	wasProblem bool     // until it was settled
-	episode    *episode // nil unless it can be the headline
+	wasProblem bool             // until it was settled
+	episode    *incidentEpisode // nil unless it can be the headline
 
 	// Covers says how many warnings and errors of each server it counts or shows. Exactly one finding covers each.
 	Covers map[string]int `json:"-"`

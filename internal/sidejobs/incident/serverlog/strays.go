@@ -9,10 +9,10 @@ import (
 	"raftscope/internal/sidejobs/incident/serverlog/envelope"
 )
 
-// stray is an error of the program that is no alarm. It is only ever quoted, so it stays out of the streams.
+// strayError is an error of the program that is no alarm. It is only ever quoted, so it stays out of the streams.
 // That way, it cannot add a server, change a state or make a problem.
-type stray struct {
-	file     *file
+type strayError struct {
+	file     *logFile
 	wrapping envelope.Line // without the message
 	line     Line
 	distance int // in lines, from the last one of raft's
@@ -23,7 +23,7 @@ const maxStrays = 4096
 
 // keepStray remembers an error. If there are too many, those remain that follow raft's lines most closely,
 // because raft is quiet while all is well.
-func (r *reader) keepStray(f *file, l *envelope.Line, rec *record) {
+func (r *storyReader) keepStray(f *logFile, l *envelope.Line, rec *lineRecord) {
 	line := rec.Line
 	f.firstError = cmp.Or(f.firstError, &line)
 	if l.Time.Form == envelope.NoTime {
@@ -31,19 +31,19 @@ func (r *reader) keepStray(f *file, l *envelope.Line, rec *record) {
 	}
 
 	if len(r.strays) == maxStrays {
-		slices.SortStableFunc(r.strays, func(a, b *stray) int { return cmp.Or(a.distance-b.distance, b.line.Number-a.line.Number) })
+		slices.SortStableFunc(r.strays, func(a, b *strayError) int { return cmp.Or(a.distance-b.distance, b.line.Number-a.line.Number) })
 		r.strays = slices.Delete(r.strays, maxStrays/2, maxStrays)
 	}
-	r.strays = append(r.strays, &stray{file: f, wrapping: newSampled(l, rec).line, line: line, distance: l.Number - f.raftsLast})
+	r.strays = append(r.strays, &strayError{file: f, wrapping: newSampled(l, rec).line, line: line, distance: l.Number - f.raftsLast})
 }
 
 // strayEvents returns the strays whose server is certain, by aligned time. A line that two files have counts once.
-func (r *reader) strayEvents(logs []*server) (all events) {
+func (r *storyReader) strayEvents(logs []*serverBuilder) (all eventList) {
 	type identity struct {
-		writer *server
+		writer *serverBuilder
 		lineKey
 	}
-	firstIn := map[identity]*file{}
+	firstIn := map[identity]*logFile{}
 
 	for _, st := range r.strays {
 		v, s := st.writerAmong(logs)
@@ -67,7 +67,7 @@ func (r *reader) strayEvents(logs []*server) (all events) {
 }
 
 // writerAmong returns the only server that can have written the line, with its stream. Otherwise, it returns nil.
-func (st *stray) writerAmong(logs []*server) (writer *server, in *stream) {
+func (st *strayError) writerAmong(logs []*serverBuilder) (writer *serverBuilder, in *logStream) {
 	host := human.Clean(string(st.file.hostOf(&st.wrapping)))
 	for _, v := range logs {
 		for _, s := range v.streams {
@@ -88,5 +88,5 @@ func (st *stray) writerAmong(logs []*server) (writer *server, in *stream) {
 // strayWords returns what the repeats of an error have in common. They can differ in values, addresses and IDs.
 func strayWords(e *Event) string {
 	message, _, _ := strings.Cut(e.Line.Text, "=")
-	return strings.Join(slices.DeleteFunc(strings.Fields(message+" "+gistOf(e)), hasDigit), " ")
+	return strings.Join(slices.DeleteFunc(strings.Fields(message+" "+rootErrorOf(e)), hasDigit), " ")
 }

@@ -83,12 +83,12 @@ func TestStraysNextToRaftsLinesRemain(t *testing.T) {
 	r := newReader()
 	defer r.spill.close()
 	for _, log := range []string{lostQuorum + overLimit, flood, flood} {
-		if err := r.readFrom(t.Context(), &file{Path: "a.log"}, strings.NewReader(log)); err != nil {
+		if err := r.readFrom(t.Context(), &logFile{Path: "a.log"}, strings.NewReader(log)); err != nil {
 			t.Fatal(err)
 		}
 	}
 
-	remains := slices.ContainsFunc(r.strays, func(st *stray) bool { return st.line.Text == "over the limit" })
+	remains := slices.ContainsFunc(r.strays, func(st *strayError) bool { return st.line.Text == "over the limit" })
 	if !remains || len(r.strays) > maxStrays {
 		t.Errorf("it remains: %v, among %d", remains, len(r.strays))
 	}

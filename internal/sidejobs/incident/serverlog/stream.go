@@ -11,30 +11,30 @@ import (
 	"raftscope/internal/sidejobs/incident/serverlog/envelope"
 )
 
-// stream is the lines in one file that have the same host and application.
-type stream struct {
-	file    *file
+// logStream is the lines in one file that have the same host and application.
+type logStream struct {
+	file    *logFile
 	host    string // empty if the lines do not say
 	app     string // consul, nomad or vault; empty for others
 	part    bool   // the file has other servers with the same host
-	process process
+	process writerProcess
 
-	open    map[uint64]*entry // by sameness: the entries that can take a repeat
-	unsaved []*entry          // those that are not in the spill yet
-	addedAt time.Time         // of the last line
-	batches []batch
+	open    map[uint64]*compactRecord // by sameness: the entries that can take a repeat
+	unsaved []*compactRecord          // those that are not in the spill yet
+	addedAt time.Time                 // of the last line
+	batches []spillBatch
 	starts  int // lines of kind Started
 
-	records               []*record // all, or a sample
-	sampled               bool      // some are missing
-	classes               map[classKey]*class
-	newest                *entry
+	records               []*lineRecord // all, or a sample
+	sampled               bool          // some are missing
+	classes               map[classKey]*recordClass
+	newest                *compactRecord
 	jumpsAhead, jumpsBack int // see markJump
 
 	// A part has only some of the records in its batches.
-	origin  *stream // as it was read
-	places  places
-	except  []places
+	origin  *logStream // as it was read
+	places  placeRange
+	except  []placeRange
 	address string      // that they give as their own, if that tells the parts apart
 	unread  UnreadCause // of the records that belong to no part
 
@@ -43,13 +43,13 @@ type stream struct {
 	east            time.Duration // of its first time
 	first, previous time.Time
 	years, days     int           // that times without them must be moved by
-	quietFor        time.Duration // see file.extend
+	quietFor        time.Duration // see logFile.extend
 	direction       int           // -1 if the newest line comes first, or else 1
 	forward, back   int           // how often the time moves in each direction
 }
 
 // streamOf returns the stream that a line belongs to, or nil if there is none.
-func (r *reader) streamOf(f *file, l *envelope.Line, rec *record) *stream {
+func (r *storyReader) streamOf(f *logFile, l *envelope.Line, rec *lineRecord) *logStream {
 	host, app, k := f.hostOf(l), appOf(l), rec.Kind
 	if len(host) == 0 && k != Recovered {
 		host = hostOfLogger(l.Logger)
@@ -58,7 +58,7 @@ func (r *reader) streamOf(f *file, l *envelope.Line, rec *record) *stream {
 }
 
 // streamAt returns the stream of a host and an application. It adds it, or returns nil if there are too many.
-func (r *reader) streamAt(f *file, host []byte, app string) *stream {
+func (r *storyReader) streamAt(f *logFile, host []byte, app string) *logStream {
 	host = host[:min(len(host), maxName)]
 	if s := f.latest; s != nil && s.host == string(host) && s.app == app {
 		return s
@@ -70,7 +70,7 @@ func (r *reader) streamAt(f *file, host []byte, app string) *stream {
 	if len(r.streams) >= maxStreams {
 		return nil
 	}
-	s := &stream{file: f, host: human.Clean(string(host)), app: app, open: map[uint64]*entry{}, classes: map[classKey]*class{}}
+	s := &logStream{file: f, host: human.Clean(string(host)), app: app, open: map[uint64]*compactRecord{}, classes: map[classKey]*recordClass{}}
 	s.origin = s
 	f.streams[string(f.key)] = s
 	r.streams = append(r.streams, s)
@@ -78,7 +78,7 @@ func (r *reader) streamAt(f *file, host []byte, app string) *stream {
 }
 
 // hostOf returns the name that a line gives its server, if any. Rotated files have the same name.
-func (f *file) hostOf(l *envelope.Line) []byte {
+func (f *logFile) hostOf(l *envelope.Line) []byte {
 	name := f.places.host(l.Names)
 	if name.Place.Source != envelope.Path && name.Place.Source != envelope.Heading {
 		return name.Text
@@ -119,7 +119,7 @@ func hostOfLogger(logger []byte) []byte {
 }
 
 // timeOf returns the time of the next line. One without a time gets that of the line before.
-func (s *stream) timeOf(stamp envelope.Stamp) time.Time {
+func (s *logStream) timeOf(stamp envelope.Stamp) time.Time {
 	if stamp.Form == envelope.NoTime {
 		return s.previous
 	}
@@ -153,7 +153,7 @@ const day = 24 * time.Hour
 
 // continuing gives a time what its form lacks, from the line before. A long silence is more likely than a long step back,
 // so a time of day is at most 6 h earlier or 18 h later.
-func (s *stream) continuing(t time.Time, form envelope.Form) time.Time {
+func (s *logStream) continuing(t time.Time, form envelope.Form) time.Time {
 	switch form {
 	case envelope.NoDate:
 		const century = 36500 * day // all times must fit into a time.Duration
@@ -165,7 +165,7 @@ func (s *stream) continuing(t time.Time, form envelope.Form) time.Time {
 }
 
 // middle returns the time between the first and the last line, as they were read.
-func (s *stream) middle() time.Time { return s.first.Add(s.previous.Sub(s.first) / 2) }
+func (s *logStream) middle() time.Time { return s.first.Add(s.previous.Sub(s.first) / 2) }
 
 // nearestYear moves t into the year in which it is closest to another time.
 func nearestYear(t, to time.Time) time.Time {
@@ -184,7 +184,7 @@ func nearestYear(t, to time.Time) time.Time {
 }
 
 // direction returns -1 if the newest line of a file comes first, or else 1.
-func (f *file) direction() int {
+func (f *logFile) direction() int {
 	forward, back := 0, 0
 	for _, s := range f.streams {
 		forward, back = forward+s.forward, back+s.back
@@ -196,8 +196,8 @@ func (f *file) direction() int {
 }
 
 // order saves the last records of a file, and finds out in which direction it runs.
-func (r *reader) order(f *file) {
-	f.trace = trace{}
+func (r *storyReader) order(f *logFile) {
+	f.trace = stackReader{}
 	direction := f.direction()
 	if direction < 0 {
 		r.note("%s has its newest line first. It is read from the end.", f.Path)
@@ -211,13 +211,13 @@ func (r *reader) order(f *file) {
 }
 
 // has reports whether a record in the batches of a stream belongs to it.
-func (s *stream) has(rec *record) bool {
+func (s *logStream) has(rec *lineRecord) bool {
 	return s.places.has(rec) && (s.address == "" || s.address == rec.self.address) &&
-		!slices.ContainsFunc(s.except, func(p places) bool { return p.has(rec) })
+		!slices.ContainsFunc(s.except, func(p placeRange) bool { return p.has(rec) })
 }
 
 // date returns the complete time of a line.
-func (s *stream) date(t time.Time, line int) time.Time {
+func (s *logStream) date(t time.Time, line int) time.Time {
 	if s.form == envelope.NoTime {
 		return s.first.Add(time.Duration(line) * time.Millisecond)
 	}
@@ -231,14 +231,14 @@ func (s *stream) date(t time.Time, line int) time.Time {
 }
 
 // complete adds what a record does not have until its file is read.
-func (s *stream) complete(rec *record) {
+func (s *logStream) complete(rec *lineRecord) {
 	rec.At, rec.Until, rec.Line.File = s.date(rec.At, rec.Line.Number), s.date(rec.Until, rec.Line.Number), s.file.Path
 }
 
 // completeTimes gives a year or a date to the streams that have none, and a time to those without any.
 // It returns the most complete form of their times.
-func (r *reader) completeTimes() envelope.Form {
-	r.streams = slices.DeleteFunc(r.streams, func(s *stream) bool { return len(s.records) == 0 })
+func (r *storyReader) completeTimes() envelope.Form {
+	r.streams = slices.DeleteFunc(r.streams, func(s *logStream) bool { return len(s.records) == 0 })
 	anchor, best := time.Date(envelope.AnyYear, 1, 1, 0, 0, 0, 0, time.UTC), envelope.NoTime
 	var middle time.Time
 	for _, s := range r.streams {
@@ -290,8 +290,8 @@ func (r *reader) completeTimes() envelope.Form {
 }
 
 // zone returns the time zone of the first stream that has one.
-func (r *reader) zone() *time.Location {
-	i := slices.IndexFunc(r.streams, func(s *stream) bool { return s.form == envelope.Zoned })
+func (r *storyReader) zone() *time.Location {
+	i := slices.IndexFunc(r.streams, func(s *logStream) bool { return s.form == envelope.Zoned })
 	if i < 0 || r.streams[i].east == 0 || r.streams[i].east.Abs() > 18*time.Hour {
 		return time.UTC
 	}

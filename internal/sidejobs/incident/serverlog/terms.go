@@ -13,7 +13,7 @@ type termAt struct {
 
 // termsOf returns what a server's lines say about its term. It returns nothing if the term ever
 // falls, as it does if the server loses its data.
-func termsOf(v *server) (terms []termAt) {
+func termsOf(v *serverBuilder) (terms []termAt) {
 	for _, rec := range v.records {
 		term := rec.Term
 		switch {
@@ -37,7 +37,7 @@ func termsOf(v *server) (terms []termAt) {
 // termBounds returns the bounds that follow from terms. If b votes for a or accepts its entries, both are
 // in the same term. So b's lines from earlier terms come before a hears of it. And b's lines from later
 // terms come after a began to ask.
-func termBounds(logs []*server) bounds {
+func termBounds(logs []*serverBuilder) offsetBounds {
 	m := newBounds(len(logs))
 	index := map[string]int{}
 	terms := make([][]termAt, len(logs))
@@ -53,7 +53,7 @@ func termBounds(logs []*server) bounds {
 	}
 	won := map[election]time.Time{}
 	for a, v := range logs {
-		var began *record // the candidacy or the leadership
+		var began *lineRecord // the candidacy or the leadership
 		for _, rec := range v.records {
 			if rec.Kind == BecameCandidate || rec.Kind == BecameLeader {
 				if began = rec; rec.Kind == BecameLeader && rec.Count == 1 {
@@ -80,7 +80,7 @@ func termBounds(logs []*server) bounds {
 	}
 	// A follower that times out names the leader of its term, and then asks for the next term.
 	for b, v := range logs {
-		var timeout *record
+		var timeout *lineRecord
 		for _, rec := range v.records {
 			switch {
 			case rec.Kind == HeartbeatTimeout && rec.Count == 1:

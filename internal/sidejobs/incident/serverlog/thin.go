@@ -12,9 +12,9 @@ import (
 const maxNeighbors = 50
 
 // thin replaces the settled lines that no finder needs by counts. It gets their classes.
-func (t *teller) thin(classes []lineClass) {
+func (t *chapterRunner) thin(classes []lineClass) {
 	old := t.lines.before(t.settling)
-	bound(old[0], old.last())
+	keepAsBounds(old[0], old.last())
 	for _, f := range t.story.Findings {
 		for _, cited := range f.Events {
 			if e := old.from(cited.order).first(); e != nil {
@@ -28,7 +28,7 @@ func (t *teller) thin(classes []lineClass) {
 	keepNeighbors(old, t.budget/16)
 	t.countSimilar(old, classes)
 
-	lines := make(events, 0, len(t.lines))
+	lines := make(eventList, 0, len(t.lines))
 	for i, e := range old {
 		if classes[i].counted {
 			t.unused = append(t.unused, e)
@@ -46,7 +46,7 @@ func (t *teller) thin(classes []lineClass) {
 // thinReigns drops the old reigns that have no lines left, and keeps the lines that the others refer to.
 func (c *chronicle) thinReigns(settling int, clashes map[uint64]bool) {
 	n := sort.Search(len(c.reigns), func(i int) bool { return c.reigns[i].start().order >= settling })
-	var remain []*reign
+	var remain []*leaderReign
 	for i, r := range c.reigns[:n] {
 		isRecent := i >= n-maxLosses || i >= n-maxLogs && c.reigns[n-1].start().At.Sub(r.start().At) < 2*time.Minute
 		isCited := r.end != nil && r.end.kept || slices.ContainsFunc(r.lines, func(e *Event) bool { return e.kept })
@@ -57,15 +57,15 @@ func (c *chronicle) thinReigns(settling int, clashes map[uint64]bool) {
 
 	c.reigns = append(remain, c.reigns[n:]...)
 	for i, r := range remain {
-		keep(r.start(), r.lines.last(), r.left, r.end, r.cause, r.next.won())
+		keepLines(r.start(), r.lines.last(), r.left, r.end, r.cause, r.next.won())
 		if r.next != nil && !slices.Contains(c.reigns[i:], r.next) { // only its start remains
-			r.next = &reign{leader: r.next.leader, term: r.next.term, lines: events{r.next.start()}}
+			r.next = &leaderReign{leader: r.next.leader, term: r.next.term, lines: eventList{r.next.start()}}
 		}
 	}
 }
 
 // keepNeighbors keeps the lines around those that are kept, as many as fit into a budget.
-func keepNeighbors(lines events, budget int) {
+func keepNeighbors(lines eventList, budget int) {
 	distances := make([]int, len(lines))
 	kept := -maxNeighbors - 1
 	for i, e := range lines {
@@ -92,9 +92,9 @@ func keepNeighbors(lines events, budget int) {
 	}
 }
 
-// likeness is what the finders can tell lines apart by, without their numbers. It lacks what they can change: the role and the marks.
-type likeness struct {
-	topic
+// similarityKey is what the finders can tell lines apart by, without their numbers. It lacks what they can change: the role and the marks.
+type similarityKey struct {
+	lineTopic
 	reason                  Reason
 	peer, leader, level     string
 	rare, preVote, termless bool
@@ -102,30 +102,30 @@ type likeness struct {
 	index, tally            uint8
 }
 
-// topic is the lines of a server that say the same.
-type topic struct {
+// lineTopic is the lines of a server that say the same.
+type lineTopic struct {
 	server string
 	kind   Kind
 	words  string
 }
 
-func likenessOf(e *Event, words wordsOfLine) likeness {
-	return likeness{
-		topic: topic{e.Server, e.Kind, words.text}, rare: words.rare, reason: e.Reason, peer: e.Peer, leader: e.Leader, level: e.Line.Level,
+func similarityKeyOf(e *Event, words wordsOfLine) similarityKey {
+	return similarityKey{
+		lineTopic: lineTopic{e.Server, e.Kind, words.text}, rare: words.rare, reason: e.Reason, peer: e.Peer, leader: e.Leader, level: e.Line.Level,
 		preVote: e.PreVote, termless: e.Term == 0, short: e.Silence <= defaultLease/2,
 		index: uint8(min(e.Index, 2)), tally: uint8(min(e.Tally, 3)),
 	}
 }
 
 // blur removes what few rules ask for.
-func (l *likeness) blur() {
+func (l *similarityKey) blur() {
 	l.short = false
 	if l.kind != HeartbeatTimeout && l.leader != "" {
 		l.leader = "any"
 	}
 }
 
-// lineClass stands for a likeness.
+// lineClass stands for the lines that similarityKeyOf gives the same key.
 type lineClass struct {
 	number  uint32
 	rare    bool // see wordsOfLine
@@ -133,11 +133,11 @@ type lineClass struct {
 }
 
 // classify returns the class of each line. It can run next to the finders, because each line already has its words.
-func classify(lines events, words int, crowded bool) []lineClass {
+func classify(lines eventList, words int, crowded bool) []lineClass {
 	classes := make([]lineClass, len(lines))
-	numbers := map[likeness]uint32{}
+	numbers := map[similarityKey]uint32{}
 	for i, words := range commonWords(lines, words) {
-		key := likenessOf(lines[i], words)
+		key := similarityKeyOf(lines[i], words)
 		if crowded {
 			key.blur()
 		}
@@ -153,7 +153,7 @@ func classify(lines events, words int, crowded bool) []lineClass {
 }
 
 // countSimilar thins the stretches between the lines that no count may reach past. The last line is one of those.
-func (t *teller) countSimilar(lines events, classes []lineClass) {
+func (t *chapterRunner) countSimilar(lines eventList, classes []lineClass) {
 	var ends []int
 	for i, e := range lines {
 		if e.bounds || e.kept && !t.crowded {
@@ -179,11 +179,11 @@ const classShares = 2
 
 // countStretch leaves the first and the last of similar lines, and an event that counts those between them.
 // A line whose repeats go on after the end remains as it is, so no count reaches past a line that is kept.
-func (t *teller) countStretch(lines events, classes []lineClass, end time.Time, share uint32) {
+func (t *chapterRunner) countStretch(lines eventList, classes []lineClass, end time.Time, share uint32) {
 	type trio struct{ middle, last int } // indexes; 0 until there is such a line
 	type similar struct {
 		class uint32
-		marks mark
+		marks lineMark
 		role  Role
 	}
 	trios := map[similar]*trio{}
@@ -234,16 +234,16 @@ func wordsOf(e *Event) string {
 	switch {
 	case e.words != "":
 	case e.Crash != nil:
-		e.words = e.Crash.Program + " " + withoutDigits(gistOf(e))
+		e.words = e.Crash.Program + " " + withoutDigits(rootErrorOf(e))
 	case e.Kind == Other, e.Kind == AppError:
-		e.words = withoutDigits(attemptOf(e) + ": " + gistOf(e))
+		e.words = withoutDigits(attemptOf(e) + ": " + rootErrorOf(e))
 	case e.Err != "":
-		e.words = attemptOf(e) + gistOf(e)
+		e.words = attemptOf(e) + rootErrorOf(e)
 	}
 	return e.words
 }
 
-// maxWords is teller.words while there is room.
+// maxWords is chapterRunner.words while there is room.
 const maxWords = 24
 
 // wordsOfLine is the words by which a line is counted.
@@ -253,7 +253,7 @@ type wordsOfLine struct {
 }
 
 // commonWords returns the words of each line. If too many differ, the rare ones lose their error, or else everything.
-func commonWords(lines events, most int) []wordsOfLine {
+func commonWords(lines eventList, most int) []wordsOfLine {
 	words, all := make([]string, len(lines)), make([]wordsOfLine, len(lines))
 	for i, e := range lines {
 		words[i] = wordsOf(e)
@@ -275,31 +275,31 @@ func commonWords(lines events, most int) []wordsOfLine {
 }
 
 // rareWords returns the indexes of the words that are not among the most frequent ones of their server and kind.
-func rareWords(lines events, words []string, most int) (rare []int) {
+func rareWords(lines eventList, words []string, most int) (rare []int) {
 	if !hasMoreThan(most, words) {
 		return nil
 	}
 
-	counts := map[topic]int{}
-	var topics []topic
+	counts := map[lineTopic]int{}
+	var topics []lineTopic
 	for i, e := range lines {
 		if words[i] != "" {
-			t := topic{e.Server, e.Kind, words[i]}
+			t := lineTopic{e.Server, e.Kind, words[i]}
 			if counts[t] += e.Count; len(counts) > len(topics) {
 				topics = append(topics, t)
 			}
 		}
 	}
-	slices.SortStableFunc(topics, func(a, b topic) int { return counts[b] - counts[a] })
-	isRare, taken := map[topic]bool{}, map[topic]int{}
+	slices.SortStableFunc(topics, func(a, b lineTopic) int { return counts[b] - counts[a] })
+	isRare, taken := map[lineTopic]bool{}, map[lineTopic]int{}
 	for _, t := range topics {
-		all := topic{server: t.server, kind: t.kind}
+		all := lineTopic{server: t.server, kind: t.kind}
 		if taken[all]++; taken[all] > most {
 			isRare[t] = true
 		}
 	}
 	for i, e := range lines {
-		if len(isRare) > 0 && isRare[topic{e.Server, e.Kind, words[i]}] {
+		if len(isRare) > 0 && isRare[lineTopic{e.Server, e.Kind, words[i]}] {
 			rare = append(rare, i)
 		}
 	}
@@ -321,7 +321,7 @@ func hasMoreThan(n int, words []string) bool {
 }
 
 // thinnedGaps returns for each server the times in which its lines are only counted.
-func thinnedGaps(lines events) map[string][]Gap {
+func thinnedGaps(lines eventList) map[string][]Gap {
 	all := map[string][]Gap{}
 	for _, e := range lines {
 		if e.Thinned {

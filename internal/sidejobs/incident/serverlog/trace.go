@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// trace reads the stack of the goroutine that has crashed, from the lines after a panic or a fatal error.
-type trace struct {
+// stackReader reads the stack of the goroutine that has crashed, from the lines after a panic or a fatal error.
+type stackReader struct {
 	crash     *Crash // nil unless lines are expected
 	lines     int
 	goroutine bool // its header has come
@@ -29,7 +29,7 @@ func isFrame(text string) bool {
 }
 
 // read takes the next line that is not raft's.
-func (t *trace) read(text string) {
+func (t *stackReader) read(text string) {
 	if t.lines++; t.crash == nil {
 		return
 	}

@@ -8,8 +8,8 @@ import (
 	"raftscope/internal/base/plaintext"
 )
 
-// Unread stands for the lines of a file that look like raft's, but were not read.
-type Unread struct {
+// UnreadLines stands for the lines of a file that look like raft's, but were not read.
+type UnreadLines struct {
 	Why     UnreadCause `json:"why"`
 	Lines   int         `json:"lines"`   // 0 if their number is unknown
 	Example Line        `json:"example"` // the first one
@@ -32,16 +32,16 @@ const maxExample = 300
 
 // skip counts lines as unread.
 func (f *File) skip(why UnreadCause, lines int, example Line) {
-	if i := slices.IndexFunc(f.Unread, func(u Unread) bool { return u.Why == why }); i >= 0 {
+	if i := slices.IndexFunc(f.Unread, func(u UnreadLines) bool { return u.Why == why }); i >= 0 {
 		f.Unread[i].Lines += lines
 		return
 	}
 	example.File, example.Text = f.Path, human.Clip(human.Clean(example.Text), maxExample)
-	f.Unread = append(f.Unread, Unread{why, lines, example})
+	f.Unread = append(f.Unread, UnreadLines{why, lines, example})
 }
 
 // String describes the lines, as the end of "PATH has ...".
-func (u Unread) String() string {
+func (u UnreadLines) String() string {
 	what := "in an unknown form"
 	switch u.Why {
 	case UnreadDamage:
@@ -74,7 +74,7 @@ type NoLinesError struct {
 
 func (*NoLinesError) Error() string { return "no line of hashicorp/raft was found" }
 
-func unreadIn(files []File) (all []Unread) {
+func unreadIn(files []File) (all []UnreadLines) {
 	for _, f := range files {
 		all = append(all, f.Unread...)
 	}
@@ -82,7 +82,7 @@ func unreadIn(files []File) (all []Unread) {
 }
 
 // unreadFinding says what was not read. The examples are part of its detail, because they have no server and no time.
-func (s *Story) unreadFinding(all []Unread) Finding {
+func (s *Story) unreadFinding(all []UnreadLines) Finding {
 	var detail []string
 	var advice, aboutBytes string
 	lines, damaged := 0, 0
@@ -116,15 +116,15 @@ func (s *Story) unreadFinding(all []Unread) Finding {
 	return newFinding(Problem, TopicUnread, what+", so the findings may be incomplete or wrong.", sentences(append(detail, advice, aboutBytes)...), nil)
 }
 
-// Skipped is a file that was not opened.
-type Skipped struct {
+// SkippedFile is a file that was not opened.
+type SkippedFile struct {
 	Path   string
 	What   string // ends "PATH is ..."
 	Partly bool   // its beginning was read
 }
 
 // skippedFinding is the warning about at least one file that may hold a log.
-func skippedFinding(files []Skipped) Finding {
+func skippedFinding(files []SkippedFile) Finding {
 	subject := sayIf(files[0].Partly, "The end of ") + files[0].Path
 	if len(files) > 1 {
 		subject += " and " + human.Count(len(files)-1, "other file")
@@ -139,7 +139,7 @@ func skippedFinding(files []Skipped) Finding {
 }
 
 // Lacks puts the warning about some files first, and withdraws the all-clear.
-func (s *Story) Lacks(files ...Skipped) {
+func (s *Story) Lacks(files ...SkippedFile) {
 	if len(files) > 0 {
 		s.Findings = slices.Insert(slices.DeleteFunc(s.Findings, findsNoFault), 0, skippedFinding(files))
 	}

@@ -14,17 +14,17 @@ import (
 // maxServers is how many servers a story can have. Further ones have no name.
 const maxServers = 256
 
-// pair is an ID in a line, with the address that the line gives it, if any.
-type pair struct {
-	ref
-	at time.Time // of the first such line
-	by *server   // that wrote it; nil for a known server
+// idAddress is an ID in a line, with the address that the line gives it, if any.
+type idAddress struct {
+	serverRef
+	at time.Time      // of the first such line
+	by *serverBuilder // that wrote it; nil for a known server
 }
 
-// directory finds servers by their IDs and addresses.
-type directory struct {
-	servers []*server
-	pairs   []pair          // by time
+// serverDirectory finds servers by their IDs and addresses.
+type serverDirectory struct {
+	servers []*serverBuilder
+	pairs   []idAddress     // by time
 	full    bool            // a server did not fit
 	known   map[string]bool // all IDs and addresses, once the servers are named
 	cloned  map[string]bool // the IDs that several logs have
@@ -33,22 +33,22 @@ type directory struct {
 
 // identify finds the IDs and addresses of the servers that have logs, adds the servers that they mention,
 // and names them all. It sorts them by name.
-func (r *reader) identify(logs []*server, known []Known) *directory {
+func (r *storyReader) identify(logs []*serverBuilder, known []KnownServer) *serverDirectory {
 	known = slices.Clone(known)
 	for i, k := range known {
-		known[i] = Known{k.Name, human.Clean(k.ID), human.Clean(k.Address)}
+		known[i] = KnownServer{k.Name, human.Clean(k.ID), human.Clean(k.Address)}
 	}
-	d := &directory{servers: logs, pairs: pairsOf(logs, known)}
+	d := &serverDirectory{servers: logs, pairs: pairsOf(logs, known)}
 	wishes := wishedNames(logs)
 	for i, v := range logs {
 		for _, k := range known {
 			if k.Name != "" && k.Name == wishes[i] && v.ids == nil && v.addresses == nil {
-				v.adopt(ref{k.ID, k.Address})
+				v.adopt(serverRef{k.ID, k.Address})
 			}
 		}
 	}
 	// Each clue is tried for all servers before a weaker one is.
-	for _, clue := range []func(*server, string) ref{
+	for _, clue := range []func(*serverBuilder, string) serverRef{
 		d.byAddress, d.byName, d.byLeadership, d.byAddress, d.byConnection,
 	} {
 		for i, v := range logs {
@@ -63,11 +63,11 @@ func (r *reader) identify(logs []*server, known []Known) *directory {
 	}
 	d.findClones(logs)
 	r.noteAnonymous(d.resolve(logs, wishes, known))
-	slices.SortStableFunc(d.servers, func(a, b *server) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(d.servers, func(a, b *serverBuilder) int { return strings.Compare(a.Name, b.Name) })
 	return d
 }
 
-func (v *server) adopt(self ref) {
+func (v *serverBuilder) adopt(self serverRef) {
 	if self.id != "" {
 		v.ids = addNew(v.ids, self.id)
 	}
@@ -77,37 +77,37 @@ func (v *server) adopt(self ref) {
 }
 
 // pairsOf collects the pairs in all lines.
-func pairsOf(logs []*server, known []Known) (pairs []pair) {
+func pairsOf(logs []*serverBuilder, known []KnownServer) (pairs []idAddress) {
 	for _, v := range logs {
-		seen := map[ref]bool{}
+		seen := map[serverRef]bool{}
 		for _, rec := range v.records {
-			rec.eachRef(func(to ref) {
+			rec.eachRef(func(to serverRef) {
 				if to.id != "" && !seen[to] && len(seen) < maxServers {
 					seen[to] = true
-					pairs = append(pairs, pair{to, rec.At, v})
+					pairs = append(pairs, idAddress{to, rec.At, v})
 				}
 			})
 		}
 	}
 	for _, k := range known {
 		if k.ID != "" && k.Address != "" {
-			pairs = append(pairs, pair{ref: ref{k.ID, k.Address}})
+			pairs = append(pairs, idAddress{serverRef: serverRef{k.ID, k.Address}})
 		}
 	}
-	slices.SortStableFunc(pairs, func(a, b pair) int { return a.at.Compare(b.at) })
+	slices.SortStableFunc(pairs, func(a, b idAddress) int { return a.at.Compare(b.at) })
 	return pairs
 }
 
-func (r *record) eachRef(do func(ref)) {
+func (r *lineRecord) eachRef(do func(serverRef)) {
 	do(r.peer)
 	do(r.leader)
 	for _, m := range r.Members {
-		do(ref{m.ID, m.Address})
+		do(serverRef{m.ID, m.Address})
 	}
 }
 
 // lookup returns the server that a line of from's refers to at some time. It adds one if there is none.
-func (d *directory) lookup(to ref, from *server, at time.Time) *server {
+func (d *serverDirectory) lookup(to serverRef, from *serverBuilder, at time.Time) *serverBuilder {
 	if d.named && !d.known[to.id] && !d.known[to.address] {
 		d.full = true
 		return nil
@@ -119,10 +119,10 @@ func (d *directory) lookup(to ref, from *server, at time.Time) *server {
 			}
 		}
 	}
-	if i := slices.IndexFunc(d.pairs, func(p pair) bool { return p.id == to.address }); to.id == "" && i >= 0 {
-		to = ref{to.address, cmp.Or(d.pairs[i].address, to.address)} // some programs give their ID as their address
+	if i := slices.IndexFunc(d.pairs, func(p idAddress) bool { return p.id == to.address }); to.id == "" && i >= 0 {
+		to = serverRef{to.address, cmp.Or(d.pairs[i].address, to.address)} // some programs give their ID as their address
 	}
-	var best *server
+	var best *serverBuilder
 	bestScore := 0
 	for _, v := range d.servers {
 		score := 0
@@ -145,7 +145,7 @@ func (d *directory) lookup(to ref, from *server, at time.Time) *server {
 			d.full = true
 			return nil
 		}
-		best = &server{}
+		best = &serverBuilder{}
 		d.servers = append(d.servers, best)
 	}
 	if !d.named && !best.HasLog() && len(best.addresses) < maxLogs {
@@ -154,24 +154,26 @@ func (d *directory) lookup(to ref, from *server, at time.Time) *server {
 	return best
 }
 
-// namer finds the servers that the lines of one log mention. It must get the lines by time.
-type namer struct {
-	*directory
-	from    *server
-	holders map[string]*server // of the addresses and of cloned IDs, which can change hands
+// serverNamer finds the servers that the lines of one log mention. It must get the lines by time.
+type serverNamer struct {
+	*serverDirectory
+	from    *serverBuilder
+	holders map[string]*serverBuilder // of the addresses and of cloned IDs, which can change hands
 }
 
-func (d *directory) namer(from *server) namer { return namer{d, from, map[string]*server{}} }
+func (d *serverDirectory) namer(from *serverBuilder) serverNamer {
+	return serverNamer{d, from, map[string]*serverBuilder{}}
+}
 
 // maxMentions is how many results of lookup are remembered for a log.
 const maxMentions = 4096
 
 // nameOf returns "" if the server is unknown, or has no name yet.
-func (n namer) nameOf(to ref, at time.Time) string {
-	if to == (ref{}) {
+func (n serverNamer) nameOf(to serverRef, at time.Time) string {
+	if to == (serverRef{}) {
 		return ""
 	}
-	var of *server
+	var of *serverBuilder
 	ok := false
 	if to.id == "" {
 		of, ok = n.holders[to.address]
@@ -203,17 +205,17 @@ func (n namer) nameOf(to ref, at time.Time) string {
 }
 
 // name writes the names into an event.
-func (n namer) name(rec *record) {
+func (n serverNamer) name(rec *lineRecord) {
 	rec.Server, rec.Address = n.from.Name, rec.peer.address
 	rec.Peer, rec.Leader = n.nameOf(rec.peer, rec.At), n.nameOf(rec.leader, rec.At)
 	for i, m := range rec.Members {
-		rec.Members[i].Name = n.nameOf(ref{m.ID, m.Address}, rec.At)
+		rec.Members[i].Name = n.nameOf(serverRef{m.ID, m.Address}, rec.At)
 	}
 }
 
 // resolve names all servers, and writes the names into the events. It returns the servers whose logs
 // tell neither ID nor address.
-func (d *directory) resolve(logs []*server, wishes []string, known []Known) (anonymous []string) {
+func (d *serverDirectory) resolve(logs []*serverBuilder, wishes []string, known []KnownServer) (anonymous []string) {
 	nameAll := func() {
 		for _, v := range logs {
 			n := d.namer(v)
@@ -223,7 +225,7 @@ func (d *directory) resolve(logs []*server, wishes []string, known []Known) (ano
 		}
 	}
 	for _, v := range logs {
-		v.mentions = map[ref]*server{}
+		v.mentions = map[serverRef]*serverBuilder{}
 	}
 	nameAll() // adds the servers without logs
 	for _, v := range d.servers {
@@ -241,7 +243,7 @@ func (d *directory) resolve(logs []*server, wishes []string, known []Known) (ano
 }
 
 // close ends the adding of servers.
-func (d *directory) close() {
+func (d *serverDirectory) close() {
 	d.named, d.known = true, map[string]bool{}
 	for _, p := range d.pairs {
 		d.known[p.id], d.known[p.address] = true, true
@@ -255,7 +257,7 @@ func (d *directory) close() {
 }
 
 // complete sets a server's newest ID and address.
-func (d *directory) complete(v *server) {
+func (d *serverDirectory) complete(v *serverBuilder) {
 	if n := len(v.ids); n > 0 {
 		v.ID = v.ids[n-1]
 	}
@@ -270,7 +272,7 @@ func (d *directory) complete(v *server) {
 	}
 }
 
-func (r *reader) noteAnonymous(names []string) {
+func (r *storyReader) noteAnonymous(names []string) {
 	if slices.Sort(names); names != nil {
 		r.note("raftscope has found no ID or address for %s. Where other servers mention %s, a second name appears.",
 			list(names), human.Pick(len(names), "it", "one of them"))

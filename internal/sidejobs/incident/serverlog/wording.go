@@ -1,10 +1,10 @@
 package serverlog
 
-// wording is a message as raft's source has it.
+// messageWording is a message as raft's source has it.
 //
 // Since raft 1.1.2, a message is constant and its values follow as key=value. Before, the values were part
 // of a sentence. There, {key} stands for the value that later versions log under that key.
-type wording struct {
+type messageWording struct {
 	kind    Kind
 	reason  Reason
 	preVote bool
@@ -12,24 +12,24 @@ type wording struct {
 	meaning string // of a message without a Kind of its own
 }
 
-func says(kind Kind, reason Reason, texts ...string) wording {
-	return wording{kind: kind, reason: reason, texts: texts}
+func says(kind Kind, reason Reason, texts ...string) messageWording {
+	return messageWording{kind: kind, reason: reason, texts: texts}
 }
 
-func preVoteSays(kind Kind, reason Reason, texts ...string) wording {
-	return wording{kind: kind, reason: reason, preVote: true, texts: texts}
+func preVoteSays(kind Kind, reason Reason, texts ...string) messageWording {
+	return messageWording{kind: kind, reason: reason, preVote: true, texts: texts}
 }
 
 // means is the wording of warnings and errors that no rule needs. They are quoted with their meaning.
-func means(meaning string, texts ...string) wording {
-	return wording{kind: Other, texts: texts, meaning: meaning}
+func means(meaning string, texts ...string) messageWording {
+	return messageWording{kind: Other, texts: texts, meaning: meaning}
 }
 
 // bare are the beginnings of messages that are logged without a level.
 var bare = []string{"node recovered successfully"}
 
 // wordings are the messages that raftscope knows. The first that matches counts.
-var wordings = []wording{
+var wordings = []messageWording{
 	says(Started, "", "initial configuration", "Initial configuration (index={index}): {servers}"),
 	says(Recovered, "",
 		"deleted peers.json file after successful recovery", // Consul and Nomad

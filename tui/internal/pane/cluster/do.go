@@ -10,30 +10,30 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// cursor is a node, or an entry in its log.
-type cursor struct {
+// logCursor is a node, or an entry in its log.
+type logCursor struct {
 	node      string
 	index     uint64 // 0: the node itself
 	isRemoved bool   // the entry is in the row of those that the node has removed
 }
 
 // at returns where the cursor is: on what is selected, if that has a place here.
-func (p *Pane) at(s *pane.Scene) cursor {
+func (p *Pane) at(s *pane.Scene) logCursor {
 	if s.Node != "" && p.logs.Find(s.Node) != nil {
-		return cursor{node: s.Node}
+		return logCursor{node: s.Node}
 	}
 	if m := s.Machine(); m.Known() && m.Kind().Ordinary() == catalog.Entry && p.logs.Find(m.Node()) != nil {
 		_, index, _ := m.Position()
 		n := p.logs.Find(m.Node())
-		return cursor{node: n.Name, index: index, isRemoved: p.logs.KeepsApart(n) && p.logs.RemovedAt(n, index) == m.Machine}
+		return logCursor{node: n.Name, index: index, isRemoved: p.logs.KeepsApart(n) && p.logs.RemovedAt(n, index) == m.Machine}
 	}
 	if p.logs.Find(p.cursor.node) != nil {
-		return cursor{node: p.cursor.node}
+		return logCursor{node: p.cursor.node}
 	}
 	if len(p.logs.Nodes) > 0 {
-		return cursor{node: p.logs.Nodes[0].Name}
+		return logCursor{node: p.logs.Nodes[0].Name}
 	}
-	return cursor{}
+	return logCursor{}
 }
 
 // Enter implements pane.Pane. The cursor returns to the node where it was, whatever is selected elsewhere.
@@ -44,7 +44,7 @@ func (p *Pane) Enter(s *pane.Scene) pane.Action {
 	if p.logs.Find(node) == nil && len(p.logs.Nodes) > 0 {
 		node = p.logs.Nodes[0].Name
 	}
-	return p.pick(cursor{node: node})
+	return p.pick(logCursor{node: node})
 }
 
 // Do implements pane.Pane. Up and down select a node, and left and right an entry of its log,
@@ -59,7 +59,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return p.pick(to)
 	}
 	if by := pane.Distance(v, pane.Far); by != 0 {
-		return p.pick(cursor{node: p.logs.Next(at.node, by)})
+		return p.pick(logCursor{node: p.logs.Next(at.node, by)})
 	}
 	switch v {
 	case pane.Fold:
@@ -68,31 +68,31 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return p.pick(p.entry(at, 1))
 	case pane.Open:
 		if a, ok := p.pick(at).(pane.Select); ok && a.Machine != 0 {
-			return pane.Subject{Machine: a.Machine}
+			return pane.OpenSubject{Machine: a.Machine}
 		}
 	}
 	return nil
 }
 
 // otherRow returns where a verb leads between a node's log and the row of its removed entries. ok is false if it leads elsewhere.
-func (p *Pane) otherRow(at cursor, v keys.Verb) (to cursor, ok bool) {
-	hasRow := slices.ContainsFunc(p.nodes, func(n node) bool { return n.below && n.Name == at.node })
+func (p *Pane) otherRow(at logCursor, v keys.Verb) (to logCursor, ok bool) {
+	hasRow := slices.ContainsFunc(p.nodes, func(n nodeRow) bool { return n.below && n.Name == at.node })
 	if !hasRow || at.index == 0 {
 		return at, false
 	}
 
 	switch r := p.logs.Find(at.node).Truncated; {
 	case v == pane.Down && !at.isRemoved:
-		return cursor{node: at.node, index: max(r.First, min(at.index, r.Last)), isRemoved: true}, true
+		return logCursor{node: at.node, index: max(r.First, min(at.index, r.Last)), isRemoved: true}, true
 	case v == pane.Up && at.isRemoved:
-		return cursor{node: at.node, index: at.index}, true
+		return logCursor{node: at.node, index: at.index}, true
 	}
 	return at, false
 }
 
 // entry returns the cursor on the next or the previous entry of its node. The node itself comes
 // after the newest entry and before it.
-func (p *Pane) entry(at cursor, by int) cursor {
+func (p *Pane) entry(at logCursor, by int) logCursor {
 	n := p.logs.Find(at.node)
 	if n == nil {
 		return at
@@ -121,7 +121,7 @@ func (p *Pane) entry(at cursor, by int) cursor {
 }
 
 // pick moves the cursor and selects what is there.
-func (p *Pane) pick(at cursor) pane.Action {
+func (p *Pane) pick(at logCursor) pane.Action {
 	if at.node == "" {
 		return nil
 	}
@@ -137,11 +137,11 @@ func (p *Pane) pick(at cursor) pane.Action {
 
 // Click implements pane.Pane.
 func (p *Pane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
-	row := slices.IndexFunc(p.nodes, func(n node) bool { return n.y == y || n.below && n.y+1 == y })
+	row := slices.IndexFunc(p.nodes, func(n nodeRow) bool { return n.y == y || n.below && n.y+1 == y })
 	if y < 1 || row < 0 {
 		return nil, false
 	}
-	at := cursor{node: p.nodes[row].Name}
+	at := logCursor{node: p.nodes[row].Name}
 	if lay := &p.lay; !underLoad(s) && lay.first > 0 && x >= lay.cells && x < lay.x(lay.last+1) {
 		at.index = lay.first + uint64((x-lay.cells)/lay.cellW)
 	}
@@ -149,8 +149,8 @@ func (p *Pane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 		return p.pick(at), true
 	}
 
-	if p.logs.RemovedAt(p.nodes[row].Node, at.index) == nil {
-		return p.pick(cursor{node: at.node}), false
+	if p.logs.RemovedAt(p.nodes[row].NodeLog, at.index) == nil {
+		return p.pick(logCursor{node: at.node}), false
 	}
 	at.isRemoved = true
 	return p.pick(at), true
@@ -169,7 +169,7 @@ func (p *Pane) Copy(s *pane.Scene) string {
 	return ""
 }
 
-// Cell implements pane.Cells.
+// Cell implements pane.LogPane.
 func (p *Pane) Cell(s *pane.Scene) (node string, index uint64) {
 	p.logs.Read(s)
 	at := p.at(s)

@@ -9,16 +9,16 @@ import (
 )
 
 // drawRow draws the row of a node. If here is set, the cursor at is on the node, or on one of its entries.
-func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, at cursor, signs *pane.EntrySigns) {
+func (p *Pane) drawRow(c grid.Canvas, y int, n *nodeRow, here bool, at logCursor, signs *pane.EntrySigns) {
 	lay, l := &p.lay, &p.logs
 	index := at.index
 	isBelow := here && at.isRemoved && n.below
 	p.drawRole(c, y, n)
 	if lay.sameW > 0 {
-		l.DrawBefore(c, lay.same, y, lay.sameW, n.Node, lay.first-1)
+		l.DrawBefore(c, lay.same, y, lay.sameW, n.NodeLog, lay.first-1)
 	}
 	for i := lay.first; i > 0 && i <= lay.last; i++ {
-		l.Draw(c, lay.x(i), y, lay.cellW, n.Node, i, here && !isBelow && index == i, signs)
+		l.Draw(c, lay.x(i), y, lay.cellW, n.NodeLog, i, here && !isBelow && index == i, signs)
 	}
 	if at := n.Committed; at > 0 && at+1 >= lay.first && at <= lay.last {
 		c.Rune(lay.x(at+1)-1, y, theme.Strong, theme.Committed)
@@ -51,11 +51,11 @@ func (p *Pane) drawRow(c grid.Canvas, y int, n *node, here bool, at cursor, sign
 }
 
 // drawRemoved draws the row of the entries that a node has removed. If here is set, the cursor is on the one at index.
-func (p *Pane) drawRemoved(c grid.Canvas, y int, n *node, here bool, index uint64) {
+func (p *Pane) drawRemoved(c grid.Canvas, y int, n *nodeRow, here bool, index uint64) {
 	lay, r := &p.lay, n.Truncated
 	c.Text(min(lay.star+2, lay.same-len("removed ")), y, theme.Soft, "removed")
 	for i := max(lay.first, r.First); i <= min(lay.last, r.Last); i++ {
-		p.logs.DrawRemoved(c, lay.x(i), y, lay.cellW, n.Node, i, here && index == i)
+		p.logs.DrawRemoved(c, lay.x(i), y, lay.cellW, n.NodeLog, i, here && index == i)
 	}
 	lay.table.shade(c, y)
 	if r.First < lay.first || r.Last > lay.last { // some have no cell
@@ -65,7 +65,7 @@ func (p *Pane) drawRemoved(c grid.Canvas, y int, n *node, here bool, index uint6
 }
 
 // drawRole draws the name, the role and the term of a node.
-func (p *Pane) drawRole(c grid.Canvas, y int, n *node) {
+func (p *Pane) drawRole(c grid.Canvas, y int, n *nodeRow) {
 	lay, word, term := &p.lay, "t", n.State.Term
 	name := theme.Strong
 	if !n.State.Up {

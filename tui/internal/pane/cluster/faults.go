@@ -18,7 +18,7 @@ const (
 
 // reservedMax returns how many of w columns the node's faults may take from its log. On a narrow screen, a long fault would cost the
 // table its columns, so it becomes a note.
-func (n *node) reservedMax(w int) int {
+func (n *nodeRow) reservedMax(w int) int {
 	most := max(min(doingWMin, w/3)-2, w/4)
 	switch afterTable := w - narrowEnd; {
 	case !n.wantsTable || n.WrongFrom > 0:
@@ -30,7 +30,7 @@ func (n *node) reservedMax(w int) int {
 }
 
 // differsW returns the columns for the text that says that a node's state differs. It comes before the faults.
-func (n *node) differsW() int {
+func (n *nodeRow) differsW() int {
 	if n.WrongFrom == 0 {
 		return 0
 	}
@@ -38,7 +38,7 @@ func (n *node) differsW() int {
 }
 
 // reserved returns how many columns a node keeps after its log, on a screen of w columns.
-func (n *node) reserved(w int) int {
+func (n *nodeRow) reserved(w int) int {
 	need := n.differsW()
 	faults := n.Faults
 	if inRow := n.faultsInRow(w); n.wantsTable && inRow < len(faults) { // the table does not move for what becomes a note
@@ -61,7 +61,7 @@ func (p *Pane) reserved(w int) (most int) {
 }
 
 // faultsInRow returns how many of a node's faults stand in its row, on a screen of w columns.
-func (n *node) faultsInRow(w int) int {
+func (n *nodeRow) faultsInRow(w int) int {
 	room := n.reservedMax(w) - n.differsW()
 	for i, words := range n.Faults {
 		room -= signW + grid.Width(words)
@@ -73,7 +73,7 @@ func (n *node) faultsInRow(w int) int {
 }
 
 // drawFaults draws the sign of a fault if the node has any, and those that fit. It returns the column for what follows.
-func (n *node) drawFaults(c grid.Canvas, x, y int) int {
+func (n *nodeRow) drawFaults(c grid.Canvas, x, y int) int {
 	if len(n.Faults) == 0 {
 		return x
 	}

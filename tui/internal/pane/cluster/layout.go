@@ -10,8 +10,8 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// layout says where the columns are. All numbers are columns of the canvas.
-type layout struct {
+// columnLayout says where the columns are. All numbers are columns of the canvas.
+type columnLayout struct {
 	star   int // the sign of the leader
 	role   int // 0: no room
 	term   int
@@ -19,7 +19,7 @@ type layout struct {
 	sameW  int // 0: there is none
 	cells  int // the cell of the entry first
 	cellW  int
-	table  table
+	table  copiesTable
 	doing  int
 	doingW int
 	timers bool // they may stand after what a node is doing
@@ -43,14 +43,14 @@ const (
 func (p *Pane) hasRoles(w int) bool { return w >= widthRoles || p.isGuided }
 
 // arrangeRoles returns the layout up to the first cell.
-func (p *Pane) arrangeRoles(roles bool) layout {
+func (p *Pane) arrangeRoles(roles bool) columnLayout {
 	l := &p.logs
 	nameW, roleW := 2, len("candidate")
 	for i := range p.nodes {
 		nameW = max(nameW, grid.Width(p.nodes[i].Short))
 		roleW = max(roleW, grid.Width(p.nodes[i].Role))
 	}
-	lay := layout{star: nameW + 2}
+	lay := columnLayout{star: nameW + 2}
 	lay.term = lay.star + 2
 	lay.cells = lay.term + 1 + l.TermW + 2
 	if roles {
@@ -107,7 +107,7 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 	}
 	lay.doingW = w - lay.doing
 	for _, i := range p.shown {
-		l.Load(p.nodes[i].Node, lay.first, lay.last)
+		l.Load(p.nodes[i].NodeLog, lay.first, lay.last)
 	}
 	p.lay = lay
 }
@@ -116,7 +116,7 @@ func (p *Pane) arrange(w int, s *pane.Scene, selected uint64) {
 // An entry that a node has removed counts too, but not against the table, which has that removal itself.
 func (p *Pane) difference(s *pane.Scene) (first uint64, onlyLags bool) {
 	l := &p.logs
-	hasRival := func(n logdiff.Node) bool { return n.Differs > 0 || n.Diverges > 0 }
+	hasRival := func(n logdiff.NodeLog) bool { return n.Differs > 0 || n.Diverges > 0 }
 	if wantsTable(s) && !slices.ContainsFunc(l.Nodes, hasRival) {
 		return l.FirstMissing(), true
 	}
@@ -128,7 +128,7 @@ func hasTraffic(s *pane.Scene) bool { return s.Loaded || s.View.Records().Extern
 
 // usual returns the layout with room for what the nodes are doing, and how many cells it has. That is never more than on a
 // wider screen, although the columns are wider there.
-func (p *Pane) usual(w int, heartbeats bool, least uint64) (lay layout, n uint64) {
+func (p *Pane) usual(w int, heartbeats bool, least uint64) (lay columnLayout, n uint64) {
 	lay, n = p.spacious(w, heartbeats, least)
 	for _, wider := range [...]int{widthRoles, widthLong} {
 		if w < wider && n > 1 {
@@ -140,7 +140,7 @@ func (p *Pane) usual(w int, heartbeats bool, least uint64) (lay layout, n uint64
 }
 
 // spacious is usual, whatever a wider screen would show.
-func (p *Pane) spacious(w int, heartbeats bool, least uint64) (lay layout, n uint64) {
+func (p *Pane) spacious(w int, heartbeats bool, least uint64) (lay columnLayout, n uint64) {
 	contents := len("config")
 	if w >= widthRoles {
 		contents = 7
@@ -171,7 +171,7 @@ func (p *Pane) spacious(w int, heartbeats bool, least uint64) (lay layout, n uin
 
 // squeezed returns the most detailed layout with a number of cells, and how many it has room for. If there is none, it
 // returns the tightest one.
-func (p *Pane) squeezed(w int, need, least uint64) (lay layout, n uint64) {
+func (p *Pane) squeezed(w int, need, least uint64) (lay columnLayout, n uint64) {
 	onlyTerm := max(p.logs.CellW(0), grid.Digits(p.logs.Last)+2)
 	end := w - p.reserved(w) - 2
 	for _, cellW := range [...]int{p.cellW(len("config")), onlyTerm} {
@@ -188,7 +188,7 @@ func (p *Pane) squeezed(w int, need, least uint64) (lay layout, n uint64) {
 }
 
 // rolesW returns the room after the cells for the roles that neither a column nor a sign shows.
-func (p *Pane) rolesW(lay *layout) (w int) {
+func (p *Pane) rolesW(lay *columnLayout) (w int) {
 	for i := range p.nodes {
 		if n := &p.nodes[i]; lay.role == 0 && !n.IsUsual() && !pane.IsDown(n.State) {
 			w = max(w, grid.Width(n.Role)+2)
@@ -205,7 +205,7 @@ func (p *Pane) cellW(contents int) int {
 
 // sameW returns the width of the cell for all earlier entries. Followers are often further behind than the cells reach. Next to a
 // table, a screen without roles only has room for its short words.
-func (p *Pane) sameW(lay *layout) int {
+func (p *Pane) sameW(lay *columnLayout) int {
 	if lay.hasTable() && lay.role == 0 {
 		return len(" to  ") + grid.Digits(p.logs.Last)
 	}
@@ -213,7 +213,7 @@ func (p *Pane) sameW(lay *layout) int {
 }
 
 // fit returns how many entries can have a cell before column end. least is the first one that needs one.
-func (p *Pane) fit(lay *layout, end int, least uint64) uint64 {
+func (p *Pane) fit(lay *columnLayout, end int, least uint64) uint64 {
 	room := end - lay.cells
 	n := uint64(max(0, room/lay.cellW))
 	if n > 0 && (p.logs.Last > n || least > 1) {
@@ -266,7 +266,7 @@ func (p *Pane) indexes(n, least, anchor uint64) (first, last uint64) {
 }
 
 // window chooses the n entries that have a cell.
-func (p *Pane) window(lay *layout, n, least, anchor uint64) {
+func (p *Pane) window(lay *columnLayout, n, least, anchor uint64) {
 	l := &p.logs
 	lay.same, lay.doing = lay.cells, lay.cells
 	if l.Last == 0 || n == 0 {
@@ -304,7 +304,7 @@ func (p *Pane) replaced() uint64 {
 	return min(max(edge, l.First-min(l.First, 1)), committed)
 }
 
-func (lay *layout) hasTable() bool { return lay.table.Table != nil }
+func (lay *columnLayout) hasTable() bool { return lay.table.Table != nil }
 
 // x returns the column of an entry's cell.
-func (lay *layout) x(index uint64) int { return lay.cells + int(index-lay.first)*lay.cellW }
+func (lay *columnLayout) x(index uint64) int { return lay.cells + int(index-lay.first)*lay.cellW }

@@ -13,15 +13,15 @@ import (
 // underLoad reports whether figures take the place of the entries, which would pass too fast to read.
 func underLoad(s *pane.Scene) bool { return s.Traffic != nil && s.Hurried }
 
-// figure is a column of the table under load.
-type figure struct {
+// loadColumn is a column of the table under load.
+type loadColumn struct {
 	title string
 	w     int
 	room  int // the width that the rest of the row must have for it
 	draw  func(c grid.Canvas, end, y int, n health.NodeTraffic)
 }
 
-var figures = [...]figure{
+var figures = [...]loadColumn{
 	{"stored", 7, 0, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Ink, n.Stored) }},
 	{"commit", 9, 80, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Soft, n.Commit) }},
 	{"applied", 9, 70, func(c grid.Canvas, end, y int, n health.NodeTraffic) { drawIndex(c, end, y, theme.Soft, n.Applied) }},
@@ -60,7 +60,7 @@ func (p *Pane) readUnderLoad(s *pane.Scene) {
 	p.logs.Recalls = false
 	p.logs.Read(&then)
 	for i := range p.logs.Nodes {
-		p.nodes = append(p.nodes, node{Node: &p.logs.Nodes[i]})
+		p.nodes = append(p.nodes, nodeRow{NodeLog: &p.logs.Nodes[i]})
 	}
 }
 

@@ -16,9 +16,9 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// node is a node with what its row says next to the log.
-type node struct {
-	*logdiff.Node
+// nodeRow is a node with what its row says next to the log.
+type nodeRow struct {
+	*logdiff.NodeLog
 	doing string          // empty: nothing
 	op    *replay.Machine // that doing is about; may be nil
 	y     int             // its row; 0: none
@@ -28,9 +28,9 @@ type node struct {
 	wantsTable    bool // the subject has one, if there is room
 	isRemovalTold bool // by the table
 
-	tally   tally
-	timer   pane.Timer // zero: none
-	silence sm.Time    // since its last contact; negative: unknown
+	tally   voteTally
+	timer   pane.ElectionTimer // zero: none
+	silence sm.Time            // since its last contact; negative: unknown
 }
 
 // read reads the nodes. Under load, it only reads their states, at the moment of the scene's figures.
@@ -45,14 +45,14 @@ func (p *Pane) read(s *pane.Scene) {
 	p.logs.Recalls, p.logs.Apart = true, true
 	p.logs.Read(s)
 	for i := range p.logs.Nodes {
-		n := node{Node: &p.logs.Nodes[i], wantsTable: wantsTable(s)}
+		n := nodeRow{NodeLog: &p.logs.Nodes[i], wantsTable: wantsTable(s)}
 		n.upgraded = s.View.Newest(catalog.Node, n.Name).Upgraded()
 		if silence := s.SilenceOf(n.Name); silence > 0 {
 			n.doing = "silent for " + human.Lasting(silence)
 		} else if n.State.Up && !n.State.Frozen {
 			n.read(s)
 		} else if n.State.Unseen {
-			n.doing = narrate.Doing(s.View, n.Name).Text
+			n.doing = narrate.ActivityOf(s.View, n.Name).Text
 		}
 		n.readTimer(s)
 		p.nodes = append(p.nodes, n)
@@ -60,10 +60,10 @@ func (p *Pane) read(s *pane.Scene) {
 }
 
 // read reads what a node is doing, without what its faults say.
-func (n *node) read(s *pane.Scene) {
+func (n *nodeRow) read(s *pane.Scene) {
 	v := s.View
 	n.tally = tallyOf(s, n.Name)
-	is := narrate.Doing(v, n.Name)
+	is := narrate.ActivityOf(v, n.Name)
 	m := v.Of(is.Machine)
 	if !m.Known() && v.CutOff(n.Name) || is.Text == narrate.Campaigning && leavesVotesToTable(s) {
 		return
@@ -80,7 +80,7 @@ func (n *node) read(s *pane.Scene) {
 }
 
 // blame makes what a node is doing its first fault, because the user holds or delays that operation.
-func (n *node) blame(op replay.MachineView) {
+func (n *nodeRow) blame(op replay.MachineView) {
 	if op.IsHeld() && op.Kind().Model() == catalog.Append { // it would say the same with less detail
 		n.Faults = slices.DeleteFunc(n.Faults, func(words string) bool { return words == injected.DiskHeld })
 	}
@@ -89,12 +89,12 @@ func (n *node) blame(op replay.MachineView) {
 }
 
 // countsDown reports whether a node's timer will start the next election at a known time. Next to a table, other timers only distract.
-func (n *node) countsDown() bool {
+func (n *nodeRow) countsDown() bool {
 	return !n.timer.Candidate && n.timer.Campaigns.Exact() && len(n.Faults) == 0
 }
 
 // leaveOut drops the words for what a node is doing, if it has a row of the table. That may be nil. The tree shows the work.
-func (n *node) leaveOut(row *copies.Row, w int) {
+func (n *nodeRow) leaveOut(row *copies.Row, w int) {
 	if row == nil {
 		return
 	}
@@ -165,7 +165,7 @@ const cutMin = 12
 
 // drawDoing draws what the user did to a node and what it is doing. Only the first text may be cut. It returns the
 // column for what follows.
-func (n *node) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
+func (n *nodeRow) drawDoing(c grid.Canvas, x, y, w int, short bool) int {
 	first, end := x, x+w
 	screenW, _ := c.Size()
 	reserved := n.reserved(screenW)

@@ -9,15 +9,15 @@ import (
 // Pane is the cluster region. It implements pane.Pane. The zero value has its cursor on the first node.
 type Pane struct {
 	pane.Base
-	cursor   cursor
+	cursor   logCursor
 	scrolled uint64 // the anchor that keeps the selected entry in sight; 0: none is needed
 
 	// Of the last drawing:
-	logs  pane.Logs
-	nodes []node
+	logs  pane.NodeLogs
+	nodes []nodeRow
 	shown []int    // nodes with a row
 	notes []string // rows below them, with the faults that have no room there
-	lay   layout
+	lay   columnLayout
 	axis  timerAxis
 
 	showsHeartbeats bool // see pane.Scene.Heartbeats
@@ -28,9 +28,9 @@ type Pane struct {
 	measured pane.SceneKey
 }
 
-// Move implements pane.Mover.
+// Move implements pane.TimelineMover.
 func (p *Pane) Move(*replay.Timeline) {
-	p.logs, p.nodes = pane.Logs{}, nil
+	p.logs, p.nodes = pane.NodeLogs{}, nil
 	p.measured = pane.SceneKey{}
 }
 

@@ -8,15 +8,15 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// table shows the copies of the subject, between the logs and what the nodes are doing. The zero value is none.
+// copiesTable shows the copies of the subject, between the logs and what the nodes are doing. The zero value is none.
 //
 //	x=1 stored  committed  applied              x=1
 //	✓ 3.88 ms   ✓ 8.76 ms  ✓ 8.94 ms     or     ✓ applied 8.94 ms
 //	✗ not arrived: cut link                     ✗ cut link
-type table struct {
+type copiesTable struct {
 	*copies.Table
 	name   string
-	stages []copies.Stage // nil: one column has the furthest stage of each copy
+	stages []copies.CopyStage // nil: one column has the furthest stage of each copy
 	x, w   int
 }
 
@@ -30,7 +30,7 @@ const (
 )
 
 // firstW returns the width of the first column, whose title has the write's name.
-func (t *table) firstW() int {
+func (t *copiesTable) firstW() int {
 	least := firstW
 	if t.stages[0] == copies.Stored {
 		least = max(least, t.storedW())
@@ -38,7 +38,7 @@ func (t *table) firstW() int {
 	return max(least, 1+grid.Width(t.name)+1+len(t.stages[0].String())+1)
 }
 
-func (t *table) storedW() int {
+func (t *copiesTable) storedW() int {
 	if t.HasCaches() {
 		return cachedW
 	}
@@ -46,7 +46,7 @@ func (t *table) storedW() int {
 }
 
 // width returns the columns that the table needs.
-func (t *table) width() int {
+func (t *copiesTable) width() int {
 	if t.stages == nil {
 		return furthestW
 	}
@@ -54,7 +54,7 @@ func (t *table) width() int {
 }
 
 // column returns where a column begins in the table.
-func (t *table) column(i int) int {
+func (t *copiesTable) column(i int) int {
 	if i == 0 {
 		return 0
 	}
@@ -67,13 +67,13 @@ func (t *table) column(i int) int {
 }
 
 // line returns the table's part of a row.
-func (t *table) line(c grid.Canvas, y int) grid.Canvas {
+func (t *copiesTable) line(c grid.Canvas, y int) grid.Canvas {
 	return c.Sub(grid.Rect{X: t.x, Y: y, W: t.w, H: 1})
 }
 
-func (t *table) shade(c grid.Canvas, y int) { c.Mark(t.x, y, t.w, grid.Shaded) }
+func (t *copiesTable) shade(c grid.Canvas, y int) { c.Mark(t.x, y, t.w, grid.Shaded) }
 
-func (t *table) drawHeader(c grid.Canvas) {
+func (t *copiesTable) drawHeader(c grid.Canvas) {
 	line := t.line(c, 0)
 	x := line.Text(1, 0, t.nameStyle(), t.name) + 1
 
@@ -86,7 +86,7 @@ func (t *table) drawHeader(c grid.Canvas) {
 	t.shade(c, 0)
 }
 
-func (t *table) nameStyle() grid.Style {
+func (t *copiesTable) nameStyle() grid.Style {
 	if t.Entry == nil {
 		return theme.Strong
 	}
@@ -94,7 +94,7 @@ func (t *table) nameStyle() grid.Style {
 	return theme.Term(term) | grid.Strong
 }
 
-func (t *table) drawRow(c grid.Canvas, y int, node string) {
+func (t *copiesTable) drawRow(c grid.Canvas, y int, node string) {
 	switch row := t.On(node); {
 	case row == nil:
 	case t.stages == nil:
@@ -106,8 +106,8 @@ func (t *table) drawRow(c grid.Canvas, y int, node string) {
 }
 
 // drawStages lets the words of a cell run over the cells after it that are only a sign.
-func (t *table) drawStages(line grid.Canvas, row *copies.Row) {
-	hasWords := func(s copies.Stage) bool { return row.Cells[s].HasWords() }
+func (t *copiesTable) drawStages(line grid.Canvas, row *copies.Row) {
+	hasWords := func(s copies.CopyStage) bool { return row.Cells[s].HasWords() }
 	for i := 0; i < len(t.stages); i++ {
 		x := t.column(i) + 1
 		isMissing := t.stages[i] == copies.Arrived && !hasWords(copies.Arrived) && row.Cells[copies.Stored].IsAboutRequest()
@@ -130,7 +130,7 @@ func (t *table) drawStages(line grid.Canvas, row *copies.Row) {
 }
 
 // drawFurthest names the stage in the cell, where its words do not.
-func (t *table) drawFurthest(line grid.Canvas, row *copies.Row) {
+func (t *copiesTable) drawFurthest(line grid.Canvas, row *copies.Row) {
 	stage := row.Furthest()
 	if row.Cells[stage].IsAboutResponse() { // by itself, that would look like a missing copy
 		stage = copies.Stored
@@ -157,7 +157,7 @@ var signs = [...]struct {
 }
 
 // drawCell draws a sign, and the longest of some wordings that ends before a column. It returns the next column.
-func drawCell(line grid.Canvas, x, end int, stage copies.Stage, cell copies.Cell, words []string) int {
+func drawCell(line grid.Canvas, x, end int, stage copies.CopyStage, cell copies.Cell, words []string) int {
 	if stage == copies.Removed && cell.Status == copies.Reached {
 		x = line.Rune(x, 0, theme.Bad, theme.Removed)
 	} else {

@@ -37,11 +37,11 @@ func wantsTable(s *pane.Scene) bool { return s.Traffic == nil && len(s.Copies().
 
 // addTable returns a layout with the subject's table in the place of one without, if there is room, and for how many cells. The
 // layout keeps some of its cells, with their contents.
-func (p *Pane) addTable(w int, s *pane.Scene, plain *layout, keeps, least uint64) (_ layout, n uint64, ok bool) {
+func (p *Pane) addTable(w int, s *pane.Scene, plain *columnLayout, keeps, least uint64) (_ columnLayout, n uint64, ok bool) {
 	if !wantsTable(s) {
-		return layout{}, 0, false
+		return columnLayout{}, 0, false
 	}
-	t := table{Table: &s.Copies().Table}
+	t := copiesTable{Table: &s.Copies().Table}
 	t.name = grid.Clean(t.Name(nameMax))
 
 	cellW := p.cellW(len("config"))
@@ -77,11 +77,11 @@ func (p *Pane) addTable(w int, s *pane.Scene, plain *layout, keeps, least uint64
 		lay.table.w = min(max(need, form.w)+1, end-lay.table.x)
 		return lay, p.fit(&lay, lay.table.x, least), true
 	}
-	return layout{}, 0, false
+	return columnLayout{}, 0, false
 }
 
 // usualPlace returns where a table begins if nothing needs its room.
-func (p *Pane) usualPlace(w int, lay *layout, tableW int) int {
+func (p *Pane) usualPlace(w int, lay *columnLayout, tableW int) int {
 	entries := p.logs.Last
 	if lay.table.Entry == nil {
 		entries++

@@ -10,21 +10,21 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// tally is the count of a node's election. The zero value is none.
-type tally struct{ facts.Ballot }
+// voteTally is the count of a node's election. The zero value is none.
+type voteTally struct{ facts.Ballot }
 
 // tallyOf returns the tally of a candidate. That of a winner stays for the instant of its win, or while heartbeats are shown.
-func tallyOf(s *pane.Scene, node string) tally {
+func tallyOf(s *pane.Scene, node string) voteTally {
 	v := s.View
 	e := v.Newest(catalog.Election, node)
 	if !e.Known() || v.Timeline().Traced() || leavesVotesToTable(s) {
-		return tally{}
+		return voteTally{}
 	}
 	won := e.StateName() == catalog.Won && v.Node(node).Role == catalog.Leader && (s.Heartbeats || e.Since() == v.Now())
 	if !e.Open() && !won || !facts.HasAllRequests(v, e) {
-		return tally{}
+		return voteTally{}
 	}
-	return tally{facts.BallotOf(v, e)}
+	return voteTally{facts.BallotOf(v, e)}
 }
 
 // leavesVotesToTable reports whether a lesson shows the table of voters. That has the votes in words.
@@ -32,7 +32,7 @@ func leavesVotesToTable(s *pane.Scene) bool { return s.HasVoters && facts.InLess
 
 // draw draws a sign for each voter, in the order of the rows, and how many the node needs. It returns the column for what
 // follows, or x if there is no room before end.
-func (t *tally) draw(c grid.Canvas, x, y, end int, _ string) int {
+func (t *voteTally) draw(c grid.Canvas, x, y, end int, _ string) int {
 	title := "votes "
 	if t.IsPreVote() {
 		title = "pre-votes "

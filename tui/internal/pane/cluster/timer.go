@@ -26,7 +26,7 @@ type timerAxis struct {
 }
 
 // newTimerAxis returns the axis for rows of w columns.
-func newTimerAxis(s *pane.Scene, nodes []node, w int) timerAxis {
+func newTimerAxis(s *pane.Scene, nodes []nodeRow, w int) timerAxis {
 	a := timerAxis{now: s.View.Now()}
 	if w -= figureW + 1; s.Heartbeats || w >= 3*barMin+contactW {
 		w -= contactW
@@ -51,7 +51,7 @@ func (a *timerAxis) eighths(at sm.Time) int {
 }
 
 // draw draws a node's timer between two columns: the bar, the time left and the age of its last contact, as far as they fit.
-func (a *timerAxis) draw(c grid.Canvas, x, y, end int, n *node) {
+func (a *timerAxis) draw(c grid.Canvas, x, y, end int, n *nodeRow) {
 	t := &n.timer
 	if t.Timeout == 0 || t.Campaigns.Hi < a.now {
 		return
@@ -78,7 +78,7 @@ func (a *timerAxis) draw(c grid.Canvas, x, y, end int, n *node) {
 }
 
 // drawBar is solid up to the timer's deadline, or else for the time that surely passes. It is shaded where the node may campaign.
-func (a *timerAxis) drawBar(c grid.Canvas, x, y int, t *pane.Timer) {
+func (a *timerAxis) drawBar(c grid.Canvas, x, y int, t *pane.ElectionTimer) {
 	style, solid := theme.Chart, a.eighths(t.Campaigns.Lo)
 	switch from, to := solid/8, (a.eighths(t.Campaigns.Hi)+7)/8; {
 	case !t.Silent && t.Fires > 0: // each heartbeat would move the range
@@ -99,7 +99,7 @@ func (a *timerAxis) drawBar(c grid.Canvas, x, y int, t *pane.Timer) {
 }
 
 // drawFigure draws the time until the node campaigns, or until a timer that will only make it check its last contact.
-func (a *timerAxis) drawFigure(c grid.Canvas, x, y int, t *pane.Timer) {
+func (a *timerAxis) drawFigure(c grid.Canvas, x, y int, t *pane.ElectionTimer) {
 	style := theme.Soft
 	switch {
 	case t.Silent && t.Campaigns.Exact():
@@ -124,7 +124,7 @@ func drawSeconds(c grid.Canvas, x, y int, style grid.Style, d sm.Time) int {
 }
 
 // readTimer reads a node's timer, and how old its last contact is.
-func (n *node) readTimer(s *pane.Scene) {
+func (n *nodeRow) readTimer(s *pane.Scene) {
 	n.timer, _ = s.Timer(n.State)
 	n.silence = -1
 	switch t, r := &n.timer, s.Readings[n.Name]; {

@@ -1,5 +1,5 @@
 // Package code is the view "source": goroutines or the lines that a machine has passed, the stack of one of them,
-// the source around one of its frames, and raft's variables. It only draws the scene's pane.Answer.
+// the source around one of its frames, and raft's variables. It only draws the scene's pane.SourceAnswer.
 package code
 
 import (
@@ -15,15 +15,15 @@ import (
 // Pane is the view. Its zero value is ready to use.
 type Pane struct {
 	pane.Base
-	answer  *pane.Answer // that the cursors are in
-	machine sm.ID        // the last one that was shown, to return to from the nodes
+	answer  *pane.SourceAnswer // that the cursors are in
+	machine sm.ID              // the last one that was shown, to return to from the nodes
 
-	places, frames pane.List
+	places, frames pane.ListCursor
 	inStack        bool // the cursor is among the frames
 	scrolled       int  // lines of the source, from the frame's
 
-	layout layout
-	tabs   []tab
+	layout viewLayout
+	tabs   []topicTab
 }
 
 // Keys says what the keys of pane.Motion do here.
@@ -37,7 +37,7 @@ var Keys = keys.Map{Name: "source", Bindings: []keys.Binding{
 
 // Chosen moves the cursors into the scene's answer, and returns the chosen place, or nil. After a step, the cursor stays
 // on its goroutine, or goes to the latest line.
-func (p *Pane) Chosen(s *pane.Scene) *pane.Place {
+func (p *Pane) Chosen(s *pane.Scene) *pane.SourcePlace {
 	a, old, was := s.Source, p.answer, p.place()
 	if p.answer = a; a == old || a == nil {
 		return p.place()
@@ -46,22 +46,22 @@ func (p *Pane) Chosen(s *pane.Scene) *pane.Place {
 		p.machine = a.Machine
 	}
 	switch {
-	case was == nil || a.Topic != old.Topic:
-		p.places, p.inStack = pane.List{At: a.Start}, false
+	case was == nil || a.SourceTopic != old.SourceTopic:
+		p.places, p.inStack = pane.ListCursor{At: a.Start}, false
 	case a.Diff != nil: // its places never change
 	case a.Parked:
-		p.places.At = max(0, slices.IndexFunc(a.Places, func(g pane.Place) bool { return g.Name == was.Name }))
+		p.places.At = max(0, slices.IndexFunc(a.Places, func(g pane.SourcePlace) bool { return g.Name == was.Name }))
 	default:
 		p.places.At = a.Latest
 	}
 	is := p.place()
 	if is == nil || was == nil || !slices.Equal(is.Stack, was.Stack) {
-		p.frames, p.scrolled = pane.List{}, 0
+		p.frames, p.scrolled = pane.ListCursor{}, 0
 	}
 	return is
 }
 
-func (p *Pane) place() *pane.Place {
+func (p *Pane) place() *pane.SourcePlace {
 	if p.answer == nil || len(p.answer.Places) == 0 {
 		return nil
 	}
@@ -108,7 +108,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		p.scrolled = 0
 	default:
 		p.places.Do(v, len(p.answer.Places), 0)
-		p.frames, p.scrolled = pane.List{}, 0
+		p.frames, p.scrolled = pane.ListCursor{}, 0
 	}
 	return nil
 }
@@ -122,7 +122,7 @@ func (p *Pane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	case at == nil:
 	case l.places.Contains(x, y):
 		p.places.At = min(p.places.Top+y-l.places.Y, len(p.answer.Places)-1)
-		p.frames, p.scrolled, p.inStack = pane.List{}, 0, false
+		p.frames, p.scrolled, p.inStack = pane.ListCursor{}, 0, false
 		return nil, true
 	case l.stack.Contains(x, y) && y > l.stack.Y:
 		p.frames.At = min(p.frames.Top+y-l.stack.Y-1, len(at.Stack)-1)

@@ -2,9 +2,9 @@ package code
 
 import "raftscope/tui/internal/grid"
 
-// layout is where the parts of the view are. It only depends on the size, so a step moves nothing.
+// viewLayout is where the parts of the view are. It only depends on the size, so a step moves nothing.
 // The first row of the stack and of the source is a heading.
-type layout struct {
+type viewLayout struct {
 	tabs, places, stack, source, variables grid.Rect
 }
 
@@ -17,7 +17,7 @@ const heightRoomy = 20
 // listWidth is what the goroutines of a leader need.
 const listWidth = 55
 
-func arrange(w, h int) (l layout) {
+func arrange(w, h int) (l viewLayout) {
 	rows := min(max(1, h/5), 8)
 	if w < widthBeside && h < heightRoomy {
 		rows = min(rows, 2)

@@ -11,9 +11,9 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// tab is a topic in the first row: the scene's suspect, a machine, and then each node.
-type tab struct {
-	pane.Topic
+// topicTab is a topic in the first row: the scene's suspect, a machine, and then each node.
+type topicTab struct {
+	pane.SourceTopic
 	text string
 	end  int // the column after it
 }
@@ -26,20 +26,20 @@ func (p *Pane) listTabs(s *pane.Scene) int {
 	now := s.Topic()
 	p.tabs = p.tabs[:0]
 	if t, ok := s.Suspect(); t.Culprit != nil {
-		p.tabs = append(p.tabs, tab{Topic: t, text: "the bug"})
+		p.tabs = append(p.tabs, topicTab{SourceTopic: t, text: "the bug"})
 	} else if ok {
-		p.tabs = append(p.tabs, tab{Topic: t, text: "your change"})
+		p.tabs = append(p.tabs, topicTab{SourceTopic: t, text: "your change"})
 	}
-	for _, t := range []pane.Topic{now, {Machine: p.machine}, {Machine: s.Subject}} {
+	for _, t := range []pane.SourceTopic{now, {Machine: p.machine}, {Machine: s.Subject}} {
 		if m := s.View.Machine(t.Machine); m.Known() && m.Kind().Model() != catalog.Node {
-			p.tabs = append(p.tabs, tab{Topic: t, text: human.Clip(s.Shown(narrate.LabelOf(s.View, m.Machine).What), tabMax)})
+			p.tabs = append(p.tabs, topicTab{SourceTopic: t, text: human.Clip(s.Shown(narrate.LabelOf(s.View, m.Machine).What), tabMax)})
 			break
 		}
 	}
 	for _, node := range s.View.Roster() {
-		p.tabs = append(p.tabs, tab{Node: node, text: s.Shown(node)})
+		p.tabs = append(p.tabs, topicTab{Node: node, text: s.Shown(node)})
 	}
-	return slices.IndexFunc(p.tabs, func(t tab) bool { return t.Topic == now })
+	return slices.IndexFunc(p.tabs, func(t topicTab) bool { return t.SourceTopic == now })
 }
 
 // turn selects the next or the previous tab.
@@ -60,9 +60,9 @@ func (p *Pane) clickTab(s *pane.Scene, x int) pane.Action {
 	return nil
 }
 
-func (t tab) selection(s *pane.Scene) pane.Action {
+func (t topicTab) selection(s *pane.Scene) pane.Action {
 	if t.Culprit != nil || t.Diff != nil {
-		return pane.Blame{}
+		return pane.ShowCulprit{}
 	}
 	if t.Node != "" {
 		return pane.SelectNode(s.View, t.Node)

@@ -14,7 +14,7 @@ const columnMin = 19
 
 // drawVariables draws a node's variables in columns. Without room for all, it leaves out the last ones that
 // have not changed.
-func drawVariables(c grid.Canvas, s *pane.Scene, at *pane.Place) {
+func drawVariables(c grid.Canvas, s *pane.Scene, at *pane.SourcePlace) {
 	w, h := c.Size()
 	vars := s.Source.Variables[at.Node]
 	if vars.Err != nil {
@@ -25,7 +25,7 @@ func drawVariables(c grid.Canvas, s *pane.Scene, at *pane.Place) {
 	}
 	const hint = "… :print raft "
 	node := s.Shown(at.Node)
-	start := flow{x: c.Text(c.Text(0, 0, theme.Strong, "raft on "), 0, theme.Strong, node) + 1, w: w, h: h}
+	start := variableFlow{x: c.Text(c.Text(0, 0, theme.Strong, "raft on "), 0, theme.Strong, node) + 1, w: w, h: h}
 	if vars.When != "" {
 		start.x = c.Text(c.Text(start.x, 0, theme.Strong, "at "), 0, theme.Strong, vars.When) + 1
 	} else if at.Older {
@@ -55,14 +55,14 @@ func drawVariables(c grid.Canvas, s *pane.Scene, at *pane.Place) {
 	}
 }
 
-// flow is the position of the next variable in an area.
-type flow struct {
+// variableFlow is the position of the next variable in an area.
+type variableFlow struct {
 	x, y, w, h int
 	reserved   int // columns at the end of the last row
 }
 
 // place returns where a variable begins, with the column for its mark. That is below the area if it does not fit.
-func (f *flow) place(v pane.Variable) (x, y int) {
+func (f *variableFlow) place(v pane.RaftVariable) (x, y int) {
 	width := 2 + grid.Width(v.Name) + grid.Width(v.Value)
 	column := f.w / max(1, f.w/columnMin)
 	f.x = (f.x + column - 1) / column * column
@@ -78,7 +78,7 @@ func (f *flow) place(v pane.Variable) (x, y int) {
 }
 
 // fits reports whether there is room for some of the first variables, and for all that have changed.
-func (f flow) fits(all []pane.Variable, first int) bool {
+func (f variableFlow) fits(all []pane.RaftVariable, first int) bool {
 	for i, v := range all {
 		if i < first || v.Changed {
 			if _, y := f.place(v); y >= f.h {

@@ -42,7 +42,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 }
 
-func (p *Pane) drawLine(c grid.Canvas, y int, s *pane.Scene, l *layout, one line) {
+func (p *Pane) drawLine(c grid.Canvas, y int, s *pane.Scene, l *voterLayout, one voterLine) {
 	if remedy := one.item - len(p.table.Rows); remedy >= 0 {
 		p.drawRemedy(c, y, s, remedy)
 		return

@@ -21,7 +21,7 @@ type Pane struct {
 	tree pane.Pane
 
 	offers bool // it shows remedies
-	of     contentOf
+	of     rowsKey
 	table  voters.Table
 	cures  []voters.Remedy
 	remedy string // the label of the one under the cursor; empty if that is on a voter
@@ -31,8 +31,8 @@ type Pane struct {
 	treeTop int   // the first row of the tree in the last drawing; 0: it had no room
 }
 
-// contentOf is everything that the rows depend on.
-type contentOf struct {
+// rowsKey is everything that the rows depend on.
+type rowsKey struct {
 	view     replay.View
 	election sm.ID
 }
@@ -40,13 +40,13 @@ type contentOf struct {
 // New returns the pane. It draws the tree below its rows.
 func New(tree pane.Pane) *Pane { return &Pane{tree: tree} }
 
-// Move implements pane.Mover.
-func (p *Pane) Move(*replay.Timeline) { p.of, p.table, p.cures = contentOf{}, voters.Table{}, nil }
+// Move implements pane.TimelineMover.
+func (p *Pane) Move(*replay.Timeline) { p.of, p.table, p.cures = rowsKey{}, voters.Table{}, nil }
 
 // Offer says whether the pane offers remedies.
 func (p *Pane) Offer(remedies bool) {
 	if remedies != p.offers {
-		p.offers, p.of = remedies, contentOf{}
+		p.offers, p.of = remedies, rowsKey{}
 		p.Touch()
 	}
 }
@@ -79,7 +79,7 @@ func electionOf(s *pane.Scene) replay.MachineView {
 
 // sync makes the rows for the scene, and returns the item under the cursor. The items are the voters, and then the remedies.
 func (p *Pane) sync(s *pane.Scene) int {
-	if of := (contentOf{s.View, s.Subject}); of != p.of {
+	if of := (rowsKey{s.View, s.Subject}); of != p.of {
 		election := electionOf(s)
 		p.of, p.table, p.cures = of, voters.Of(s.View, election), nil
 		if isOver := election.Known() && !election.Open(); p.offers && (!isOver || s.View.NewestLeader() == "") {
@@ -150,9 +150,9 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case v != pane.Open:
 		return nil
 	case p.OnRemedy(s):
-		return pane.Command{Line: resolve.Line(p.cures[at-len(p.table.Rows)].Commands), Picked: true}
+		return pane.RunCommand{Line: resolve.Line(p.cures[at-len(p.table.Rows)].Commands), Picked: true}
 	case s.Subject != 0:
-		return pane.Subject{Machine: s.Subject}
+		return pane.OpenSubject{Machine: s.Subject}
 	}
 	return nil
 }
@@ -162,7 +162,7 @@ func (p *Pane) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	p.sync(s)
 	switch {
 	case p.treeTop > 0 && y >= p.treeTop:
-		return pane.Subject{Machine: s.Subject}, false
+		return pane.OpenSubject{Machine: s.Subject}, false
 	case y < 0 || y >= len(p.lines) || p.lines[y] < 0:
 		return nil, false
 	}
@@ -181,7 +181,7 @@ const copyWidth = 120
 func (p *Pane) Copy(s *pane.Scene) string {
 	p.sync(s)
 	l := p.layOut(s, copyWidth, pane.Far)
-	l.lines = slices.DeleteFunc(l.lines, func(one line) bool { return one.item < 0 || one.item >= len(p.table.Rows) })
+	l.lines = slices.DeleteFunc(l.lines, func(one voterLine) bool { return one.item < 0 || one.item >= len(p.table.Rows) })
 
 	g := grid.New(copyWidth, 1+len(l.lines))
 	l.drawTitles(g.All())

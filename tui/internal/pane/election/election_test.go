@@ -66,7 +66,7 @@ func checkSizes(t *testing.T, v replay.View, e replay.MachineView) {
 		before := 0
 		for _, w := range []int{80, 81, 100, 120, 200} {
 			s := &pane.Scene{View: v, Last: v, Subject: e.ID(), Selected: e.ID(), Alias: pane.NewAliases(v.Roster())}
-			p := election.New(&pane.Missing{})
+			p := election.New(&pane.EmptyView{})
 			p.Offer(true)
 
 			first, shown := words(p, s, w, h), 0

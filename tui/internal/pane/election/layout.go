@@ -22,23 +22,23 @@ const (
 	answerWidth = len("? none")
 )
 
-// layout is the table for a width.
-type layout struct {
+// voterLayout is the table for a width.
+type voterLayout struct {
 	question             string
 	log, answer, because int // the first columns
-	lines                []line
+	lines                []voterLine
 }
 
-// line is a row of the screen. A long reason has several.
-type line struct {
+// voterLine is a row of the screen. A long reason has several.
+type voterLine struct {
 	item    int // -1: a blank line
 	isFirst bool
 	reason  string
 }
 
 // layOut wraps the reasons for a width. A blank line separates the remedies if the height has room for it.
-func (p *Pane) layOut(s *pane.Scene, w, h int) layout {
-	l := layout{question: s.Shown(p.table.Question())}
+func (p *Pane) layOut(s *pane.Scene, w, h int) voterLayout {
+	l := voterLayout{question: s.Shown(p.table.Question())}
 	names, logs := len(voterTitle), len(logTitle)
 	for _, r := range p.table.Rows {
 		names = max(names, min(nameMax, grid.Width(s.NodeName(r.Node, nameMax))))
@@ -50,21 +50,21 @@ func (p *Pane) layOut(s *pane.Scene, w, h int) layout {
 
 	for i, r := range p.table.Rows {
 		for k, text := range grid.Wrap(s.Shown(p.table.Because(s.View, r)), w-l.because-1, 0) {
-			l.lines = append(l.lines, line{i, k == 0, text})
+			l.lines = append(l.lines, voterLine{i, k == 0, text})
 		}
 	}
 	if len(p.cures) > 0 && 1+len(l.lines)+len(p.cures) < h {
-		l.lines = append(l.lines, line{item: -1})
+		l.lines = append(l.lines, voterLine{item: -1})
 	}
 	for i := range p.cures {
-		l.lines = append(l.lines, line{item: len(p.table.Rows) + i, isFirst: true})
+		l.lines = append(l.lines, voterLine{item: len(p.table.Rows) + i, isFirst: true})
 	}
 	return l
 }
 
 // scroll returns the first of some visible lines, so that they have all lines of an item. If that has more, its first ones count.
-func (l *layout) scroll(top, visible, item int) int {
-	first := max(0, slices.IndexFunc(l.lines, func(one line) bool { return one.item == item }))
+func (l *voterLayout) scroll(top, visible, item int) int {
+	first := max(0, slices.IndexFunc(l.lines, func(one voterLine) bool { return one.item == item }))
 	end := first
 	for end < len(l.lines) && l.lines[end].item == item {
 		end++
@@ -74,7 +74,7 @@ func (l *layout) scroll(top, visible, item int) int {
 }
 
 // countItems returns how many voters and remedies have one of some lines.
-func countItems(lines []line) (n int) {
+func countItems(lines []voterLine) (n int) {
 	last := -1
 	for _, one := range lines {
 		if one.item > last {
@@ -85,7 +85,7 @@ func countItems(lines []line) (n int) {
 	return n
 }
 
-func (l *layout) drawTitles(c grid.Canvas) {
+func (l *voterLayout) drawTitles(c grid.Canvas) {
 	c.Text(1, 0, theme.Soft, voterTitle)
 	c.Text(l.log, 0, theme.Soft, logTitle)
 	c.Cut(l.answer, 0, l.because-l.answer-gap, theme.Soft, l.question)

@@ -52,9 +52,9 @@ func (p *Events) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	}
 }
 
-// columns has the first column of each part of a row. It only depends on the run, so that nothing
+// eventColumns has the first column of each part of a row. It only depends on the run, so that nothing
 // jumps when the list scrolls.
-type columns struct {
+type eventColumns struct {
 	node, machine, what int
 	time                func(sm.Time) string
 	unit                string
@@ -66,7 +66,7 @@ const (
 	kindMax = 16
 )
 
-func columnsOf(s *pane.Scene) columns {
+func columnsOf(s *pane.Scene) eventColumns {
 	node, kind := len("node"), len("operation")
 	for _, name := range s.Last.Roster() {
 		node = max(node, min(nodeMax, grid.Width(s.NodeName(name, nodeMax))))
@@ -77,7 +77,7 @@ func columnsOf(s *pane.Scene) columns {
 			kind = max(kind, min(kindMax, len(k.Name()))+1+machines)
 		}
 	}
-	c := columns{time: human.Micros, unit: "s"}
+	c := eventColumns{time: human.Micros, unit: "s"}
 	if t := s.Last.Timeline(); t.Records().TimesOfDay {
 		c.time, c.unit = t.Calendar().Short, "time"
 	}
@@ -87,7 +87,7 @@ func columnsOf(s *pane.Scene) columns {
 	return c
 }
 
-func (cols columns) drawHead(c grid.Canvas) {
+func (cols eventColumns) drawHead(c grid.Canvas) {
 	c.Right(cols.node-2, 0, theme.Soft, cols.unit)
 	c.Text(cols.node, 0, theme.Soft, "node")
 	c.Text(cols.machine, 0, theme.Soft, "operation")
@@ -95,7 +95,7 @@ func (cols columns) drawHead(c grid.Canvas) {
 }
 
 // drawNames draws the event's node and machine.
-func (cols columns) drawNames(c grid.Canvas, s *pane.Scene, e *sm.Event) {
+func (cols eventColumns) drawNames(c grid.Canvas, s *pane.Scene, e *sm.Event) {
 	c.Cut(cols.node, 0, nodeMax, theme.Strong, s.NodeName(e.Node, nodeMax))
 	t, kind := s.Last.Timeline(), catalog.Entry.Name() // only entries still have events after a long run has forgotten them
 	if m := t.Machine(e.Machine); m != nil {
@@ -108,7 +108,7 @@ func (cols columns) drawNames(c grid.Canvas, s *pane.Scene, e *sm.Event) {
 }
 
 // drawWhat draws what happened. Moves stand out from details.
-func (cols columns) drawWhat(c grid.Canvas, s *pane.Scene, e *sm.Event, i int) {
+func (cols eventColumns) drawWhat(c grid.Canvas, s *pane.Scene, e *sm.Event, i int) {
 	x, style := cols.what, theme.Ink
 	t := s.Last.Timeline()
 	m := t.Machine(e.Machine)

@@ -17,19 +17,19 @@ import (
 // changes.
 type Events struct {
 	pane.Base
-	list    list
-	moment  int       // View.Events() of the last scene
-	focused bool      // at the last drawing, or entered since
-	moved   bool      // the machine at the cursor is not selected yet
-	seeks   keys.Verb // Top or Bottom, while it looks for that match; else empty
-	said    progress  // at the last headline, or the last change of version
+	list    eventList
+	moment  int            // View.Events() of the last scene
+	focused bool           // at the last drawing, or entered since
+	moved   bool           // the machine at the cursor is not selected yet
+	seeks   keys.Verb      // Top or Bottom, while it looks for that match; else empty
+	said    filterProgress // at the last headline, or the last change of version
 }
 
-// progress is what the headline says about the list. Drawing the list can change it.
-type progress struct{ looked, at int }
+// filterProgress is what the headline says about the list. Drawing the list can change it.
+type filterProgress struct{ looked, at int }
 
-func (l *list) progress() progress {
-	p := progress{at: l.at}
+func (l *eventList) progress() filterProgress {
+	p := filterProgress{at: l.at}
 	if l.index != nil {
 		_, p.looked = l.index.Count()
 	}
@@ -51,7 +51,7 @@ const (
 	keyBudget  = 8 * time.Millisecond // the user waits for it
 )
 
-// Move implements pane.Mover. The cursor stays on its event if the timeline has that, and else returns to the moment.
+// Move implements pane.TimelineMover. The cursor stays on its event if the timeline has that, and else returns to the moment.
 func (p *Events) Move(to *replay.Timeline) {
 	l := &p.list
 	if l.t == nil {
@@ -74,7 +74,7 @@ func (p *Events) follow(s *pane.Scene) {
 		if p.moment >= 0 {
 			moment = math.MaxInt
 		}
-		*p = Events{list: list{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, moment: moment, focused: p.focused}
+		*p = Events{list: eventList{t: t, rows: p.list.rows[:0], height: p.list.height}, Base: p.Base, moment: moment, focused: p.focused}
 		p.Touch()
 	}
 	if p.list.filter(s.Listed()) {
@@ -105,7 +105,7 @@ func (p *Events) Return(event int, s *pane.Scene) {
 // most of all the selected one. In the middle of an instant, the user has chosen the last event.
 func (p *Events) newest(s *pane.Scene) int {
 	t, last := s.Last.Timeline(), s.View.Events()-1
-	start, end := narrate.Bounds(t, last)
+	start, end := narrate.StepBounds(t, last)
 	if end > last+1 || !s.Listed().Empty() {
 		return last
 	}
@@ -210,7 +210,7 @@ func (p *Events) leave(v keys.Verb, from int, s *pane.Scene, until pane.Deadline
 		return nil
 	}
 	if f := s.Listed(); !f.Empty() {
-		return pane.Find{Filter: f, From: from, Dir: dir, Stops: true}
+		return pane.FindEvent{Filter: f, From: from, Dir: dir, Stops: true}
 	}
 	return pane.GoTo{Events: from + dir + 1}
 }

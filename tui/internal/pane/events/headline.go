@@ -32,7 +32,7 @@ func (p *Events) Headline(s *pane.Scene) narrate.Headline {
 }
 
 // matches returns a sentence like "12 of 2,000 events match node:n2."
-func matches(l *list, s *pane.Scene) string {
+func matches(l *eventList, s *pane.Scene) string {
 	n, _ := l.index.Count()
 	events, done := l.t.Events(), l.index.Done()
 	isLong := s.Outline != nil

@@ -6,7 +6,7 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Keep implements pane.Keeper.
+// Keep implements pane.PlaceKeeper.
 func (p *Events) Keep(s *pane.Scene, place *grammar.Place) {
 	if p.follow(s); p.list.has() {
 		place.Line = notes.InstantOf(p.list.t.At(p.list.at + 1))
@@ -14,7 +14,7 @@ func (p *Events) Keep(s *pane.Scene, place *grammar.Place) {
 	}
 }
 
-// Resume implements pane.Keeper.
+// Resume implements pane.PlaceKeeper.
 func (p *Events) Resume(s *pane.Scene, place grammar.Place) {
 	event := -1 // the cursor stays on the moment
 	if place.Line != (grammar.Instant{}) {

@@ -8,8 +8,8 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// list is a window into the events that match a filter.
-type list struct {
+// eventList is a window into the events that match a filter.
+type eventList struct {
 	t      *replay.Timeline
 	index  *pane.MatchIndex // nil: there is no filter
 	at     int              // position of the event under the cursor
@@ -22,13 +22,13 @@ type list struct {
 }
 
 // has reports whether there is an event under the cursor.
-func (l *list) has() bool { return l.at >= 0 && l.t != nil && l.at < l.t.Events() }
+func (l *eventList) has() bool { return l.at >= 0 && l.t != nil && l.at < l.t.Events() }
 
 // complete reports whether all events are checked.
-func (l *list) complete() bool { return l.index == nil || l.index.Done() }
+func (l *eventList) complete() bool { return l.index == nil || l.index.Done() }
 
 // filter changes the filter. It returns false if it is the same as before.
-func (l *list) filter(f replay.Filter) (changed bool) {
+func (l *eventList) filter(f replay.Filter) (changed bool) {
 	if f.Empty() && l.index == nil || l.index.Is(l.t, f) {
 		return false
 	}
@@ -43,7 +43,7 @@ func (l *list) filter(f replay.Filter) (changed bool) {
 
 // goTo moves the cursor to an event, or to the nearest one that matches. The window only scrolls
 // if the event is outside of it.
-func (l *list) goTo(i int) {
+func (l *eventList) goTo(i int) {
 	i = max(l.t.FirstEvent(), min(i, l.t.Events()-1))
 	if k, ok := slices.BinarySearch(l.rows, i); ok {
 		l.row = k
@@ -56,7 +56,7 @@ func (l *list) goTo(i int) {
 }
 
 // next returns the nearest event after position i that matches or, if dir is negative, before it.
-func (l *list) next(i, dir int, until pane.Deadline) (int, pane.SearchState) {
+func (l *eventList) next(i, dir int, until pane.Deadline) (int, pane.SearchState) {
 	if l.index != nil {
 		return l.index.Next(i, dir, until)
 	}
@@ -70,7 +70,7 @@ func (l *list) next(i, dir int, until pane.Deadline) (int, pane.SearchState) {
 
 // repeats reports whether an event is the same step as the one before. While the clock runs, the cockpit sends several
 // each second, and in an idle cluster they would fill the list.
-func (l *list) repeats(i int) bool {
+func (l *eventList) repeats(i int) bool {
 	isStep := func(i int) bool {
 		step, _ := l.t.CommandAt(i).Typed.(grammar.Step)
 		return step.N == 1
@@ -80,7 +80,7 @@ func (l *list) repeats(i int) bool {
 
 // settle moves the cursor to an event that matches: the one that it is on, the nearest one before
 // it, or the nearest one after it.
-func (l *list) settle(until pane.Deadline) {
+func (l *eventList) settle(until pane.Deadline) {
 	if !l.unsure || l.t.Events() == 0 {
 		return
 	}
@@ -97,7 +97,7 @@ func (l *list) settle(until pane.Deadline) {
 }
 
 // fill finds the visible events.
-func (l *list) fill(height int, until pane.Deadline) {
+func (l *eventList) fill(height int, until pane.Deadline) {
 	if l.height == 0 {
 		l.row = height - 1 - height/4
 	}
@@ -116,7 +116,7 @@ func (l *list) fill(height int, until pane.Deadline) {
 
 // rowBefore returns the row of the last event among the first ones of the run, or -1 if it is not
 // visible.
-func (l *list) rowBefore(events int, until pane.Deadline) int {
+func (l *eventList) rowBefore(events int, until pane.Deadline) int {
 	row, _ := slices.BinarySearch(l.rows, events)
 	if row == len(l.rows) && row > 0 {
 		if i, state := l.next(l.rows[row-1], 1, until); state != pane.SearchNone && i < events {
@@ -127,7 +127,7 @@ func (l *list) rowBefore(events int, until pane.Deadline) int {
 }
 
 // extend adds up to n events at one end of the window. It reports whether the time was up.
-func (l *list) extend(dir, n int, until pane.Deadline) (more bool) {
+func (l *eventList) extend(dir, n int, until pane.Deadline) (more bool) {
 	if dir < 0 {
 		slices.Reverse(l.rows)
 		defer func() { slices.Reverse(l.rows) }()
@@ -144,7 +144,7 @@ func (l *list) extend(dir, n int, until pane.Deadline) (more bool) {
 
 // move moves the cursor to the next event, or to the previous one. It returns false if there is
 // none.
-func (l *list) move(dir int, until pane.Deadline) bool {
+func (l *eventList) move(dir int, until pane.Deadline) bool {
 	i, state := l.next(l.at, dir, until)
 	if state != pane.SearchFound {
 		return false
@@ -155,7 +155,7 @@ func (l *list) move(dir int, until pane.Deadline) bool {
 }
 
 // page moves the cursor by almost a window. It stays in its row.
-func (l *list) page(dir int, until pane.Deadline) {
+func (l *eventList) page(dir int, until pane.Deadline) {
 	row := l.row
 	for n := max(1, l.height-1); n > 0 && l.move(dir, until); n-- {
 	}
@@ -164,7 +164,7 @@ func (l *list) page(dir int, until pane.Deadline) {
 
 // scroll moves the window. The cursor only moves if it would leave the window, and scroll reports
 // whether it did.
-func (l *list) scroll(lines int, until pane.Deadline) (moved bool) {
+func (l *eventList) scroll(lines int, until pane.Deadline) (moved bool) {
 	dir := 1
 	if lines < 0 {
 		dir, lines = -1, -lines
@@ -183,7 +183,7 @@ func (l *list) scroll(lines int, until pane.Deadline) (moved bool) {
 }
 
 // work checks more events for matches.
-func (l *list) work(until pane.Deadline) {
+func (l *eventList) work(until pane.Deadline) {
 	l.settle(until)
 	if l.index != nil && !l.index.Work(until) {
 		l.settle(until) // this is the last slice, and the index now answers at once

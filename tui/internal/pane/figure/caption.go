@@ -13,7 +13,7 @@ import (
 
 // captionSince says what matters most of all that has happened since the column before, which may be nil. It is empty if
 // nothing has.
-func (c *column) captionSince(before *column) string {
+func (c *logsColumn) captionSince(before *logsColumn) string {
 	was := &logdiff.Logs{View: c.logs.View.Timeline().At(0)}
 	if before != nil {
 		was = before.latest()
@@ -49,18 +49,20 @@ func (c *column) captionSince(before *column) string {
 // changes are what can happen to a node between two columns. The first ones matter most.
 var changes = [...]struct {
 	one, many string
-	holds     func(was, is *logdiff.Node, r *row) bool
+	holds     func(was, is *logdiff.NodeLog, r *columnNode) bool
 }{
-	{"loses entries", "lose entries", func(_, is *logdiff.Node, r *row) bool { return is.State.Up && r.removed.First > 0 }},
-	{"loses power", "lose power", func(_, _ *logdiff.Node, r *row) bool { return r.lostPower }},
-	{"crashes", "crash", func(was, is *logdiff.Node, _ *row) bool { return was.State.Up && is.State.Role == catalog.Crashed }},
-	{"stops", "stop", func(was, is *logdiff.Node, _ *row) bool { return was.State.Up && pane.IsDown(is.State) }},
-	{"starts", "start", func(was, is *logdiff.Node, _ *row) bool { return is.State.Life > was.State.Life }},
-	{"steps down", "step down", func(was, is *logdiff.Node, _ *row) bool {
+	{"loses entries", "lose entries", func(_, is *logdiff.NodeLog, r *columnNode) bool { return is.State.Up && r.removed.First > 0 }},
+	{"loses power", "lose power", func(_, _ *logdiff.NodeLog, r *columnNode) bool { return r.lostPower }},
+	{"crashes", "crash", func(was, is *logdiff.NodeLog, _ *columnNode) bool {
+		return was.State.Up && is.State.Role == catalog.Crashed
+	}},
+	{"stops", "stop", func(was, is *logdiff.NodeLog, _ *columnNode) bool { return was.State.Up && pane.IsDown(is.State) }},
+	{"starts", "start", func(was, is *logdiff.NodeLog, _ *columnNode) bool { return is.State.Life > was.State.Life }},
+	{"steps down", "step down", func(was, is *logdiff.NodeLog, _ *columnNode) bool {
 		return was.State.Role == catalog.Leader && is.State.Role != catalog.Leader
 	}},
-	{"appends", "append", func(was, is *logdiff.Node, _ *row) bool { return is.State.Up && is.Last() > was.Last() }},
-	{"commits", "commit", func(was, is *logdiff.Node, _ *row) bool { return is.State.Commit > was.State.Commit }},
+	{"appends", "append", func(was, is *logdiff.NodeLog, _ *columnNode) bool { return is.State.Up && is.Last() > was.Last() }},
+	{"commits", "commit", func(was, is *logdiff.NodeLog, _ *columnNode) bool { return is.State.Commit > was.State.Commit }},
 }
 
 // hasLostPower reports whether a power cut has ended a node's life between two moments, or has taken its writes.
@@ -76,7 +78,7 @@ func hasLostPower(since, v replay.View, node string) bool {
 const electionsMax = 8
 
 // newestWinner returns the node that has won the highest term since an earlier moment, or "".
-func (c *column) newestWinner(since replay.View) (node string, term uint64) {
+func (c *logsColumn) newestWinner(since replay.View) (node string, term uint64) {
 	v := c.logs.View
 	for i := range c.logs.Nodes {
 		n := &c.logs.Nodes[i]

@@ -13,30 +13,30 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// column is the logs at one moment.
-type column struct {
-	logs        pane.Logs
+// logsColumn is the logs at one moment.
+type logsColumn struct {
+	logs        pane.NodeLogs
 	label       string
 	caption     string // what has happened since the page before
 	first, last uint64 // the entries that may have a box; first is 0 if there are none
-	rows        []row
-	followed    followed
-	rejections  []string // only the present column shows them, in the rows of an entry that none follows
-	lastAlike   *column  // of the last page that got no column because it looks like this one, or nil
+	rows        []columnNode
+	followed    disputedEntry
+	rejections  []string    // only the present column shows them, in the rows of an entry that none follows
+	lastAlike   *logsColumn // of the last page that got no column because it looks like this one, or nil
 }
 
-// row is a node in a column.
-type row struct {
+// columnNode is a node in a column.
+type columnNode struct {
 	name, short string
-	sign        rune  // theme.Leader, theme.Failed or 0
-	boxes       []box // from the column's first entry on
+	sign        rune       // theme.Leader, theme.Failed or 0
+	boxes       []entryBox // from the column's first entry on
 	committed   uint64
 	lostPower   bool          // since the page before
 	removed     catalog.Range // since the column before, or else a moment ago
 }
 
-// box is an entry of a log. The zero value is none.
-type box struct {
+// entryBox is an entry of a log. The zero value is none.
+type entryBox struct {
 	term     uint64
 	writing  bool
 	cached   bool
@@ -52,7 +52,7 @@ const (
 )
 
 // read reads the logs at the moment of a scene. before is the column to the left, or nil.
-func (c *column) read(s *pane.Scene, label string, before *column) {
+func (c *logsColumn) read(s *pane.Scene, label string, before *logsColumn) {
 	l := &c.logs
 	l.Read(s)
 	c.label = grid.Clean(label)
@@ -60,7 +60,7 @@ func (c *column) read(s *pane.Scene, label string, before *column) {
 	c.rows = c.rows[:0]
 	for i := range l.Nodes {
 		n := &l.Nodes[i]
-		r := row{name: n.Name, short: n.Short, sign: signOf(n), committed: n.Committed, removed: n.Truncated}
+		r := columnNode{name: n.Name, short: n.Short, sign: signOf(n), committed: n.Committed, removed: n.Truncated}
 		if before != nil {
 			r.removed = cmp.Or(l.Removed(&before.logs.Logs, n.Name), r.removed)
 			r.lostPower = hasLostPower(before.latest().View, l.View, n.Name)
@@ -78,9 +78,9 @@ func (c *column) read(s *pane.Scene, label string, before *column) {
 }
 
 // latest returns the logs of the last page that the column stands for.
-func (c *column) latest() *logdiff.Logs { return &cmp.Or(c.lastAlike, c).logs.Logs }
+func (c *logsColumn) latest() *logdiff.Logs { return &cmp.Or(c.lastAlike, c).logs.Logs }
 
-func signOf(n *logdiff.Node) rune {
+func signOf(n *logdiff.NodeLog) rune {
 	switch {
 	case pane.IsDown(n.State):
 		return theme.Failed
@@ -91,7 +91,7 @@ func signOf(n *logdiff.Node) rune {
 }
 
 // chooseEntries chooses the newest entries, and all at which the nodes differ or have removed one.
-func (c *column) chooseEntries() {
+func (c *logsColumn) chooseEntries() {
 	c.first, c.last = 0, c.logs.Last
 	if c.last == 0 {
 		return
@@ -116,10 +116,10 @@ func (c *column) chooseEntries() {
 	}
 }
 
-func (c *column) boxesOf(n *logdiff.Node) (all []box) {
+func (c *logsColumn) boxesOf(n *logdiff.NodeLog) (all []entryBox) {
 	for index := c.first; index > 0 && index <= min(c.last, n.Last()); index++ {
 		term := n.TermAt(index)
-		all = append(all, box{
+		all = append(all, entryBox{
 			term:     term,
 			writing:  term > 0 && index > max(n.Span.Stored, n.Span.Covered()),
 			cached:   n.Cached.Has(index),
@@ -130,22 +130,22 @@ func (c *column) boxesOf(n *logdiff.Node) (all []box) {
 }
 
 // looksLike reports whether a column would show nothing that the one before it does not.
-func (c *column) looksLike(before *column) bool {
-	return c.first == before.first && slices.EqualFunc(c.rows, before.rows, func(a, b row) bool {
+func (c *logsColumn) looksLike(before *logsColumn) bool {
+	return c.first == before.first && slices.EqualFunc(c.rows, before.rows, func(a, b columnNode) bool {
 		return a.name == b.name && a.sign == b.sign && a.committed == b.committed && slices.Equal(a.boxes, b.boxes)
 	})
 }
 
 // row returns the row of a node, or nil if the cluster did not have that yet.
-func (c *column) row(node string) *row {
-	if i := slices.IndexFunc(c.rows, func(r row) bool { return r.name == node }); i >= 0 {
+func (c *logsColumn) row(node string) *columnNode {
+	if i := slices.IndexFunc(c.rows, func(r columnNode) bool { return r.name == node }); i >= 0 {
 		return &c.rows[i]
 	}
 	return nil
 }
 
 // stateOf returns what stands after a node's log in the present column, in words and with signs alone.
-func stateOf(n *logdiff.Node) (words, signs string) {
+func stateOf(n *logdiff.NodeLog) (words, signs string) {
 	var all []string
 	if n.State.Term > 0 {
 		all = append(all, "term "+strconv.FormatUint(n.State.Term, 10))

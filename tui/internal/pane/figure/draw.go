@@ -8,14 +8,14 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// signs are the signs that were drawn, for the legend.
-type signs struct{ leader, down, committed, removed, writing, cached, snapshot, fault bool }
+// legendSigns are the signs that were drawn, for the legend.
+type legendSigns struct{ leader, down, committed, removed, writing, cached, snapshot, fault bool }
 
 // inSnapshot stands for the term of an entry that only a snapshot has.
 const inSnapshot = 's'
 
-func (lay *layout) draw(c grid.Canvas) {
-	var used signs
+func (lay *gridLayout) draw(c grid.Canvas) {
+	var used legendSigns
 	for i, col := range lay.columns {
 		lay.drawTexts(c, col, i == len(lay.columns)-1)
 		for k, node := range lay.nodes {
@@ -45,7 +45,7 @@ func (lay *layout) draw(c grid.Canvas) {
 }
 
 // drawRejections draws them below the present column. They are wider than a short log, so they may begin further left.
-func (lay *layout) drawRejections(c grid.Canvas) {
+func (lay *gridLayout) drawRejections(c grid.Canvas) {
 	if lay.summary < 0 {
 		return
 	}
@@ -61,7 +61,7 @@ func (lay *layout) drawRejections(c grid.Canvas) {
 }
 
 // drawCursor marks the name of a node.
-func (lay *layout) drawCursor(c grid.Canvas, node string) {
+func (lay *gridLayout) drawCursor(c grid.Canvas, node string) {
 	for k, r := range lay.nodes {
 		if r.name == node {
 			y := lay.y(k) + lay.height/2
@@ -72,7 +72,7 @@ func (lay *layout) drawCursor(c grid.Canvas, node string) {
 }
 
 // drawTexts draws what stands above and below the logs of a column.
-func (lay *layout) drawTexts(c grid.Canvas, col placed, present bool) {
+func (lay *gridLayout) drawTexts(c grid.Canvas, col placedColumn, present bool) {
 	style := theme.Ink
 	if present {
 		style = theme.Strong
@@ -96,7 +96,7 @@ func (lay *layout) drawTexts(c grid.Canvas, col placed, present bool) {
 }
 
 // drawRow draws a node's log in a column, from row top on.
-func (lay *layout) drawRow(c grid.Canvas, col placed, r *row, top int, used *signs) {
+func (lay *gridLayout) drawRow(c grid.Canvas, col placedColumn, r *columnNode, top int, used *legendSigns) {
 	y := top + lay.height/2
 	switch r.sign {
 	case theme.Leader:
@@ -135,7 +135,7 @@ func (lay *layout) drawRow(c grid.Canvas, col placed, r *row, top int, used *sig
 }
 
 // drawBox draws an entry. A committed one is filled with the color of its term.
-func (lay *layout) drawBox(c grid.Canvas, x, top int, b box, committed bool) {
+func (lay *gridLayout) drawBox(c grid.Canvas, x, top int, b entryBox, committed bool) {
 	frame, style := theme.Term(b.term), theme.Term(b.term)
 	switch {
 	case b.snapshot:
@@ -182,7 +182,7 @@ func drawBetween(c grid.Canvas, x, y, w int, ends, inside grid.Style, left, fill
 }
 
 // drawLegend explains the boxes, and as many of the signs on the screen as fit.
-func (lay *layout) drawLegend(c grid.Canvas, used signs) {
+func (lay *gridLayout) drawLegend(c grid.Canvas, used legendSigns) {
 	if lay.columns[len(lay.columns)-1].last == 0 {
 		return
 	}

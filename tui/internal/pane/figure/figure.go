@@ -32,11 +32,11 @@ type View struct {
 
 	run     *replay.Timeline // of the earlier columns
 	read    []Page           // and their pages
-	earlier []*column
+	earlier []*logsColumn
 
 	// Of the last drawing:
-	present column
-	lay     layout
+	present logsColumn
+	lay     gridLayout
 }
 
 // Turn sets the pages up to and including the one on the screen.
@@ -47,7 +47,7 @@ func (p *View) Turn(pages []Page) {
 	}
 }
 
-// Move implements pane.Mover.
+// Move implements pane.TimelineMover.
 func (p *View) Move(*replay.Timeline) { *p = View{Base: p.Base, pages: p.pages, node: p.node} }
 
 // Draw implements pane.Pane.
@@ -65,7 +65,7 @@ func (p *View) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 }
 
 // columns returns the columns of all pages, the oldest first.
-func (p *View) columns(s *pane.Scene) []*column {
+func (p *View) columns(s *pane.Scene) []*logsColumn {
 	shown, before := Page{End: -1}, p.pages
 	if n := len(p.pages); n > 0 {
 		shown, before = p.pages[n-1], p.pages[:n-1]
@@ -84,7 +84,7 @@ func (p *View) columns(s *pane.Scene) []*column {
 }
 
 // newest returns the last column, or nil.
-func newest(all []*column) *column {
+func newest(all []*logsColumn) *logsColumn {
 	if len(all) == 0 {
 		return nil
 	}
@@ -105,7 +105,7 @@ func (p *View) readEarlier(s *pane.Scene, pages []Page) {
 			continue
 		}
 		last := newest(p.earlier)
-		then, col := *s, &column{}
+		then, col := *s, &logsColumn{}
 		then.View = run.At(page.End)
 		col.read(&then, page.Label, last)
 		if last == nil || !col.looksLike(last) {
@@ -149,7 +149,7 @@ func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return p.pick(s, p.present.logs.Next(p.at(s), by))
 	}
 	if a := pane.SelectNode(s.View, p.at(s)); v == pane.Open && a.Machine != 0 {
-		return pane.Subject{Machine: a.Machine}
+		return pane.OpenSubject{Machine: a.Machine}
 	}
 	return nil
 }

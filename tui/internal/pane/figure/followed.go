@@ -11,8 +11,8 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// followed is an entry on which the nodes disagreed, and how it stands in a column. The zero value is none.
-type followed struct {
+// disputedEntry is an entry on which the nodes disagreed, and how it stands in a column. The zero value is none.
+type disputedEntry struct {
 	catalog.Position
 	copies, nodes int    // that have stored it, and that could
 	fate          string // see replay.View.Fate; empty if no node that has started has had it
@@ -23,28 +23,28 @@ type followed struct {
 
 // follow returns the entry that the column before follows, until that is committed or gone. Then it picks the entry of the
 // best log at the first index at which the nodes differ.
-func (c *column) follow(before *column) followed {
+func (c *logsColumn) follow(before *logsColumn) disputedEntry {
 	if before != nil && before.followed.isOpen() {
 		return c.count(before.followed.Position)
 	}
 	index := c.logs.FirstUnequal()
 	if index == 0 {
-		return followed{}
+		return disputedEntry{}
 	}
 	term := c.logs.Best().TermAt(index)
 	if term == 0 {
-		return followed{}
+		return disputedEntry{}
 	}
 
 	f := c.count(catalog.Position{Term: term, Index: index})
 	if c.onlyAwaitsCommit(f) {
-		return followed{}
+		return disputedEntry{}
 	}
 	return f
 }
 
 // onlyAwaitsCommit reports whether a majority has an uncommitted entry, and no node without it can win. Nothing is at stake then.
-func (c *column) onlyAwaitsCommit(f followed) bool {
+func (c *logsColumn) onlyAwaitsCommit(f disputedEntry) bool {
 	if f.isCommitted() || f.copies < election.Majority(f.nodes) {
 		return false
 	}
@@ -57,20 +57,20 @@ func (c *column) onlyAwaitsCommit(f followed) bool {
 	return len(winners) > 0 && !slices.ContainsFunc(winners, lacksEntry)
 }
 
-func (f followed) isOpen() bool { return f.copies > 0 && !f.isCommitted() }
+func (f disputedEntry) isOpen() bool { return f.copies > 0 && !f.isCommitted() }
 
-func (f followed) isCommitted() bool {
+func (f disputedEntry) isCommitted() bool {
 	return f.fate == replay.FateCommitted || f.fate == replay.FateApplied
 }
 
 // count returns how an entry stands. It follows none that a snapshot hides, because that does not show what it has.
-func (c *column) count(entry catalog.Position) followed {
-	f, v := followed{Position: entry, rivals: map[uint64]int{}}, c.logs.View
+func (c *logsColumn) count(entry catalog.Position) disputedEntry {
+	f, v := disputedEntry{Position: entry, rivals: map[uint64]int{}}, c.logs.View
 	for i := range c.logs.Nodes {
 		n := &c.logs.Nodes[i]
 		term := n.TermAt(entry.Index)
 		if term == 0 && entry.Index <= n.Span.Covered() {
-			return followed{}
+			return disputedEntry{}
 		}
 
 		has := term == entry.Term && entry.Index <= n.Span.Stored
@@ -96,7 +96,7 @@ func (c *column) count(entry catalog.Position) followed {
 const summaryRows = 3
 
 // lines returns what stands below the column: "entry 2 (t2)", "on 3 of 5", "not committed", and "t3 on 1 of 5" for each rival.
-func (f followed) lines() []string {
+func (f disputedEntry) lines() []string {
 	if f.Index == 0 {
 		return nil
 	}

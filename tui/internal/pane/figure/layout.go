@@ -6,14 +6,14 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// layout says where everything is. Rows and columns are those of the canvas.
-type layout struct {
-	columns []placed // the last one is the present
-	nodes   []row    // with a row
-	hidden  int      // nodes without one
-	left    int      // where the first column begins
-	state   int      // where the states of the nodes begin
-	words   bool     // there is room for their words
+// gridLayout says where everything is. Rows and columns are those of the canvas.
+type gridLayout struct {
+	columns []placedColumn // the last one is the present
+	nodes   []columnNode   // with a row
+	hidden  int            // nodes without one
+	left    int            // where the first column begins
+	state   int            // where the states of the nodes begin
+	words   bool           // there is room for their words
 
 	rejections []string // that take the rows of the summary
 
@@ -26,9 +26,9 @@ type layout struct {
 	labels, captions, indexes, top, summary, legend int
 }
 
-// placed is a column on the screen.
-type placed struct {
-	*column
+// placedColumn is a column on the screen.
+type placedColumn struct {
+	*logsColumn
 	x    int
 	from uint64 // the first entry with a box
 }
@@ -52,9 +52,9 @@ var sizes = [...]struct{ height, pitch, pad int }{{5, 6, 3}, {3, 4, 1}, {3, 3, 1
 // arrange lays out the newest columns in w by h cells. The node at the cursor always has a row.
 //
 // The present column takes its room first, then the earlier ones, then the states of the nodes. What is left makes the boxes larger.
-func arrange(all []*column, w, h int, cursor string) layout {
+func arrange(all []*logsColumn, w, h int, cursor string) gridLayout {
 	present := all[len(all)-1]
-	lay := layout{digits: 1}
+	lay := gridLayout{digits: 1}
 	for _, r := range present.rows {
 		lay.left = max(lay.left, 1+grid.Width(r.short)+2)
 	}
@@ -85,17 +85,17 @@ func arrange(all []*column, w, h int, cursor string) layout {
 
 // chooseColumns chooses the newest columns that fit with the smallest boxes. If the present one alone does not, it folds
 // its oldest entries.
-func (lay *layout) chooseColumns(all []*column, room int) {
-	present := placed{column: all[len(all)-1], from: all[len(all)-1].first}
+func (lay *gridLayout) chooseColumns(all []*logsColumn, room int) {
+	present := placedColumn{logsColumn: all[len(all)-1], from: all[len(all)-1].first}
 	for lay.logsW(present) > room && present.from < present.last {
 		present.from++
 	}
-	lay.columns = []placed{present}
+	lay.columns = []placedColumn{present}
 	if present.from > present.first {
 		return
 	}
 	for _, c := range slices.Backward(all[:len(all)-1]) {
-		earlier := placed{column: c, from: c.first}
+		earlier := placedColumn{logsColumn: c, from: c.first}
 		if lay.width()+gapMin+lay.columnW(earlier) > room {
 			return
 		}
@@ -104,7 +104,7 @@ func (lay *layout) chooseColumns(all []*column, room int) {
 }
 
 // widestPad returns the most padding with which the columns fit.
-func (lay layout) widestPad(room int) int {
+func (lay gridLayout) widestPad(room int) int {
 	lay.pad = padMax
 	for lay.pad > 0 && lay.width() > room {
 		lay.pad--
@@ -113,9 +113,9 @@ func (lay layout) widestPad(room int) int {
 }
 
 // arrangeRows divides h rows. The nodes come first, then the rows above them, the summary, and larger boxes.
-func (lay *layout) arrangeRows(present *column, h, pad int, cursor string) {
+func (lay *gridLayout) arrangeRows(present *logsColumn, h, pad int, cursor string) {
 	n := min(len(present.rows), max(1, h-1))
-	at := slices.IndexFunc(present.rows, func(r row) bool { return r.name == cursor })
+	at := slices.IndexFunc(present.rows, func(r columnNode) bool { return r.name == cursor })
 	first := max(0, at-n+1)
 	lay.nodes = present.rows[first : first+n]
 	lay.hidden = len(present.rows) - n
@@ -178,13 +178,13 @@ func (lay *layout) arrangeRows(present *column, h, pad int, cursor string) {
 }
 
 // boxW returns the width of a box.
-func (lay *layout) boxW() int { return lay.digits + 2*lay.pad + 2 }
+func (lay *gridLayout) boxW() int { return lay.digits + 2*lay.pad + 2 }
 
 // y returns the first row of a node's boxes.
-func (lay *layout) y(node int) int { return lay.top + node*lay.pitch }
+func (lay *gridLayout) y(node int) int { return lay.top + node*lay.pitch }
 
 // offset returns where the box of an entry begins in its column. The cell before it can hold theme.Committed.
-func (lay *layout) offset(c placed, index uint64) int {
+func (lay *gridLayout) offset(c placedColumn, index uint64) int {
 	x := signW + int(index-c.from)*(lay.boxW()+1)
 	if c.from > 1 {
 		x += foldedW + 1
@@ -193,7 +193,7 @@ func (lay *layout) offset(c placed, index uint64) int {
 }
 
 // logsW returns the width of a column's rows.
-func (lay *layout) logsW(c placed) int {
+func (lay *gridLayout) logsW(c placedColumn) int {
 	if c.from == 0 {
 		return signW
 	}
@@ -207,7 +207,7 @@ func (lay *layout) logsW(c placed) int {
 }
 
 // columnW returns the width of a column with its texts.
-func (lay *layout) columnW(c placed) int {
+func (lay *gridLayout) columnW(c placedColumn) int {
 	w := max(lay.logsW(c), grid.Width(c.label), grid.Width(c.caption))
 	for _, line := range c.followed.lines() {
 		w = max(w, grid.Width(line))
@@ -216,7 +216,7 @@ func (lay *layout) columnW(c placed) int {
 }
 
 // width returns the least width of all columns.
-func (lay *layout) width() int {
+func (lay *gridLayout) width() int {
 	w := -gapMin
 	for _, c := range lay.columns {
 		w += gapMin + lay.columnW(c)
@@ -225,10 +225,12 @@ func (lay *layout) width() int {
 }
 
 // boxesFrom returns the boxes of a row that are on the screen.
-func (c placed) boxesFrom(r row) []box { return r.boxes[min(int(c.from-c.first), len(r.boxes)):] }
+func (c placedColumn) boxesFrom(r columnNode) []entryBox {
+	return r.boxes[min(int(c.from-c.first), len(r.boxes)):]
+}
 
 // wordsW returns the width of the states of the nodes.
-func (c *column) wordsW() (w int) {
+func (c *logsColumn) wordsW() (w int) {
 	for i := range c.logs.Nodes {
 		words, _ := stateOf(&c.logs.Nodes[i])
 		w = max(w, grid.Width(words))

@@ -55,7 +55,7 @@ func mismatchOf(m replay.MachineView) (index uint64, ok bool) {
 }
 
 // rejectionLines returns a line for each node that has rejected requests since the column before, which may be nil.
-func (c *column) rejectionLines(before *column) (lines []string) {
+func (c *logsColumn) rejectionLines(before *logsColumn) (lines []string) {
 	since := 0
 	if before != nil {
 		since = before.latest().View.Events()

@@ -8,9 +8,9 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// block is consecutive rows in the list of entries: one version of a range, with a row for each entry. Or it is
+// entryBlock is consecutive rows in the list of entries: one version of a range, with a row for each entry. Or it is
 // the beginning of a range that no log has, in one row.
-type block struct {
+type entryBlock struct {
 	catalog.Range
 	of      *evidence.Range
 	version int              // in of.Versions
@@ -19,23 +19,23 @@ type block struct {
 	start   int // the first row
 }
 
-// blocks are all rows of the list, in order.
-type blocks []block
+// entryBlocks are all rows of the list, in order.
+type entryBlocks []entryBlock
 
-func blocksOf(c *evidence.Cluster) (all blocks) {
+func blocksOf(c *evidence.Cluster) (all entryBlocks) {
 	for i := range c.Ranges {
 		r := &c.Ranges[i]
-		var parts blocks
+		var parts entryBlocks
 		unlisted := r.Range
 		for v, version := range r.Versions {
 			reader := slices.MaxFunc(version.Servers, func(a, b *evidence.Server) int { return len(a.Entries(r.Range)) - len(b.Entries(r.Range)) })
 			if in := reader.Entries(r.Range); len(in) > 0 {
-				parts = append(parts, block{First: in[0].Index, Last: in[len(in)-1].Index, of: r, version: v, reader: reader, entries: in})
+				parts = append(parts, entryBlock{First: in[0].Index, Last: in[len(in)-1].Index, of: r, version: v, reader: reader, entries: in})
 				unlisted.Last = min(unlisted.Last, in[0].Index-1)
 			}
 		}
 		if unlisted.First <= unlisted.Last {
-			parts = slices.Insert(parts, 0, block{Range: unlisted, of: r})
+			parts = slices.Insert(parts, 0, entryBlock{Range: unlisted, of: r})
 		}
 		for _, b := range parts {
 			b.start = all.rows()
@@ -46,7 +46,7 @@ func blocksOf(c *evidence.Cluster) (all blocks) {
 }
 
 // rows returns the number of rows.
-func (all blocks) rows() int {
+func (all entryBlocks) rows() int {
 	if len(all) == 0 {
 		return 0
 	}
@@ -55,13 +55,13 @@ func (all blocks) rows() int {
 }
 
 // at returns the block of a row.
-func (all blocks) at(row int) *block {
+func (all entryBlocks) at(row int) *entryBlock {
 	return &all[sort.Search(len(all), func(i int) bool { return all[i].start > row })-1]
 }
 
 // find returns the row of a server's entry. If the server is nil or its log lacks the entry, it returns the first row
 // with the index.
-func (all blocks) find(index uint64, s *evidence.Server) (row int, ok bool) {
+func (all entryBlocks) find(index uint64, s *evidence.Server) (row int, ok bool) {
 	if s != nil && len(s.Entries(catalog.Range{First: index, Last: index})) == 0 {
 		s = nil
 	}

@@ -9,12 +9,12 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// columns says where the servers are in a table whose rows are entries.
-type columns struct {
+// serverColumns says where the servers are in a table whose rows are entries.
+type serverColumns struct {
 	x, w     int  // where the first cell begins, and the width of each
 	from, to int  // the servers with a column; to is the one after the last
 	letters  bool // there is no room for names
-	head     line
+	head     screenLine
 }
 
 // inSnapshot is the text of a cell whose entries are only in a snapshot, and its short form.
@@ -22,13 +22,13 @@ const inSnapshot, inSnapshotShort = "snapshot", "snap"
 
 // columns arranges the servers after indexes of a width. A cell needs least columns, and wanted ones for all its
 // words. The text after the cells should get after columns.
-func (p *View) columns(title string, indexW, least, wanted, after int) columns {
+func (p *View) columns(title string, indexW, least, wanted, after int) serverColumns {
 	const around = 2 // a blank before the text, and one between cells
 	all := names(p.cluster.Servers)
-	c := columns{x: margin + indexW + gap}
+	c := serverColumns{x: margin + indexW + gap}
 	room := p.w - 1 - c.x
 	fits := func(heads []string, cell int) bool {
-		c.w = max(column{cells: heads}.width(), cell) + around
+		c.w = max(tableColumn{cells: heads}.width(), cell) + around
 		return c.w*len(all) <= room-after
 	}
 	switch short := shortNames(all); {
@@ -43,29 +43,31 @@ func (p *View) columns(title string, indexW, least, wanted, after int) columns {
 	c.from, c.to = p.sideways, p.sideways+shown
 	c.head = c.index(title)
 	if p.page().wide = shown < len(all); p.page().wide {
-		c.head = line{at(margin, theme.Soft, strconv.Itoa(len(all)-shown)+" more")}
+		c.head = screenLine{spanAt(margin, theme.Soft, strconv.Itoa(len(all)-shown)+" more")}
 	}
 	for i := c.from; i < c.to; i++ {
 		name := all[i]
 		if c.letters {
 			name = letterOf(i)
 		}
-		c.head = append(c.head, at(c.at(i)+1, theme.Strong, name))
+		c.head = append(c.head, spanAt(c.at(i)+1, theme.Strong, name))
 	}
 	return c
 }
 
 // at returns where the cell of a server begins.
-func (c columns) at(server int) int { return c.x + (server-c.from)*c.w }
+func (c serverColumns) at(server int) int { return c.x + (server-c.from)*c.w }
 
 // after returns where the text after the cells begins.
-func (c columns) after() int { return c.at(c.to) + 1 }
+func (c serverColumns) after() int { return c.at(c.to) + 1 }
 
 // index returns the beginning of a row.
-func (c columns) index(text string) line { return line{right(c.x-gap, theme.Soft, text)} }
+func (c serverColumns) index(text string) screenLine {
+	return screenLine{spanBefore(c.x-gap, theme.Soft, text)}
+}
 
 // cell appends what a server has in a range. texts are the ways to say that, the longest one first.
-func (c columns) cell(l line, r *evidence.Range, server int, term uint64, texts ...string) line {
+func (c serverColumns) cell(l screenLine, r *evidence.Range, server int, term uint64, texts ...string) screenLine {
 	v := r.Versions[r.Cells[server].Version]
 	style, sign := theme.Term(term), ""
 	switch {
@@ -84,12 +86,12 @@ func (c columns) cell(l line, r *evidence.Range, server int, term uint64, texts 
 		}
 	}
 	x, used := c.at(server), min(room, grid.Width(text))
-	return append(l, span{x, 1 + used, style, " " + text}, at(x+1+used, theme.Bad, sign),
-		at(x+1+used+len(sign), style, strings.Repeat(" ", room-used)))
+	return append(l, textSpan{x, 1 + used, style, " " + text}, spanAt(x+1+used, theme.Bad, sign),
+		spanAt(x+1+used+len(sign), style, strings.Repeat(" ", room-used)))
 }
 
 // conflicts reports whether a version gets the sign of a conflict. If only one is committed, that one does not.
-func conflicts(r *evidence.Range, v evidence.Version) bool {
+func conflicts(r *evidence.Range, v evidence.RangeVersion) bool {
 	committed := 0
 	for _, other := range r.Versions {
 		if other.Standing == evidence.Committed {

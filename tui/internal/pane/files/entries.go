@@ -13,7 +13,7 @@ import (
 
 // openEntries shows the list of all entries, at a row.
 func (p *View) openEntries(row int) {
-	next := &page{entries: true, lay: p.entries, shows: p.nearby}
+	next := &viewPage{entries: true, lay: p.entries, shows: p.nearby}
 	for _, b := range p.blocks {
 		next.stops = append(next.stops, b.start)
 	}
@@ -34,7 +34,7 @@ func (p *View) nearby() (all []entryRef) {
 }
 
 // opensEntries lets an item open the list of entries at an index, as a server has it. The server may be nil.
-func (p *View) opensEntries(it item, index uint64, s *evidence.Server) item {
+func (p *View) opensEntries(it pageItem, index uint64, s *evidence.Server) pageItem {
 	if row, ok := p.blocks.find(index, s); ok {
 		it.open, it.opens = func() { p.openEntries(row) }, "entries"
 	}
@@ -51,7 +51,7 @@ func (p *View) entriesHeadline() narrate.Headline {
 		return narrate.Headline{Text: "Only snapshots have " + b.Entries() + "."}
 	}
 	v := b.of.Versions[b.version]
-	return narrate.Headline{Text: fmt.Sprintf("%s %s: %s.", p.have(v), b.Entries(), v.Standing)}
+	return narrate.Headline{Text: fmt.Sprintf("%s %s: %s.", p.holdersHave(v), b.Entries(), v.Standing)}
 }
 
 // Widths in the list of entries.
@@ -61,7 +61,7 @@ const (
 )
 
 // entries returns the list of all entries.
-func (p *View) entries() []section {
+func (p *View) entries() []pageSection {
 	indexW, termW, timed := len("entry"), len(inSnapshotShort), false
 	for _, b := range p.blocks {
 		if indexW = max(indexW, len(number(b.Last))); b.reader == nil {
@@ -76,18 +76,18 @@ func (p *View) entries() []section {
 	var sizeEnd, timeX int // 0: left out
 	if p.w-1-x >= sizeW+gap+contentsMin {
 		sizeEnd, x = x+sizeW-1, x+sizeW-1+gap
-		head = append(head, right(sizeEnd, theme.Soft, "size"))
+		head = append(head, spanBefore(sizeEnd, theme.Soft, "size"))
 	}
 	if timed && p.w-1-x >= len(timeOfDay)+gap+contentsMin {
 		timeX, x = x, x+len(timeOfDay)+gap
-		head = append(head, at(timeX, theme.Soft, "appended"))
+		head = append(head, spanAt(timeX, theme.Soft, "appended"))
 	}
-	head = append(head, at(x, theme.Soft, "contents"))
-	heads := []line{head}
+	head = append(head, spanAt(x, theme.Soft, "contents"))
+	heads := []screenLine{head}
 	if c.letters {
 		heads = append(p.legend(), head)
 	}
-	return []section{{heads, p.blocks.rows(), func(row int) item {
+	return []pageSection{{heads, p.blocks.rows(), func(row int) pageItem {
 		b := p.blocks.at(row)
 		if b.reader == nil {
 			return p.withoutEntries(c, b, x)
@@ -96,17 +96,17 @@ func (p *View) entries() []section {
 		ref := entryRef{b.reader, e.Index}
 		l, text := p.entryCells(c, b.of, b.version, e), p.texts.known[ref]
 		if sizeEnd > 0 {
-			l = append(l, right(sizeEnd, theme.Ink, human.Bytes(int64(e.Size))))
+			l = append(l, spanBefore(sizeEnd, theme.Ink, human.Bytes(int64(e.Size))))
 		}
 		if timeX > 0 && e.Appended != 0 {
-			l = append(l, at(timeX, theme.Soft, e.Time().Format(timeOfDay)))
+			l = append(l, spanAt(timeX, theme.Soft, e.Time().Format(timeOfDay)))
 		}
-		words := []string{about(e, b.of.Versions[b.version])}
+		words := []string{describeEntry(e, b.of.Versions[b.version])}
 		if e.Size > 0 {
 			words = append(words, text)
 		}
-		return item{
-			lines: []line{append(l, p.marked(x, p.w-1-x, p.distinct(b, row, p.w-1-x))...)}, words: words, copy: func() string { return strings.Join(words, "\n") },
+		return pageItem{
+			lines: []screenLine{append(l, p.marked(x, p.w-1-x, p.distinct(b, row, p.w-1-x))...)}, words: words, copy: func() string { return strings.Join(words, "\n") },
 			open: func() { p.openEntry(ref) }, opens: "read it",
 		}
 	}}}
@@ -114,7 +114,7 @@ func (p *View) entries() []section {
 
 // distinct returns the text of a row for w columns. If it is too long, it leaves out a beginning that the rows around it share.
 // Programs often write many names of fields before the key.
-func (p *View) distinct(b *block, row, w int) string {
+func (p *View) distinct(b *entryBlock, row, w int) string {
 	const around, sharedMin = 3, 16 // rows, bytes
 	at := row - b.start
 	text := p.texts.known[entryRef{b.reader, b.entries[at].Index}]
@@ -139,7 +139,7 @@ func (p *View) distinct(b *block, row, w int) string {
 }
 
 // legend says which letter is which server.
-func (p *View) legend() []line {
+func (p *View) legend() []screenLine {
 	var all []string
 	for i, name := range shortNames(names(p.cluster.Servers)) {
 		all = append(all, letterOf(i)+"="+name)
@@ -149,7 +149,7 @@ func (p *View) legend() []line {
 }
 
 // entryCells returns the index of an entry, and a cell for each server that has it.
-func (p *View) entryCells(c columns, r *evidence.Range, version int, e evidence.Entry) line {
+func (p *View) entryCells(c serverColumns, r *evidence.Range, version int, e evidence.Entry) screenLine {
 	l := c.index(number(e.Index))
 	for i := c.from; i < c.to; i++ {
 		switch _, inLog := p.cluster.Servers[i].Entry(e.Index); {
@@ -165,7 +165,7 @@ func (p *View) entryCells(c columns, r *evidence.Range, version int, e evidence.
 }
 
 // withoutEntries returns the row of a block that no log has. Its text begins in column x.
-func (p *View) withoutEntries(c columns, b *block, x int) item {
+func (p *View) withoutEntries(c serverColumns, b *entryBlock, x int) pageItem {
 	l, text := c.index(b.Text()), "missing"
 	for i := c.from; i < c.to; i++ {
 		if b.of.Cells[i].In != evidence.Nowhere {
@@ -175,11 +175,11 @@ func (p *View) withoutEntries(c columns, b *block, x int) item {
 	if len(b.of.Versions) > 0 {
 		text = "no longer in a log"
 	}
-	return item{lines: []line{append(l, at(x, theme.Soft, text))}, words: p.versions(b.of)}
+	return pageItem{lines: []screenLine{append(l, spanAt(x, theme.Soft, text))}, words: p.versions(b.of)}
 }
 
-// about describes an entry without its contents.
-func about(e evidence.Entry, v evidence.Version) string {
+// describeEntry describes an entry without its contents.
+func describeEntry(e evidence.Entry, v evidence.RangeVersion) string {
 	text := fmt.Sprintf("Entry %d of term %d: %s, %s, %s", e.Index, e.Term, e.Type, human.Bytes(int64(e.Size)), v.Standing)
 	if e.Appended != 0 {
 		text += ", appended " + fullTime(e.Time())

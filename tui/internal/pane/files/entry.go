@@ -18,8 +18,8 @@ import (
 // contentsMax is how many bytes of an entry its page shows.
 const contentsMax = 1 << 20
 
-// contents are the bytes of the entry on a page.
-type contents struct {
+// entryContents are the bytes of the entry on a page.
+type entryContents struct {
 	ref   entryRef
 	asked bool // a job reads them, or has read them
 
@@ -29,8 +29,8 @@ type contents struct {
 }
 
 // readContents returns the contents of an entry. It reads the files.
-func readContents(ctx context.Context, c *evidence.Cluster, ref entryRef) contents {
-	got := contents{ref: ref, asked: true}
+func readContents(ctx context.Context, c *evidence.Cluster, ref entryRef) entryContents {
+	got := entryContents{ref: ref, asked: true}
 	if got.text, got.err = c.Text(ctx, ref.server, ref.index, contentsMax); got.err != nil {
 		return got
 	}
@@ -45,7 +45,7 @@ func readContents(ctx context.Context, c *evidence.Cluster, ref entryRef) conten
 
 // openEntry shows one entry.
 func (p *View) openEntry(ref entryRef) {
-	got := &contents{ref: ref}
+	got := &entryContents{ref: ref}
 	i, _ := slices.BinarySearchFunc(ref.server.Store.Entries, ref.index, func(e evidence.Entry, index uint64) int { return cmp.Compare(e.Index, index) })
 	e, servers := ref.server.Store.Entries[i], ref.server.Name
 	headline := narrate.Headline{Text: fmt.Sprintf("Entry %d of term %d is not compared with other logs.", e.Index, e.Term)}
@@ -56,19 +56,19 @@ func (p *View) openEntry(ref entryRef) {
 			headline.Text, servers = fmt.Sprintf("Entry %d of term %d %s.", e.Index, e.Term, standings[v.Standing]), p.holders(v)
 		}
 	}
-	all := []fact{{"servers", servers}, {"type", e.Type.String()}, {"size", human.Count(int(e.Size), "byte")}, {"appended", fullTime(e.Time())}}
-	p.push(&page{
+	all := []labeledText{{"servers", servers}, {"type", e.Type.String()}, {"size", human.Count(int(e.Size), "byte")}, {"appended", fullTime(e.Time())}}
+	p.push(&viewPage{
 		entry: got, headline: headline, copy: func() string { return got.text },
 		words: []string{"raftscope does not decode entries. In the text, a dot stands for other bytes."},
-		lay: func() []section {
+		lay: func() []pageSection {
 			if got.err != nil {
-				return []section{p.facts(append(all, fact{"problem", got.err.Error()})...)}
+				return []pageSection{p.facts(append(all, labeledText{"problem", got.err.Error()})...)}
 			}
 			part := ""
 			if e.Size > contentsMax {
 				part = "the first " + human.Bytes(contentsMax)
 			}
-			return []section{p.facts(all...), p.text(got), p.dump(title("bytes", part), got.data), p.dump(title("extensions", ""), got.extensions)}
+			return []pageSection{p.facts(all...), p.text(got), p.dump(title("bytes", part), got.data), p.dump(title("extensions", ""), got.extensions)}
 		},
 	})
 }
@@ -81,22 +81,22 @@ var standings = [...]string{
 }
 
 // text returns a section with the text in an entry.
-func (p *View) text(got *contents) section {
+func (p *View) text(got *entryContents) pageSection {
 	if len(got.data) == 0 {
-		return section{}
+		return pageSection{}
 	}
 	lines := grid.Wrap(got.text, p.w-2, 0)
-	return section{title("text", ""), len(lines), func(i int) item { return item{lines: []line{p.marked(margin, p.w-2, lines[i])}} }}
+	return pageSection{title("text", ""), len(lines), func(i int) pageItem { return pageItem{lines: []screenLine{p.marked(margin, p.w-2, lines[i])}} }}
 }
 
 // dump returns a section with bytes, in hexadecimal and as characters.
-func (p *View) dump(head []line, data []byte) section {
+func (p *View) dump(head []screenLine, data []byte) pageSection {
 	const offsetW = 6
 	perRow := 8
 	for perRow < 32 && margin+offsetW+2*gap+2*perRow*4 <= p.w {
 		perRow *= 2
 	}
-	return section{head, (len(data) + perRow - 1) / perRow, func(i int) item {
+	return pageSection{head, (len(data) + perRow - 1) / perRow, func(i int) pageItem {
 		row := data[i*perRow : min(len(data), (i+1)*perRow)]
 		var text strings.Builder
 		for _, b := range row {
@@ -106,8 +106,8 @@ func (p *View) dump(head []line, data []byte) section {
 			text.WriteByte(b)
 		}
 		x := margin + offsetW + gap
-		return item{lines: []line{{
-			at(margin, theme.Soft, fmt.Sprintf("%06x", i*perRow)), at(x, theme.Ink, fmt.Sprintf("% x", row)), at(x+3*perRow-1+gap, theme.Soft, text.String()),
+		return pageItem{lines: []screenLine{{
+			spanAt(margin, theme.Soft, fmt.Sprintf("%06x", i*perRow)), spanAt(x, theme.Ink, fmt.Sprintf("% x", row)), spanAt(x+3*perRow-1+gap, theme.Soft, text.String()),
 		}}}
 	}}
 }

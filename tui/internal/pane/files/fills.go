@@ -14,7 +14,7 @@ import (
 const barMax = 12
 
 // sharesOf returns what fills a server's log. It looks at the entries only once.
-func (p *View) sharesOf(s *evidence.Server) []evidence.Share {
+func (p *View) sharesOf(s *evidence.Server) []evidence.LogShare {
 	if _, ok := p.shares[s]; !ok {
 		p.shares[s] = s.Shares()
 	}
@@ -30,18 +30,18 @@ func (p *View) examples(s *evidence.Server, n int) (all []entryRef) {
 }
 
 // fillsIfLarge is for the overview. A server's own page always has the section.
-func (p *View) fillsIfLarge(s *evidence.Server) section {
+func (p *View) fillsIfLarge(s *evidence.Server) pageSection {
 	if s == nil || !s.IsLarge() {
-		return section{}
+		return pageSection{}
 	}
-	return p.fills(s, sharesShown)
+	return p.usageSection(s, sharesShown)
 }
 
-// fills returns a section with the first n kinds of entries in a server's log.
-func (p *View) fills(s *evidence.Server, n int) section {
+// usageSection returns a section with the first n kinds of entries in a server's log.
+func (p *View) usageSection(s *evidence.Server, n int) pageSection {
 	all, total := p.sharesOf(s), int64(0)
 	if len(all) == 0 {
-		return section{}
+		return pageSection{}
 	}
 	for _, share := range all {
 		total += share.Bytes
@@ -52,10 +52,10 @@ func (p *View) fills(s *evidence.Server, n int) section {
 	}
 	all = all[:min(n, len(all))]
 	head, rows := table(p.w,
-		column{cells: each(all, func(s evidence.Share) string { return s.Kind })},
-		column{name: "entries", cells: each(all, func(s evidence.Share) string { return human.Thousands(s.Entries) }), numbers: true},
-		column{name: "size", cells: each(all, func(s evidence.Share) string { return human.Bytes(s.Bytes) }), numbers: true},
-		column{cells: each(all, func(s evidence.Share) string {
+		tableColumn{cells: cellPerRow(all, func(s evidence.LogShare) string { return s.Kind })},
+		tableColumn{name: "entries", cells: cellPerRow(all, func(s evidence.LogShare) string { return human.Thousands(s.Entries) }), numbers: true},
+		tableColumn{name: "size", cells: cellPerRow(all, func(s evidence.LogShare) string { return human.Bytes(s.Bytes) }), numbers: true},
+		tableColumn{cells: cellPerRow(all, func(s evidence.LogShare) string {
 			if len(all) == 1 {
 				return ""
 			}
@@ -64,15 +64,15 @@ func (p *View) fills(s *evidence.Server, n int) section {
 	)
 	last := head[len(head)-1]
 	x := last.x + last.w + gap
-	head = append(head, at(x, theme.Soft, "the largest one"))
-	return section{append(title("what fills the log of "+s.Name, about), head), len(all), func(i int) item {
+	head = append(head, spanAt(x, theme.Soft, "the largest one"))
+	return pageSection{append(title("what fills the log of "+s.Name, about), head), len(all), func(i int) pageItem {
 		ref := entryRef{s, all[i].Largest}
 		if all[i].Bytes == 0 {
-			return item{lines: rows[i : i+1]}
+			return pageItem{lines: rows[i : i+1]}
 		}
 		text := p.texts.known[ref]
-		return item{
-			lines: []line{slices.Concat(rows[i], p.marked(x, p.w-1-x, text))},
+		return pageItem{
+			lines: []screenLine{slices.Concat(rows[i], p.marked(x, p.w-1-x, text))},
 			words: []string{fmt.Sprintf("The largest one is entry %d:", ref.index), text},
 			open:  func() { p.openEntry(ref) }, opens: "read the largest",
 		}

@@ -9,13 +9,13 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// Job reads from the files, so it may take long. Call it in the background. Then call its result on the goroutine that
+// ReadJob reads from the files, so it may take long. Call it in the background. Then call its result on the goroutine that
 // uses the View.
-type Job func() (done func())
+type ReadJob func() (done func())
 
 // Jobs returns what has to be read now. The jobs end early when ctx ends.
-func (p *View) Jobs(ctx context.Context) (all []Job) {
-	for _, job := range []Job{p.readEntry(ctx), p.readTexts(ctx), p.runSearch(ctx)} {
+func (p *View) Jobs(ctx context.Context) (all []ReadJob) {
+	for _, job := range []ReadJob{p.readEntry(ctx), p.readTexts(ctx), p.runSearch(ctx)} {
 		if job != nil {
 			all = append(all, job)
 		}
@@ -24,7 +24,7 @@ func (p *View) Jobs(ctx context.Context) (all []Job) {
 }
 
 // readEntry returns the job for the page of an entry, or nil.
-func (p *View) readEntry(ctx context.Context) Job {
+func (p *View) readEntry(ctx context.Context) ReadJob {
 	entry := p.page().entry
 	if entry == nil || entry.asked {
 		return nil
@@ -35,7 +35,7 @@ func (p *View) readEntry(ctx context.Context) Job {
 		got := readContents(ctx, p.cluster, ref)
 		return func() {
 			*entry = got
-			p.relay()
+			p.layOutAgain()
 		}
 	}
 }
@@ -46,8 +46,8 @@ type entryRef struct {
 	index  uint64
 }
 
-// texts has the beginnings of the entries around the cursor.
-type texts struct {
+// entryPreviews has the beginnings of the entries around the cursor.
+type entryPreviews struct {
 	known   map[entryRef]string // clean; missing until they have been read
 	around  string              // they begin shortly before this text, if they have it
 	reading bool
@@ -59,7 +59,7 @@ const (
 )
 
 // readTexts returns the job for the texts that are missing around the cursor, or nil.
-func (p *View) readTexts(ctx context.Context) Job {
+func (p *View) readTexts(ctx context.Context) ReadJob {
 	t, shows, around := &p.texts, p.page().shows, p.search.found
 	if t.reading || shows == nil {
 		return nil

@@ -8,10 +8,10 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// item is something that the cursor can be on.
-type item struct {
-	lines []line // at least one
-	below []line // follow them, and are never marked
+// pageItem is something that the cursor can be on.
+type pageItem struct {
+	lines []screenLine // at least one
+	below []screenLine // follow them, and are never marked
 
 	words []string      // sentences about it, for the band at the bottom; untrusted
 	copy  func() string // nil: its lines and its words
@@ -19,22 +19,22 @@ type item struct {
 	opens string        // the same in words, for the row of keys
 }
 
-// section is a group of items below a head. Items are only made when they are on the screen.
-type section struct {
-	head  []line // stays at the top while its items scroll
+// pageSection is a group of items below a head. Items are only made when they are on the screen.
+type pageSection struct {
+	head  []screenLine // stays at the top while its items scroll
 	count int
-	item  func(i int) item
+	item  func(i int) pageItem
 }
 
-// fixed returns a section of a few items.
-func fixed(head []line, items ...item) section {
-	return section{head, len(items), func(i int) item { return items[i] }}
+// fixedSection returns a section of a few items.
+func fixedSection(head []screenLine, items ...pageItem) pageSection {
+	return pageSection{head, len(items), func(i int) pageItem { return items[i] }}
 }
 
-// list has the sections of a page and its cursor. Unlike in a pane.List, an item can have several lines.
-type list struct {
-	sections []section // none is empty
-	starts   []int     // the position of the first item of each
+// sectionList has the sections of a page and its cursor. Unlike in a pane.ListCursor, an item can have several lines.
+type sectionList struct {
+	sections []pageSection // none is empty
+	starts   []int         // the position of the first item of each
 	count    int
 	stops    []int // where jump goes, in order; nil: starts
 
@@ -44,8 +44,8 @@ type list struct {
 }
 
 // set replaces the sections. The cursor keeps its position.
-func (l *list) set(all []section) {
-	l.sections = slices.DeleteFunc(all, func(s section) bool { return s.count == 0 })
+func (l *sectionList) set(all []pageSection) {
+	l.sections = slices.DeleteFunc(all, func(s pageSection) bool { return s.count == 0 })
 	l.starts, l.count = l.starts[:0], 0
 	for _, s := range l.sections {
 		l.starts = append(l.starts, l.count)
@@ -54,33 +54,33 @@ func (l *list) set(all []section) {
 	l.move(l.at)
 }
 
-func (l *list) move(to int) { l.at = max(0, min(to, l.count-1)) }
+func (l *sectionList) move(to int) { l.at = max(0, min(to, l.count-1)) }
 
 // sectionOf returns the number of an item's section.
-func (l *list) sectionOf(i int) int { return sort.SearchInts(l.starts, i+1) - 1 }
+func (l *sectionList) sectionOf(i int) int { return sort.SearchInts(l.starts, i+1) - 1 }
 
 // item returns an item, or the zero value if there is none at i.
-func (l *list) item(i int) item {
+func (l *sectionList) item(i int) pageItem {
 	if i < 0 || i >= l.count {
-		return item{}
+		return pageItem{}
 	}
 	s := l.sectionOf(i)
 	return l.sections[s].item(i - l.starts[s])
 }
 
 // above returns the lines above an item, if top is the first one on the screen.
-func (l *list) above(i, top int) []line {
+func (l *sectionList) above(i, top int) []screenLine {
 	switch s := l.sectionOf(i); i {
 	case top:
 		return l.sections[s].head
 	case l.starts[s]:
-		return append([]line{nil}, l.sections[s].head...)
+		return append([]screenLine{nil}, l.sections[s].head...)
 	}
 	return nil
 }
 
 // highest returns the first item of a screen of h rows that ends with item last.
-func (l *list) highest(last, h int) int {
+func (l *sectionList) highest(last, h int) int {
 	used := 0
 	for i := last; i >= 0; i-- {
 		it := l.item(i)
@@ -93,14 +93,14 @@ func (l *list) highest(last, h int) int {
 }
 
 // draw draws the items around the cursor. It returns how many are above and below the screen.
-func (l *list) draw(c grid.Canvas, focused bool) (above, below int) {
+func (l *sectionList) draw(c grid.Canvas, focused bool) (above, below int) {
 	w, h := c.Size()
 	l.rows, l.whole = l.rows[:0], 0
 	if l.count == 0 {
 		return 0, 0
 	}
 	l.top = max(l.highest(l.at, h), min(l.top, l.at, l.highest(l.count-1, h)))
-	add := func(lines []line, of int) {
+	add := func(lines []screenLine, of int) {
 		for _, ln := range lines {
 			ln.draw(c, len(l.rows))
 			l.rows = append(l.rows, of)
@@ -127,13 +127,13 @@ func (l *list) draw(c grid.Canvas, focused bool) (above, below int) {
 }
 
 // wheel scrolls. The cursor moves too, so that it stays on the screen.
-func (l *list) wheel(lines int) {
+func (l *sectionList) wheel(lines int) {
 	l.top = max(0, l.top+lines)
 	l.move(l.at + lines)
 }
 
 // jump moves the cursor to the next stop, or to the previous one if by is -1.
-func (l *list) jump(by int) {
+func (l *sectionList) jump(by int) {
 	stops := l.stops
 	if stops == nil {
 		stops = l.starts
@@ -144,7 +144,7 @@ func (l *list) jump(by int) {
 }
 
 // show moves the cursor. If that scrolls, the items after it are on the screen too.
-func (l *list) show(i int) {
+func (l *sectionList) show(i int) {
 	if l.move(i); l.at < l.top || l.at >= l.top+l.whole {
 		l.top = max(0, l.at-l.whole/4)
 	}

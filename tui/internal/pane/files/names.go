@@ -13,7 +13,7 @@ import (
 const nameShort = 14
 
 func names(all []*evidence.Server) []string {
-	return each(all, func(s *evidence.Server) string { return s.Name })
+	return cellPerRow(all, func(s *evidence.Server) string { return s.Name })
 }
 
 // shortNames cuts long names. It keeps the first part in which they differ, if there is one.
@@ -23,7 +23,7 @@ func shortNames(all []string) []string {
 		longest = max(longest, len(name))
 	}
 	cut := func(from int) []string {
-		return each(all, func(name string) string {
+		return cellPerRow(all, func(name string) string {
 			if runes := []rune(name); from > 0 && len(runes) > nameShort {
 				name = string(grid.Ellipsis) + string(runes[min(from, len(runes)-nameShort+1):])
 			}
@@ -40,7 +40,7 @@ func shortNames(all []string) []string {
 
 // shortIDs returns the first group of each UUID, and the short form of any other ID.
 func shortIDs(all []string) []string {
-	return shortNames(each(all, func(id string) string {
+	return shortNames(cellPerRow(all, func(id string) string {
 		if first, _, _ := strings.Cut(id, "-"); len(first) == 8 && len(id) == 36 {
 			return first
 		}

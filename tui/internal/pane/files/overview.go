@@ -26,13 +26,13 @@ func (p *View) openOverview() {
 	newest := slices.MaxFunc(c.Servers, func(a, b *evidence.Server) int {
 		return cmp.Or(cmp.Compare(a.Last.Term, b.Last.Term), cmp.Compare(a.Last.Index, b.Last.Index))
 	})
-	p.push(&page{
+	p.push(&viewPage{
 		headline: narrate.Headline{Text: first.Text, More: first.More},
 		words:    []string{"Press R to see what a recovery from a lost quorum would keep. The files stay as they are."},
 		shows:    func() []entryRef { return p.examples(newest, sharesShown) },
-		lay: func() []section {
+		lay: func() []pageSection {
 			ranges, letters := p.ranges()
-			return []section{
+			return []pageSection{
 				p.findings(nil, others[:troubles]), p.servers(letters), ranges, p.findings(title("other findings", ""), others[troubles:]),
 				p.fillsIfLarge(newest), p.unused(),
 			}
@@ -46,15 +46,15 @@ func (p *View) openOverview() {
 }
 
 // findings returns a section with findings.
-func (p *View) findings(head []line, all []evidence.Finding) section {
-	return section{head, len(all), func(i int) item {
+func (p *View) findings(head []screenLine, all []evidence.Finding) pageSection {
+	return pageSection{head, len(all), func(i int) pageItem {
 		f := all[i]
-		sign := at(margin, theme.Soft, "-")
+		sign := spanAt(margin, theme.Soft, "-")
 		if f.Topic.IsTrouble() {
-			sign = at(margin, theme.Bad, string(theme.Failed))
+			sign = spanAt(margin, theme.Bad, string(theme.Failed))
 		}
-		it := item{lines: labeled(sign, margin+2, p.w, f.Text), copy: func() string { return strings.TrimSpace(f.Text + " " + f.More) }}
-		if more := at(margin+2+grid.Width(f.Text)+1, theme.Soft, grid.Clean(f.More)); len(it.lines) == 1 && more.x+more.w < p.w {
+		it := pageItem{lines: labeled(sign, margin+2, p.w, f.Text), copy: func() string { return strings.TrimSpace(f.Text + " " + f.More) }}
+		if more := spanAt(margin+2+grid.Width(f.Text)+1, theme.Soft, grid.Clean(f.More)); len(it.lines) == 1 && more.x+more.w < p.w {
 			it.lines[0] = append(it.lines[0], more)
 		} else if f.More != "" {
 			it.words = []string{f.More}
@@ -64,10 +64,10 @@ func (p *View) findings(head []line, all []evidence.Finding) section {
 }
 
 // unused returns a section with the files that play no part.
-func (p *View) unused() section {
+func (p *View) unused() pageSection {
 	all := p.cluster.Unused
-	return section{title("other files", human.Plural(len(all), "path")), len(all), func(i int) item {
+	return pageSection{title("other files", human.Plural(len(all), "path")), len(all), func(i int) pageItem {
 		text := grid.Clean(all[i].Path) + ": " + grid.Clean(all[i].What)
-		return item{lines: prose(margin, p.w, theme.Ink, text), copy: func() string { return text }}
+		return pageItem{lines: prose(margin, p.w, theme.Ink, text), copy: func() string { return text }}
 	}}
 }

@@ -16,7 +16,7 @@ import (
 const fateMin = 26
 
 // ranges returns the logs side by side, and whether their columns have letters instead of names.
-func (p *View) ranges() (_ section, letters bool) {
+func (p *View) ranges() (_ pageSection, letters bool) {
 	all := p.cluster.Ranges
 	indexW, least, wanted, committed := 0, len(inSnapshotShort), len(inSnapshot), -1
 	for i, r := range all {
@@ -27,19 +27,19 @@ func (p *View) ranges() (_ section, letters bool) {
 				least, wanted = max(least, grid.Width(texts[len(texts)-1])+sign), max(wanted, grid.Width(texts[0])+sign)
 			}
 		}
-		if slices.ContainsFunc(r.Versions, func(v evidence.Version) bool { return v.Standing == evidence.Committed }) {
+		if slices.ContainsFunc(r.Versions, func(v evidence.RangeVersion) bool { return v.Standing == evidence.Committed }) {
 			committed = i
 		}
 	}
 	c := p.columns("entries", max(indexW, len("entries")), least, wanted, fateMin+1)
-	head, wide := c.head, p.w-1-c.after() >= max(fateMin, column{cells: names(p.cluster.Servers)}.width())
+	head, wide := c.head, p.w-1-c.after() >= max(fateMin, tableColumn{cells: names(p.cluster.Servers)}.width())
 	if wide {
-		head = append(head, at(c.after(), theme.Soft, "what can become of them"))
+		head = append(head, spanAt(c.after(), theme.Soft, "what can become of them"))
 	}
-	return section{[]line{head}, len(all), func(i int) item {
+	return pageSection{[]screenLine{head}, len(all), func(i int) pageItem {
 		r := &all[i]
 		fate, cells := p.cluster.Fate(*r), p.rangeCells(c, r)
-		it := p.opensEntries(item{lines: []line{cells}, words: p.versions(r)}, r.First, atRisk(r))
+		it := p.opensEntries(pageItem{lines: []screenLine{cells}, words: p.versions(r)}, r.First, atRisk(r))
 		if wide {
 			it.lines = prose(c.after(), p.w, theme.Ink, fate)
 			it.lines[0] = append(cells, it.lines[0]...)
@@ -47,9 +47,9 @@ func (p *View) ranges() (_ section, letters bool) {
 			it.words = append([]string{fate}, it.words...)
 		}
 		if i == committed {
-			it.below = []line{{at(c.x, theme.Strong, strings.Repeat(string(theme.Led), c.at(c.to)-1-c.x))}}
+			it.below = []screenLine{{spanAt(c.x, theme.Strong, strings.Repeat(string(theme.Led), c.at(c.to)-1-c.x))}}
 			if wide {
-				it.below[0] = append(it.below[0], at(c.after(), theme.Soft, "committed at least to here"))
+				it.below[0] = append(it.below[0], spanAt(c.after(), theme.Soft, "committed at least to here"))
 			}
 		}
 		return it
@@ -58,8 +58,8 @@ func (p *View) ranges() (_ section, letters bool) {
 
 // atRisk returns a server whose entries in a range are not known to be committed, or nil.
 func atRisk(r *evidence.Range) *evidence.Server {
-	for _, standing := range []evidence.Standing{evidence.Uncommitted, evidence.Undecided} {
-		if i := slices.IndexFunc(r.Versions, func(v evidence.Version) bool { return v.Standing == standing }); i >= 0 {
+	for _, standing := range []evidence.CommitStatus{evidence.Uncommitted, evidence.Undecided} {
+		if i := slices.IndexFunc(r.Versions, func(v evidence.RangeVersion) bool { return v.Standing == standing }); i >= 0 {
 			return r.Versions[i].Servers[0]
 		}
 	}
@@ -67,7 +67,7 @@ func atRisk(r *evidence.Range) *evidence.Server {
 }
 
 // rangeCells returns the indexes of a range, and what each server has there.
-func (p *View) rangeCells(c columns, r *evidence.Range) line {
+func (p *View) rangeCells(c serverColumns, r *evidence.Range) screenLine {
 	l := c.index(r.Text())
 	for i := c.from; i < c.to; i++ {
 		switch in, terms := r.Cells[i].In, termsOf(r, p.cluster.Servers[i]); {
@@ -89,7 +89,7 @@ func (p *View) rangeCells(c columns, r *evidence.Range) line {
 const alike = "alike"
 
 // cellTexts returns the ways to say what a log has in a range, the longest one first.
-func cellTexts(r *evidence.Range, in evidence.Place, terms catalog.Range) []string {
+func cellTexts(r *evidence.Range, in evidence.EntryLocation, terms catalog.Range) []string {
 	logs := 0
 	for _, cell := range r.Cells {
 		if cell.In&evidence.InLog != 0 {
@@ -128,7 +128,7 @@ func (p *View) versions(r *evidence.Range) (all []string) {
 		if v.LastTerm > 0 && v.FirstTerm > 0 {
 			text += " of " + termsText(catalog.Range{First: v.FirstTerm, Last: v.LastTerm})
 		}
-		all = append(all, fmt.Sprintf("%s %s: %s.", p.have(v), text, v.Standing))
+		all = append(all, fmt.Sprintf("%s %s: %s.", p.holdersHave(v), text, v.Standing))
 	}
 	var compacted []string
 	for i, s := range p.cluster.Servers {
@@ -142,8 +142,8 @@ func (p *View) versions(r *evidence.Range) (all []string) {
 	return all
 }
 
-// have begins a sentence about the servers with a version: "n1 and n2 have". Many are only counted.
-func (p *View) have(v evidence.Version) string {
+// holdersHave begins a sentence about the servers with a version: "n1 and n2 have". Many are only counted.
+func (p *View) holdersHave(v evidence.RangeVersion) string {
 	switch n, all := len(v.Servers), len(p.cluster.Servers); {
 	case n == 1:
 		return v.Servers[0].Name + " has"
@@ -156,7 +156,7 @@ func (p *View) have(v evidence.Version) string {
 }
 
 // holders names the servers with a version, in the order of the table.
-func (p *View) holders(v evidence.Version) string {
+func (p *View) holders(v evidence.RangeVersion) string {
 	var names []string
 	for _, s := range p.cluster.Servers {
 		if v.Has(s) {

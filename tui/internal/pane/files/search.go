@@ -12,8 +12,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// search finds a text in the contents of entries.
-type search struct {
+// entrySearch finds a text in the contents of entries.
+type entrySearch struct {
 	wanted  string             // what the user has typed
 	pending bool               // its job has not begun
 	cancel  context.CancelFunc // ends the job that runs; nil if none does
@@ -22,8 +22,8 @@ type search struct {
 	rows  []int  // of the hits, in the list of entries
 	err   error
 
-	began   []*page // the pages when the user began to type
-	beganAt int     // and the cursor
+	began   []*viewPage // the pages when the user began to type
+	beganAt int         // and the cursor
 }
 
 // BeginSearch is called before the user types a text for Search.
@@ -43,7 +43,7 @@ func (p *View) Search(text string) {
 
 func (p *View) backToBeginning() {
 	p.pages = slices.Clone(p.search.began)
-	p.relay()
+	p.layOutAgain()
 	p.page().show(p.search.beganAt)
 }
 
@@ -54,8 +54,8 @@ func (p *View) Stop() bool {
 	if s.cancel != nil {
 		s.cancel()
 	}
-	*s = search{began: s.began, beganAt: s.beganAt}
-	p.news = news{}
+	*s = entrySearch{began: s.began, beganAt: s.beganAt}
+	p.news = pendingMessage{}
 	p.Touch()
 	return was
 }
@@ -67,7 +67,7 @@ func (p *View) Searching() bool { return p.search.pending || p.search.cancel != 
 func (p *View) Found() bool { return len(p.search.rows) > 0 }
 
 // runSearch returns the job for a new search, or nil.
-func (p *View) runSearch(ctx context.Context) Job {
+func (p *View) runSearch(ctx context.Context) ReadJob {
 	s := &p.search
 	if !s.pending {
 		return nil
@@ -87,7 +87,7 @@ func (p *View) runSearch(ctx context.Context) Job {
 }
 
 // searched shows the result of a search.
-func (p *View) searched(text string, matches []evidence.Match, err error) {
+func (p *View) searched(text string, matches []evidence.SearchMatch, err error) {
 	s := &p.search
 	s.cancel, s.found, s.err = nil, text, err
 	for _, m := range matches {
@@ -121,9 +121,9 @@ func (p *View) Next(dir int) {
 
 // toHit goes to the nearest hit in a direction. It begins skip rows from the cursor.
 func (p *View) toHit(skip, dir int) {
-	if i := slices.IndexFunc(p.pages, func(p *page) bool { return p.entries }); i >= 0 {
+	if i := slices.IndexFunc(p.pages, func(p *viewPage) bool { return p.entries }); i >= 0 {
 		p.pages = p.pages[:i+1]
-		p.relay()
+		p.layOutAgain()
 	} else {
 		p.openEntries(0)
 		skip = min(skip, 0)
@@ -159,15 +159,15 @@ func (p *View) Hits() string {
 }
 
 // marked returns a clean text in w columns from x on. The first hit of the search in it is marked.
-func (p *View) marked(x, w int, text string) line {
+func (p *View) marked(x, w int, text string) screenLine {
 	from := evidence.Find([]byte(text), p.search.found)
 	if p.search.found == "" || from < 0 {
-		return line{{x, w, theme.Ink, text}}
+		return screenLine{{x, w, theme.Ink, text}}
 	}
 	to := from + len(p.search.found)
 	before, hit := grid.Width(text[:from]), grid.Width(text[from:to])
 	if before+hit >= w {
-		return line{{x, w, theme.Ink, text}}
+		return screenLine{{x, w, theme.Ink, text}}
 	}
-	return line{at(x, theme.Ink, text[:from]), at(x+before, theme.Found|grid.Strong, text[from:to]), {x + before + hit, w - before - hit, theme.Ink, text[to:]}}
+	return screenLine{spanAt(x, theme.Ink, text[:from]), spanAt(x+before, theme.Found|grid.Strong, text[from:to]), {x + before + hit, w - before - hit, theme.Ink, text[to:]}}
 }

@@ -29,22 +29,22 @@ func (p *View) absent() []*evidence.Server {
 }
 
 // servers returns the table of the servers. If letters is set, each has the letter of its column in the logs.
-func (p *View) servers(letters bool) section {
+func (p *View) servers(letters bool) pageSection {
 	c := p.cluster
 	all := slices.Concat(c.Servers, p.absent())
 	cells := func(cell func(*evidence.Server) string) []string {
-		return append(each(c.Servers, cell), make([]string, len(all)-len(c.Servers))...)
+		return append(cellPerRow(c.Servers, cell), make([]string, len(all)-len(c.Servers))...)
 	}
 	logs := cells(logOf)
 	for i := len(c.Servers); i < len(all); i++ {
 		logs[i] = "no files"
 	}
-	letter := column{cells: make([]string, len(all)), style: theme.Soft}
+	letter := tableColumn{cells: make([]string, len(all)), style: theme.Soft}
 	for i := 0; letters && i < len(c.Servers); i++ {
 		letter.cells[i] = letterOf(i)
 	}
-	ids := each(all, func(s *evidence.Server) string { return known(s, s.ID) })
-	addresses := each(all, func(s *evidence.Server) string { return known(s, s.Address) })
+	ids := cellPerRow(all, func(s *evidence.Server) string { return known(s, s.ID) })
+	addresses := cellPerRow(all, func(s *evidence.Server) string { return known(s, s.Address) })
 	if slices.Equal(ids, names(all)) || slices.Equal(ids, addresses) {
 		ids = nil
 	}
@@ -61,20 +61,20 @@ func (p *View) servers(letters bool) section {
 		return vote(s, candidate)
 	})
 	head, rows := table(p.w, letter,
-		column{cells: names(all), short: short, shorten: 3, style: theme.Strong},
-		column{name: "term", cells: cells(func(s *evidence.Server) string { return number(s.Store.Term) }), numbers: true},
-		column{name: "voted for", cells: votes, short: shortVotes, shorten: 3, drop: 8},
-		column{name: "log", cells: logs},
-		column{name: "snapshot", cells: cells(func(s *evidence.Server) string { return number(s.Snapshot().Index) }), numbers: true, drop: 10},
-		column{name: "size", cells: cells(func(s *evidence.Server) string { return human.Bytes(s.Store.Size) }), numbers: true, drop: 7},
-		column{name: "free", cells: cells(free), numbers: true, drop: 6},
-		column{name: "last append", cells: cells(p.lastAppend), drop: 9},
-		column{name: "ID", cells: ids, short: shortIDs(ids), shorten: 1, drop: 3, style: theme.Soft},
-		column{name: "address", cells: addresses, drop: 4, style: theme.Soft},
-		column{name: "can win", cells: cells(func(s *evidence.Server) string { return s.Election.Text }), short: cells(chance), shorten: 2},
+		tableColumn{cells: names(all), short: short, shorten: 3, style: theme.Strong},
+		tableColumn{name: "term", cells: cells(func(s *evidence.Server) string { return number(s.Store.Term) }), numbers: true},
+		tableColumn{name: "voted for", cells: votes, short: shortVotes, shorten: 3, drop: 8},
+		tableColumn{name: "log", cells: logs},
+		tableColumn{name: "snapshot", cells: cells(func(s *evidence.Server) string { return number(s.Snapshot().Index) }), numbers: true, drop: 10},
+		tableColumn{name: "size", cells: cells(func(s *evidence.Server) string { return human.Bytes(s.Store.Size) }), numbers: true, drop: 7},
+		tableColumn{name: "free", cells: cells(free), numbers: true, drop: 6},
+		tableColumn{name: "last append", cells: cells(p.lastAppend), drop: 9},
+		tableColumn{name: "ID", cells: ids, short: shortIDs(ids), shorten: 1, drop: 3, style: theme.Soft},
+		tableColumn{name: "address", cells: addresses, drop: 4, style: theme.Soft},
+		tableColumn{name: "can win", cells: cells(func(s *evidence.Server) string { return s.Election.Text }), short: cells(chance), shorten: 2},
 	)
-	return section{[]line{head}, len(all), func(i int) item {
-		s, it := all[i], item{lines: rows[i : i+1]}
+	return pageSection{[]screenLine{head}, len(all), func(i int) pageItem {
+		s, it := all[i], pageItem{lines: rows[i : i+1]}
 		if s.Store == nil {
 			it.words = []string{s.Name + " is a member, but its files are not here.", identity(s)}
 			return it
@@ -206,7 +206,7 @@ func (p *View) openServer(s *evidence.Server) {
 	if s.Committed > 0 {
 		committed = "at least up to entry " + number(s.Committed)
 	}
-	all := []fact{
+	all := []labeledText{
 		{"ID", known(s, s.ID)}, {"address", known(s, s.Address)}, {"member", role(s)},
 		{"term", orNone(number(store.Term))}, {"voted for", cmp.Or(p.cluster.VoteText(s), "nobody")}, {"log", logOf(s)},
 		{"committed", committed}, {"last append", fullTime(s.LastAppended())},
@@ -217,42 +217,42 @@ func (p *View) openServer(s *evidence.Server) {
 		if snap.Problem != "" {
 			text += ". It cannot be restored: " + grid.Clean(snap.Problem)
 		}
-		all = append(all, fact{"snapshot", text})
+		all = append(all, labeledText{"snapshot", text})
 	}
 	for _, problem := range store.Problems {
-		all = append(all, fact{"problem", problem})
+		all = append(all, labeledText{"problem", problem})
 	}
 	kinds := len(p.sharesOf(s))
-	p.push(&page{
+	p.push(&viewPage{
 		shows:    func() []entryRef { return p.examples(s, kinds) },
 		headline: narrate.Headline{Text: s.Name + " " + About(s) + ".", More: p.cluster.Outlook(s)},
-		lay: func() []section {
-			return []section{p.facts(all...), p.members(config), p.fills(s, kinds)}
+		lay: func() []pageSection {
+			return []pageSection{p.facts(all...), p.members(config), p.usageSection(s, kinds)}
 		},
 	})
 }
 
 // members returns the table of a configuration.
-func (p *View) members(config evidence.Configuration) section {
+func (p *View) members(config evidence.Configuration) pageSection {
 	all := config.Members[:min(len(config.Members), 4*evidence.ServersMax)]
-	ids := each(all, func(m evidence.Member) string { return m.ID })
-	names := each(ids, p.cluster.NameOf)
+	ids := cellPerRow(all, func(m evidence.Member) string { return m.ID })
+	names := cellPerRow(ids, p.cluster.NameOf)
 	if slices.Equal(ids, names) {
 		names = nil
 	}
 	_, rows := table(p.w,
-		column{cells: each(all, func(m evidence.Member) string {
+		tableColumn{cells: cellPerRow(all, func(m evidence.Member) string {
 			if m.Nonvoter {
 				return "non-voter"
 			}
 			return "voter"
 		}), style: theme.Soft},
-		column{cells: names, short: shortNames(names), shorten: 1},
-		column{cells: ids, short: shortIDs(ids), shorten: 2},
-		column{cells: each(all, func(m evidence.Member) string { return m.Address })},
+		tableColumn{cells: names, short: shortNames(names), shorten: 1},
+		tableColumn{cells: ids, short: shortIDs(ids), shorten: 2},
+		tableColumn{cells: cellPerRow(all, func(m evidence.Member) string { return m.Address })},
 	)
-	return section{title("its configuration", "of entry "+strconv.FormatUint(config.Index, 10)), len(all), func(i int) item {
+	return pageSection{title("its configuration", "of entry "+strconv.FormatUint(config.Index, 10)), len(all), func(i int) pageItem {
 		text := "ID " + grid.Clean(all[i].ID) + " at " + grid.Clean(all[i].Address)
-		return item{lines: rows[i : i+1], words: []string{text}, copy: func() string { return text }}
+		return pageItem{lines: rows[i : i+1], words: []string{text}, copy: func() string { return text }}
 	}}
 }

@@ -7,8 +7,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// column is a column of a table.
-type column struct {
+// tableColumn is a column of a table.
+type tableColumn struct {
 	name    string
 	cells   []string // untrusted; a column with only empty cells is left out
 	short   []string // replace cells at the step shorten
@@ -26,11 +26,11 @@ const (
 )
 
 // table returns the head and the rows of a table for a screen of w columns.
-func table(w int, all ...column) (head line, rows []line) {
-	rows = make([]line, len(all[0].cells))
-	all = slices.DeleteFunc(all, func(c column) bool { return len(c.cells) == 0 || slices.Max(c.cells) == "" })
+func table(w int, all ...tableColumn) (head screenLine, rows []screenLine) {
+	rows = make([]screenLine, len(all[0].cells))
+	all = slices.DeleteFunc(all, func(c tableColumn) bool { return len(c.cells) == 0 || slices.Max(c.cells) == "" })
 	for step := 1; step <= stepsMax && tableWidth(all) > w-margin-1; step++ {
-		all = slices.DeleteFunc(all, func(c column) bool { return c.drop == step })
+		all = slices.DeleteFunc(all, func(c tableColumn) bool { return c.drop == step })
 		for i, c := range all {
 			if c.shorten == step {
 				all[i].cells = c.short
@@ -40,11 +40,11 @@ func table(w int, all ...column) (head line, rows []line) {
 	x := margin
 	for _, c := range all {
 		width := c.width()
-		cell := func(style grid.Style, text string) span {
+		cell := func(style grid.Style, text string) textSpan {
 			if text = grid.CleanFor(text, cellMax); c.numbers {
-				return right(x+width, style, text)
+				return spanBefore(x+width, style, text)
 			}
-			return span{x, width, style, text}
+			return textSpan{x, width, style, text}
 		}
 		head = append(head, cell(theme.Soft, c.name))
 		for i, text := range c.cells {
@@ -55,7 +55,7 @@ func table(w int, all ...column) (head line, rows []line) {
 	return head, rows
 }
 
-func (c column) width() int {
+func (c tableColumn) width() int {
 	w := grid.Width(c.name)
 	for _, text := range c.cells {
 		w = max(w, grid.Width(grid.CleanFor(text, cellMax)))
@@ -63,7 +63,7 @@ func (c column) width() int {
 	return min(w, cellMax)
 }
 
-func tableWidth(all []column) int {
+func tableWidth(all []tableColumn) int {
 	w := -gap
 	for _, c := range all {
 		w += c.width() + gap
@@ -71,8 +71,8 @@ func tableWidth(all []column) int {
 	return w
 }
 
-// each returns a cell for each row.
-func each[T any](rows []T, cell func(T) string) []string {
+// cellPerRow returns a cell for each row.
+func cellPerRow[T any](rows []T, cell func(T) string) []string {
 	all := make([]string, len(rows))
 	for i, row := range rows {
 		all[i] = cell(row)

@@ -17,54 +17,54 @@ import (
 type View struct {
 	pane.Base
 	cluster *evidence.Cluster
-	pages   []*page // the overview first, the one on the screen last
+	pages   []*viewPage // the overview first, the one on the screen last
 
 	w, h         int // of the last drawing
 	above, below int // items that it had no room for
 	sideways     int // the first server with a column, if not all fit
 
-	shares map[*evidence.Server][]evidence.Share
-	blocks blocks
-	texts  texts
-	search search
-	news   news
+	shares map[*evidence.Server][]evidence.LogShare
+	blocks entryBlocks
+	texts  entryPreviews
+	search entrySearch
+	news   pendingMessage
 }
 
-// page is what the view shows at one time.
-type page struct {
-	list
-	lay      func() []section // for the current width
+// viewPage is what the view shows at one time.
+type viewPage struct {
+	sectionList
+	lay      func() []pageSection // for the current width
 	headline narrate.Headline
 	words    []string          // for items that have none
 	copy     func() string     // nil: the item decides
 	shows    func() []entryRef // the entries whose texts it may show without a move of the cursor; nil: none
 
-	wide     bool      // it has no room for the columns of all servers
-	entries  bool      // it lists all entries
-	entry    *contents // it shows this one; or nil
-	recovery *recovery // or nil
+	wide     bool            // it has no room for the columns of all servers
+	entries  bool            // it lists all entries
+	entry    *entryContents  // it shows this one; or nil
+	recovery *recoveryChoice // or nil
 }
 
 // New returns the view, at the overview.
 func New(c *evidence.Cluster) *View {
-	p := &View{cluster: c, w: 80, h: 24, shares: map[*evidence.Server][]evidence.Share{}, blocks: blocksOf(c)}
+	p := &View{cluster: c, w: 80, h: 24, shares: map[*evidence.Server][]evidence.LogShare{}, blocks: blocksOf(c)}
 	p.openOverview()
 	return p
 }
 
-func (p *View) page() *page { return p.pages[len(p.pages)-1] }
+func (p *View) page() *viewPage { return p.pages[len(p.pages)-1] }
 
 // selected returns the item under the cursor.
-func (p *View) selected() item { return p.page().item(p.page().at) }
+func (p *View) selected() pageItem { return p.page().item(p.page().at) }
 
 // push shows a new page.
-func (p *View) push(next *page) {
+func (p *View) push(next *viewPage) {
 	p.pages = append(p.pages, next)
-	p.relay()
+	p.layOutAgain()
 }
 
-// relay lays the page out again.
-func (p *View) relay() {
+// layOutAgain lays the page out again.
+func (p *View) layOutAgain() {
 	p.page().set(p.page().lay())
 	p.Touch()
 }
@@ -75,7 +75,7 @@ func (p *View) Back() bool {
 		return false
 	}
 	p.pages = p.pages[:len(p.pages)-1]
-	p.relay()
+	p.layOutAgain()
 	return true
 }
 
@@ -127,7 +127,7 @@ func (p *View) Draw(c grid.Canvas, _ *pane.Scene, focused bool) {
 	w, h := c.Size()
 	if p.h = h; w != p.w {
 		p.w = w
-		p.relay()
+		p.layOutAgain()
 	}
 	p.above, p.below = p.page().draw(c, focused)
 }
@@ -162,10 +162,10 @@ func (p *View) Do(v keys.Verb, _ *pane.Scene) pane.Action {
 		}
 	case pane.Fold:
 		p.sideways = max(0, p.sideways-1)
-		p.relay()
+		p.layOutAgain()
 	case pane.Unfold:
 		p.sideways++
-		p.relay()
+		p.layOutAgain()
 	default:
 		l := p.page()
 		l.move(l.at + pane.Distance(v, l.whole-1))
@@ -175,7 +175,7 @@ func (p *View) Do(v keys.Verb, _ *pane.Scene) pane.Action {
 
 // Click implements pane.Pane.
 func (p *View) Click(_, y int, _ *pane.Scene) (pane.Action, bool) {
-	if l := &p.page().list; y < len(l.rows) && l.rows[y] >= 0 {
+	if l := &p.page().sectionList; y < len(l.rows) && l.rows[y] >= 0 {
 		l.move(l.rows[y])
 		p.Touch()
 		return nil, true
@@ -202,11 +202,11 @@ func (p *View) Copy(*pane.Scene) string {
 		return ""
 	}
 	head := p.page().sections[p.page().sectionOf(p.page().at)].head
-	return strings.Join(append([]string{plain(slices.Concat(head, it.lines)...)}, each(it.words, grid.Clean)...), "\n")
+	return strings.Join(append([]string{plain(slices.Concat(head, it.lines)...)}, cellPerRow(it.words, grid.Clean)...), "\n")
 }
 
-// news is something to tell the user once.
-type news struct {
+// pendingMessage is something to tell the user once.
+type pendingMessage struct {
 	text string
 	err  error
 }
@@ -214,33 +214,33 @@ type news struct {
 // News returns what has happened since the last call, like the result of a search. Both may be zero.
 func (p *View) News() (text string, err error) {
 	n := p.news
-	p.news = news{}
+	p.news = pendingMessage{}
 	return n.text, n.err
 }
 
 // title returns the head of a section that is no table.
-func title(text, about string) []line {
-	name := at(margin, theme.Strong, text)
-	return []line{{name, at(margin+name.w+gap, theme.Soft, about)}}
+func title(text, about string) []screenLine {
+	name := spanAt(margin, theme.Strong, text)
+	return []screenLine{{name, spanAt(margin+name.w+gap, theme.Soft, about)}}
 }
 
-// fact is a text with a label.
-type fact struct{ label, text string }
+// labeledText is a text with a label.
+type labeledText struct{ label, text string }
 
 // facts returns a section with the facts that have a text.
-func (p *View) facts(all ...fact) section {
+func (p *View) facts(all ...labeledText) pageSection {
 	x := 0
 	for _, f := range all {
 		x = max(x, margin+grid.Width(f.label)+gap)
 	}
-	var items []item
+	var items []pageItem
 	for _, f := range all {
 		if f.text != "" {
 			text := func() string { return grid.Clean(f.text) }
-			items = append(items, item{lines: labeled(at(margin, theme.Soft, f.label), x, p.w, f.text), copy: text})
+			items = append(items, pageItem{lines: labeled(spanAt(margin, theme.Soft, f.label), x, p.w, f.text), copy: text})
 		}
 	}
-	return fixed(nil, items...)
+	return fixedSection(nil, items...)
 }
 
 // orNone returns a text, or "none" if it is empty.

@@ -80,7 +80,7 @@ func (e *Explain) Copy(s *pane.Scene) string {
 }
 
 // write writes everything about the selection.
-func (p *page) write() {
+func (p *pageWriter) write() {
 	m := p.v.Machine(p.s.Selected)
 	if m.Known() {
 		p.statesColumn(m)
@@ -122,7 +122,7 @@ func (p *page) write() {
 }
 
 // statesOnce writes the states of a machine here, unless they have a column of their own.
-func (p *page) statesOnce(m replay.MachineView) {
+func (p *pageWriter) statesOnce(m replay.MachineView) {
 	if p.statesEnd == noColumn {
 		p.states(m)
 	}
@@ -130,7 +130,7 @@ func (p *page) statesOnce(m replay.MachineView) {
 
 // statesColumn draws the states of a machine in a column of their own, if the page has room for that. Then they are visible
 // without scrolling. The rest of the page gets the other columns.
-func (p *page) statesColumn(m replay.MachineView) {
+func (p *pageWriter) statesColumn(m replay.MachineView) {
 	const statesMin, textMin, between = 36, 56, 3
 	if p.w < statesMin+between+textMin {
 		return

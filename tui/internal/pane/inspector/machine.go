@@ -20,7 +20,7 @@ import (
 const listMax = 30
 
 // title writes what something is, and its name to type.
-func (p *page) title(text string, m replay.MachineView) {
+func (p *pageWriter) title(text string, m replay.MachineView) {
 	p.pair(theme.Strong, text, theme.Soft, m.Name())
 }
 
@@ -28,7 +28,7 @@ func (p *page) title(text string, m replay.MachineView) {
 const fieldGap = 2
 
 // packed joins the short lines of a sheet if a wide page has the states below them. At 80x24, those would be out of sight.
-func (p *page) packed(sheet inspect.Sheet) (lines inspect.Sheet) {
+func (p *pageWriter) packed(sheet inspect.FieldSheet) (lines inspect.FieldSheet) {
 	const widthMin = 70
 	if p.statesEnd != noColumn || p.w < widthMin {
 		return sheet
@@ -49,9 +49,9 @@ func (p *page) packed(sheet inspect.Sheet) (lines inspect.Sheet) {
 }
 
 // widthOf returns the width of some fields, with the gap after them. A table takes the whole page.
-func (p *page) widthOf(line []inspect.Field) (width int) {
+func (p *pageWriter) widthOf(line []inspect.Field) (width int) {
 	for _, f := range line {
-		if _, isTable := f.Value.(inspect.Table); isTable {
+		if _, isTable := f.Value.(inspect.NodeTable); isTable {
 			return p.w
 		}
 		width += grid.Width(p.clean(f.Name)) + fieldGap
@@ -63,9 +63,9 @@ func (p *page) widthOf(line []inspect.Field) (width int) {
 }
 
 // fields writes each line of a sheet. A line that is too long continues below, between two fields if possible.
-func (p *page) fields(sheet inspect.Sheet) {
+func (p *pageWriter) fields(sheet inspect.FieldSheet) {
 	for _, line := range sheet {
-		if t, ok := line[0].Value.(inspect.Table); ok {
+		if t, ok := line[0].Value.(inspect.NodeTable); ok {
 			p.table(t)
 			continue
 		}
@@ -86,7 +86,7 @@ func (p *page) fields(sheet inspect.Sheet) {
 }
 
 // table writes the fields of all nodes side by side.
-func (p *page) table(t inspect.Table) {
+func (p *pageWriter) table(t inspect.NodeTable) {
 	for line, differs := range t.Lines(p.w) {
 		style := theme.Ink
 		if differs {
@@ -102,7 +102,7 @@ func (p *page) table(t inspect.Table) {
 }
 
 // field writes a field at a column, and returns where it ends. A long value is wrapped next to its name.
-func (p *page) field(x int, name, value string) int {
+func (p *pageWriter) field(x int, name, value string) int {
 	if value == "" {
 		return p.c.Text(x, p.y, theme.Ink, name)
 	}
@@ -126,8 +126,8 @@ func (p *page) field(x int, name, value string) int {
 }
 
 // doing writes what a node is busy with.
-func (p *page) doing(node string) {
-	if is := narrate.Doing(p.v, node).Text; is != "" && p.v.Node(node).Up {
+func (p *pageWriter) doing(node string) {
+	if is := narrate.ActivityOf(p.v, node).Text; is != "" && p.v.Node(node).Up {
 		p.field(0, "doing", p.clean(is))
 		p.line()
 	}
@@ -135,7 +135,7 @@ func (p *page) doing(node string) {
 
 // why writes what matters about a machine, why, and what its state means. The headline already has the first for the subject.
 // It leaves out what the meaning says too.
-func (p *page) why(m replay.MachineView) {
+func (p *pageWriter) why(m replay.MachineView) {
 	p.gap()
 	meaning := narrate.MeaningAt(p.v, m, m.State())
 	add := func(text string) {
@@ -166,7 +166,7 @@ func unitOf(took sm.Time) human.Unit {
 }
 
 // states writes the table of a machine's states. It also lists the moves if the table cannot show all of them.
-func (p *page) states(m replay.MachineView) {
+func (p *pageWriter) states(m replay.MachineView) {
 	_, took := p.v.Motion(m)
 	zero := p.s.Zero(m)
 	unit := unitOf(m.Born() + took - zero.Born())
@@ -197,7 +197,7 @@ func (p *page) states(m replay.MachineView) {
 }
 
 // moves lists when a machine entered each state.
-func (p *page) moves(m replay.MachineView, zero sm.Time, unit human.Unit) {
+func (p *pageWriter) moves(m replay.MachineView, zero sm.Time, unit human.Unit) {
 	moves := make([]replay.Move, 0, listMax)
 	for mv := range m.EachMove {
 		if len(moves) == listMax {
@@ -212,7 +212,7 @@ func (p *page) moves(m replay.MachineView, zero sm.Time, unit human.Unit) {
 }
 
 // reason writes why a move was a failure, as recorded and in plain words. It may be empty.
-func (p *page) reason(text string) {
+func (p *pageWriter) reason(text string) {
 	if text != "" {
 		p.text(theme.Soft, text)
 		p.text(theme.Soft, replay.Refusal(text))
@@ -220,7 +220,7 @@ func (p *page) reason(text string) {
 }
 
 // links lists what caused a machine, what has removed it from the log, and what it caused.
-func (p *page) links(m replay.MachineView) {
+func (p *pageWriter) links(m replay.MachineView) {
 	var removers []replay.Link
 	causes := slices.DeleteFunc(m.Causes(), func(l replay.Link) bool {
 		removes := l.Role == catalog.Removes || l.Role == catalog.Replaces
@@ -253,7 +253,7 @@ func withDerived(all []replay.MachineView, recorded []replay.Link) (links []repl
 	return append(links, recorded...)
 }
 
-func (p *page) list(heading string, all []replay.Link) {
+func (p *pageWriter) list(heading string, all []replay.Link) {
 	if len(all) == 0 {
 		return
 	}
@@ -273,7 +273,7 @@ func (p *page) list(heading string, all []replay.Link) {
 }
 
 // parts shows where the time of a write went, the longest part first.
-func (p *page) parts(m replay.MachineView) {
+func (p *pageWriter) parts(m replay.MachineView) {
 	parts := p.s.Path(m).Totals
 	if len(parts) == 0 {
 		return
@@ -318,7 +318,7 @@ func (p *page) parts(m replay.MachineView) {
 
 // blockers writes the whole chain of each wait of a write that matters. For the operation that blocks the subject, it writes
 // that wait.
-func (p *page) blockers(m replay.MachineView) {
+func (p *pageWriter) blockers(m replay.MachineView) {
 	if w := p.s.WaitFor(m.Machine); w != nil {
 		p.gap()
 		p.text(theme.Ink, inspect.Title(p.v, p.v.Machine(p.s.Subject))+" "+w.Sentence()+".")
@@ -330,7 +330,7 @@ func (p *page) blockers(m replay.MachineView) {
 }
 
 // source writes the line of each goroutine of a node, or the line at which the source view opens for a machine.
-func (p *page) source() {
+func (p *pageWriter) source() {
 	switch a := p.s.Source; {
 	case !p.s.SourceIsCurrent() || a.Err != nil || a.Culprit != nil || a.Diff != nil:
 	case a.Parked:

@@ -9,7 +9,7 @@ import (
 )
 
 // meanings explains each state of a machine's kind. The tree and the table of states only have room for their names.
-func (p *page) meanings(m replay.MachineView) {
+func (p *pageWriter) meanings(m replay.MachineView) {
 	isFirst := true
 	for i := range m.Kind().States() {
 		meaning := narrate.MeaningAt(p.v, m, sm.State(i))

@@ -10,8 +10,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// page is a canvas that is written from top to bottom.
-type page struct {
+// pageWriter is a canvas that is written from top to bottom.
+type pageWriter struct {
 	c     grid.Canvas
 	s     *pane.Scene
 	v     replay.View
@@ -27,9 +27,9 @@ type page struct {
 // noColumn lies above every line.
 const noColumn = math.MinInt
 
-func newPage(c grid.Canvas, s *pane.Scene) page {
+func newPageWriter(c grid.Canvas, s *pane.Scene) pageWriter {
 	w, _ := c.Size()
-	p := page{c: c, s: s, v: s.View, w: w - 2, blank: true, statesEnd: noColumn}
+	p := pageWriter{c: c, s: s, v: s.View, w: w - 2, blank: true, statesEnd: noColumn}
 	if s.Node != "" && s.Traffic != nil && s.Hurried { // the same moment as the node's row
 		p.v = s.Traffic.View
 	}
@@ -37,15 +37,15 @@ func newPage(c grid.Canvas, s *pane.Scene) page {
 }
 
 // drawPage writes everything about the selection, from line y on.
-func drawPage(c grid.Canvas, s *pane.Scene, y int) page {
-	p := newPage(c, s)
+func drawPage(c grid.Canvas, s *pane.Scene, y int) pageWriter {
+	p := newPageWriter(c, s)
 	p.y = y
 	p.write()
 	return p
 }
 
 // gap leaves a line blank, unless the previous one is.
-func (p *page) gap() {
+func (p *pageWriter) gap() {
 	if !p.blank {
 		p.y++
 	}
@@ -53,13 +53,13 @@ func (p *page) gap() {
 }
 
 // line ends a line.
-func (p *page) line() {
+func (p *pageWriter) line() {
 	p.y++
 	p.blank = false
 }
 
 // heading begins a part of the page.
-func (p *page) heading(text, right string) {
+func (p *pageWriter) heading(text, right string) {
 	p.gap()
 	p.pair(theme.Strong, text, theme.Soft, right)
 }
@@ -69,7 +69,7 @@ const pairWidth = 40
 
 // pair writes a line with a text at each end. If there is no room for both, the right one is on a line
 // of its own.
-func (p *page) pair(left grid.Style, text string, right grid.Style, value string) {
+func (p *pageWriter) pair(left grid.Style, text string, right grid.Style, value string) {
 	text, value = p.clean(text), p.clean(value)
 	end := min(p.w, max(pairWidth, grid.Width(text)+2+grid.Width(value)))
 	if grid.Width(text)+1+grid.Width(value) > end {
@@ -86,7 +86,7 @@ func (p *page) pair(left grid.Style, text string, right grid.Style, value string
 }
 
 // text writes a text in as many lines as necessary, and an empty one in none.
-func (p *page) text(style grid.Style, text string) {
+func (p *pageWriter) text(style grid.Style, text string) {
 	if text == "" {
 		return
 	}
@@ -100,4 +100,4 @@ func (p *page) text(style grid.Style, text string) {
 // textMax is the largest number of characters of one text.
 const textMax = 5000
 
-func (p *page) clean(text string) string { return p.s.Shown(human.Clip(text, textMax)) }
+func (p *pageWriter) clean(text string) string { return p.s.Shown(human.Clip(text, textMax)) }

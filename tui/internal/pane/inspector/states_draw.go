@@ -32,7 +32,7 @@ type stateColumns struct {
 //	✓ created    0.15  3.73  ▶ stored     or failed
 //	● stored     3.88  3.62  ▷ committed  or truncated, replaced
 //	○ committed              ▷ applying   or replaced
-func (p *page) stateTable(t stateTable, zero sm.Time, unit human.Unit) {
+func (p *pageWriter) stateTable(t stateTable, zero sm.Time, unit human.Unit) {
 	lines := t.lines(zero, unit)
 	head := stateLine{"states (" + unit.Name + ")", "from", "took"}
 	at := columnsOf(head, lines, p.w)
@@ -99,7 +99,7 @@ func columnsOf(head stateLine, lines []stateLine, w int) (at stateColumns) {
 	return at
 }
 
-func (p *page) stateTimes(at stateColumns, style grid.Style, l stateLine) {
+func (p *pageWriter) stateTimes(at stateColumns, style grid.Style, l stateLine) {
 	p.c.Right(at.from, p.y, style, l.from)
 	p.c.Right(at.took, p.y, style, l.took)
 }
@@ -120,7 +120,7 @@ func (r stateRow) look() (sign rune, ofSign, ofName grid.Style) {
 }
 
 // allowedMoves writes the moves out of a state, the main one first. It does not end the last line.
-func (p *page) allowedMoves(at stateColumns, r stateRow, lines []stateLine) {
+func (p *pageWriter) allowedMoves(at stateColumns, r stateRow, lines []stateLine) {
 	if len(r.allowed) == 0 || p.isSummary {
 		return
 	}
@@ -166,7 +166,7 @@ func (p *page) allowedMoves(at stateColumns, r stateRow, lines []stateLine) {
 }
 
 // wrap writes a text between two columns, and returns where it ends. It does not end the last line.
-func (p *page) wrap(from, to int, style grid.Style, text string) (end int) {
+func (p *pageWriter) wrap(from, to int, style grid.Style, text string) (end int) {
 	if to <= from || grid.Fits(text, to-from) {
 		return p.c.Text(from, p.y, style, text)
 	}

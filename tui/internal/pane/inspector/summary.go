@@ -9,7 +9,7 @@ import (
 
 // drawSummary writes what stands next to a view while the cursor is elsewhere. Nobody can scroll it, so each part is complete or absent.
 func drawSummary(c grid.Canvas, s *pane.Scene) {
-	p := newPage(c, s)
+	p := newPageWriter(c, s)
 	p.isSummary = true
 
 	switch m := p.v.Machine(s.Selected); {
@@ -22,7 +22,7 @@ func drawSummary(c grid.Canvas, s *pane.Scene) {
 	}
 }
 
-func (p *page) nodeSummary(life replay.MachineView) {
+func (p *pageWriter) nodeSummary(life replay.MachineView) {
 	node := p.s.Node
 	p.title(inspect.NodeTitle(p.v, node), life)
 	p.fittingFields(inspect.Node(p.v, node))
@@ -31,7 +31,7 @@ func (p *page) nodeSummary(life replay.MachineView) {
 }
 
 // machineSummary begins with the states, so that they stay in place while the machine gains fields.
-func (p *page) machineSummary(m replay.MachineView) {
+func (p *pageWriter) machineSummary(m replay.MachineView) {
 	p.title(inspect.Title(p.v, m), m)
 	p.ifItFits(func() { p.states(m) })
 
@@ -42,14 +42,14 @@ func (p *page) machineSummary(m replay.MachineView) {
 	}
 }
 
-func (p *page) fittingFields(sheet inspect.Sheet) {
+func (p *pageWriter) fittingFields(sheet inspect.FieldSheet) {
 	for i := range sheet {
 		p.ifItFits(func() { p.fields(sheet[i : i+1]) })
 	}
 }
 
 // ifItFits writes a part of the page, and takes it back if it runs past the last row.
-func (p *page) ifItFits(write func()) {
+func (p *pageWriter) ifItFits(write func()) {
 	_, h := p.c.Size()
 	if p.y >= h {
 		return

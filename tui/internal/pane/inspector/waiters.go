@@ -8,7 +8,7 @@ import (
 )
 
 // waiters lists who waits or waited for a disk operation, and what that waited behind.
-func (p *page) waiters(m replay.MachineView) {
+func (p *pageWriter) waiters(m replay.MachineView) {
 	disk := p.s.Disk(m)
 	if disk == nil {
 		return

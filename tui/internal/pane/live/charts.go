@@ -23,7 +23,7 @@ import (
 type charts struct {
 	*Pane
 	c      grid.Canvas
-	series health.Series
+	series health.TrafficSeries
 	span   sm.Time // of the series
 }
 
@@ -56,7 +56,7 @@ func (all *charts) drawUnloaded() {
 }
 
 // area returns the rows of a part, and the last one of them, which usually has its words.
-func (all *charts) area(of part) (rows, last grid.Canvas) {
+func (all *charts) area(of paneSection) (rows, last grid.Canvas) {
 	h := all.layout.rows[of]
 	rows = all.c.Rows(all.layout.top(of), h)
 	return rows, rows.Rows(max(0, h-1), min(h, 1))
@@ -70,7 +70,7 @@ func (all *charts) column(rows grid.Canvas, i int) grid.Canvas {
 }
 
 // peak returns the highest value of the complete points.
-func (all *charts) peak(value func(health.Point) float64) (peak float64) {
+func (all *charts) peak(value func(health.TrafficPoint) float64) (peak float64) {
 	for _, x := range all.series.Points {
 		peak = max(peak, value(x))
 	}
@@ -88,7 +88,7 @@ func (all *charts) drawOutages() {
 
 func (all *charts) drawSuccesses() {
 	rows, words := all.area(okChart)
-	most := all.peak(func(x health.Point) float64 { return float64(x.OK) })
+	most := all.peak(func(x health.TrafficPoint) float64 { return float64(x.OK) })
 	for i, x := range all.series.Points {
 		if all.showsSuccesses(i) {
 			drawRising(all.column(rows, i), theme.Chart, float64(x.OK)/most)
@@ -111,7 +111,7 @@ func (all *charts) showsSuccesses(i int) bool {
 // drawFailures has at least the scale of the successes, so that a few failures look like few.
 func (all *charts) drawFailures() {
 	rows, _ := all.area(failedChart)
-	most := all.peak(func(x health.Point) float64 { return float64(max(x.OK, x.Failed, all.series.Rest.Failed)) })
+	most := all.peak(func(x health.TrafficPoint) float64 { return float64(max(x.OK, x.Failed, all.series.Rest.Failed)) })
 	for i := range all.series.Stacks {
 		if x := all.series.At(i); x.Failed > 0 {
 			drawHanging(all.column(rows, i), float64(x.Failed)/most)
@@ -175,7 +175,7 @@ func (all *charts) drawMainWait(rows grid.Canvas, most float64) {
 func (all *charts) drawLatencies() {
 	now := &all.figures.Rated
 	_, words := all.area(p50Chart)
-	peak := all.drawLatency(p50Chart, now.Median(), func(x health.Point) float64 { return float64(x.P50) })
+	peak := all.drawLatency(p50Chart, now.Median(), func(x health.TrafficPoint) float64 { return float64(x.P50) })
 	drawFigure(words, "p50", theme.Strong, all.labels.p50)
 	if all.layout.rows[p99Chart] == 0 {
 		all.drawSide(words, theme.Soft, "p99 "+all.labels.p99)
@@ -184,13 +184,13 @@ func (all *charts) drawLatencies() {
 	all.drawSide(words, theme.Soft, peak)
 
 	_, words = all.area(p99Chart)
-	peak = all.drawLatency(p99Chart, now.P99(), func(x health.Point) float64 { return float64(x.P99) })
+	peak = all.drawLatency(p99Chart, now.P99(), func(x health.TrafficPoint) float64 { return float64(x.P99) })
 	drawFigure(words, "p99", theme.Strong, all.labels.p99)
 	all.drawSide(words, theme.Soft, peak)
 }
 
 // drawLatency returns the words for its peak, if it has one. The scale reaches at least to a slow write, so that what is normal looks low.
-func (all *charts) drawLatency(chart part, now sm.Time, value func(health.Point) float64) string {
+func (all *charts) drawLatency(chart paneSection, now sm.Time, value func(health.TrafficPoint) float64) string {
 	rows, _ := all.area(chart)
 	slow := float64(all.figures.Slow())
 	most := all.peak(value)

@@ -9,8 +9,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// labels are the words next to the charts and the lists.
-type labels struct {
+// chartLabels are the words next to the charts and the lists.
+type chartLabels struct {
 	ok, failed, inFlight, p50, p99 string
 
 	reads     string    // empty without any
@@ -20,11 +20,11 @@ type labels struct {
 	fates, slowest string // the titles of the lists
 }
 
-func labelsOf(s *pane.Scene) labels {
+func labelsOf(s *pane.Scene) chartLabels {
 	f := s.Traffic
 	now := &f.Rated
 
-	l := labels{ok: rate(now.PerSecond(now.OK)), failed: rate(now.PerSecond(now.Failed + now.Never)), p50: "–", p99: "–"}
+	l := chartLabels{ok: rate(now.PerSecond(now.OK)), failed: rate(now.PerSecond(now.Failed + now.Never)), p50: "–", p99: "–"}
 	l.inFlight = f.Table.CellsOf(f.Headlined()).InFlight
 	if now.OK > 0 {
 		l.p50 = human.Duration(now.Median())

@@ -9,11 +9,11 @@ const (
 	pictureAt = figureEnd + 2
 )
 
-// part is some rows of the pane. The parts are in the order of the screen.
-type part int
+// paneSection is some rows of the pane. The parts are in the order of the screen.
+type paneSection int
 
 const (
-	okChart part = iota
+	okChart paneSection = iota
 	failedChart
 	inFlightChart
 	p50Chart
@@ -30,24 +30,24 @@ const (
 )
 
 // chartRows says which part gets each further row above the lists.
-var chartRows = [...]part{
+var chartRows = [...]paneSection{
 	okChart, failedChart, inFlightChart, p50Chart, timeAxis, inFlightChart, p99Chart, gapBelowCharts, okChart, failedChart,
 	inFlightChart, okChart, failedChart, p50Chart, p99Chart,
 	inFlightChart, okChart, failedChart, inFlightChart, okChart, failedChart, p50Chart, p99Chart, inFlightChart,
 }
 
-// layout depends only on the size of the pane and the number of fates, so nothing moves while the figures change. The charts do not even
+// sectionLayout depends only on the size of the pane and the number of fates, so nothing moves while the figures change. The charts do not even
 // depend on the fates.
-type layout struct {
+type sectionLayout struct {
 	w      int
 	chartW int // without the column of the point that is not complete yet
 	sideAt int
 	rows   [partsEnd]int
 }
 
-func arrange(w, h, fates int) layout {
+func arrange(w, h, fates int) sectionLayout {
 	const sideMin, sideWide = 17, 40
-	l := layout{w: w, chartW: health.TrafficSlots}
+	l := sectionLayout{w: w, chartW: health.TrafficSlots}
 	if pictureAt+2*l.chartW+sideWide <= w {
 		l.chartW *= 2
 	}
@@ -65,8 +65,8 @@ func arrange(w, h, fates int) layout {
 }
 
 // divideLists hands out the rows below the charts, to the failed writes first.
-func (l *layout) divideLists(left, fates int) {
-	give := func(to part, rows int) {
+func (l *sectionLayout) divideLists(left, fates int) {
+	give := func(to paneSection, rows int) {
 		rows = min(rows, left)
 		l.rows[to] += rows
 		left -= rows
@@ -87,7 +87,7 @@ func (l *layout) divideLists(left, fates int) {
 }
 
 // top returns the first row of a part.
-func (l *layout) top(of part) (y int) {
+func (l *sectionLayout) top(of paneSection) (y int) {
 	for _, rows := range l.rows[:of] {
 		y += rows
 	}

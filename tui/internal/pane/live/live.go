@@ -23,20 +23,20 @@ import (
 type Pane struct {
 	pane.Base
 	figures *health.Traffic // that the rows are for
-	layout  layout          // of the last drawing
+	layout  sectionLayout   // of the last drawing
 
-	rows    []row          // the slowest writes, then the newest
+	rows    []writeRow     // the slowest writes, then the newest
 	slowest int            // how many of the rows
 	fates   []pane.FateRow // above the rows
 	cursor  int            // counts the fates, and then the rows
 	pinned  bool           // the lists keep their writes
 
-	labels labels // of the figures
+	labels chartLabels // of the figures
 }
 
-// row is a write in a list.
-type row struct {
-	health.Write
+// writeRow is a write in a list.
+type writeRow struct {
+	health.ExplainedWrite
 	label, took string
 	why         string // its cause or its error; empty if there is nothing to say
 	sentence    string // a longer why
@@ -52,13 +52,13 @@ func (p *Pane) Follow() {
 // IsFrozen reports whether the lists keep their writes until Follow.
 func (p *Pane) IsFrozen() bool { return p.pinned }
 
-// Move implements pane.Mover. The lists stay frozen if the timeline has their writes.
+// Move implements pane.TimelineMover. The lists stay frozen if the timeline has their writes.
 func (p *Pane) Move(to *replay.Timeline) {
 	rows := slices.Clone(p.rows)
 	for i := range rows {
 		m := pane.Same(rows[i].Machine, to)
 		if p.pinned = p.pinned && m != nil && !to.View().Status(m).IsPending(); p.pinned {
-			rows[i].Write = health.ExplainWrite(to.View(), m)
+			rows[i].ExplainedWrite = health.ExplainWrite(to.View(), m)
 		}
 	}
 	if !p.pinned {
@@ -73,7 +73,7 @@ func (p *Pane) update(s *pane.Scene) {
 	if p.figures == f || f.Unread {
 		return
 	}
-	gone := func(r row) bool { return !f.View.Of(r.Machine).Known() }
+	gone := func(r writeRow) bool { return !f.View.Of(r.Machine).Known() }
 	if p.pinned && (p.figures != nil && f.View.Timeline() != p.figures.View.Timeline() || slices.ContainsFunc(p.rows, gone)) {
 		p.pinned = false
 	}
@@ -107,7 +107,7 @@ func (p *Pane) home() int {
 }
 
 // placeOf returns the place of a fate's row, or else the first place.
-func (p *Pane) placeOf(fate facts.Fate) int {
+func (p *Pane) placeOf(fate facts.WriteFate) int {
 	return max(0, slices.IndexFunc(p.fates, func(r pane.FateRow) bool { return r.Fate == fate }))
 }
 
@@ -142,14 +142,14 @@ func (p *Pane) fate() *pane.FateRow {
 }
 
 // write returns the row under a cursor that is on no fate.
-func (p *Pane) write() *row { return &p.rows[p.cursor-len(p.fates)] }
+func (p *Pane) write() *writeRow { return &p.rows[p.cursor-len(p.fates)] }
 
 // textMax is how many characters of a command or an error a row keeps.
 const textMax = 200
 
-func (p *Pane) rowOf(w health.Write, slowest bool, s *pane.Scene) row {
+func (p *Pane) rowOf(w health.ExplainedWrite, slowest bool, s *pane.Scene) writeRow {
 	shown := func(text string) string { return grid.CleanFor(s.Alias.In(text), textMax) }
-	r := row{Write: w, label: grid.CleanFor(cmp.Or(w.Command(), w.Name()), textMax), took: human.Duration(w.Took)}
+	r := writeRow{ExplainedWrite: w, label: grid.CleanFor(cmp.Or(w.Command(), w.Name()), textMax), took: human.Duration(w.Took)}
 	switch {
 	case w.Status == replay.CallRetried:
 		r.why = shown(w.Brief)
@@ -225,7 +225,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 			return r.Open()
 		}
 		if len(p.rows) > 0 {
-			return pane.Visit{Machine: p.write().ID()}
+			return pane.VisitSubject{Machine: p.write().ID()}
 		}
 	}
 	return p.Enter(s)

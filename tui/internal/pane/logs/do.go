@@ -8,14 +8,14 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// cursor is a place in a log. There may be no entry.
-type cursor struct {
+// logCursor is a place in a log. There may be no entry.
+type logCursor struct {
 	node  string
 	index uint64
 }
 
 // chosen returns the place of what is selected. It reports false if that has none here.
-func (p *View) chosen(s *pane.Scene) (at cursor, ok bool) {
+func (p *View) chosen(s *pane.Scene) (at logCursor, ok bool) {
 	if at, ok := p.chosenRemoval(s); ok {
 		return at, true
 	}
@@ -25,24 +25,24 @@ func (p *View) chosen(s *pane.Scene) (at cursor, ok bool) {
 		m = s.View.Of(s.View.Outcome(m.Machine).Entry)
 	}
 	if !m.Known() || m.Kind().Ordinary() != catalog.Entry || p.logs.Find(m.Node()) == nil {
-		return cursor{}, false
+		return logCursor{}, false
 	}
 	_, index, _ := m.Position()
-	return cursor{m.Node(), min(index, p.logs.Last)}, true
+	return logCursor{m.Node(), min(index, p.logs.Last)}, true
 }
 
 // chosenRemoval returns the place of the first entry that a selected truncation removes. It reports false if none is selected.
-func (p *View) chosenRemoval(s *pane.Scene) (at cursor, ok bool) {
+func (p *View) chosenRemoval(s *pane.Scene) (at logCursor, ok bool) {
 	m := s.Machine()
-	if !facts.Is(m, catalog.Truncate) || p.logs.Find(m.Node()) == nil {
-		return cursor{}, false
+	if !facts.IsKind(m, catalog.Truncate) || p.logs.Find(m.Node()) == nil {
+		return logCursor{}, false
 	}
 	first, _, ok := m.Range()
-	return cursor{m.Node(), min(first, p.logs.Last)}, ok && first > 0
+	return logCursor{m.Node(), min(first, p.logs.Last)}, ok && first > 0
 }
 
 // at returns where the cursor is: on what is selected, if that has a place here.
-func (p *View) at(s *pane.Scene) cursor {
+func (p *View) at(s *pane.Scene) logCursor {
 	if at, ok := p.chosen(s); ok {
 		return at
 	}
@@ -62,11 +62,11 @@ func (p *View) at(s *pane.Scene) cursor {
 // Enter implements pane.Pane. It scrolls to what is selected.
 func (p *View) Enter(s *pane.Scene) pane.Action {
 	p.read(s)
-	if p.ballot.picked != "" && p.ballot.picked == s.Node {
-		return p.pickRow(s, p.ballot.row())
+	if p.winners.picked != "" && p.winners.picked == s.Node {
+		return p.pickRow(s, p.winners.row())
 	}
 
-	p.ballot.asked = false
+	p.winners.asked = false
 	if lost := p.chosenLost(s); lost != nil {
 		return p.pickLost(lost)
 	}
@@ -104,7 +104,7 @@ func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
 			return open
 		}
 		if a, ok := p.pick(at).(pane.Select); ok && a.Machine != 0 {
-			return pane.Subject{Machine: a.Machine}
+			return pane.OpenSubject{Machine: a.Machine}
 		}
 		return nil
 	default:
@@ -115,7 +115,7 @@ func (p *View) Do(v keys.Verb, s *pane.Scene) pane.Action {
 }
 
 // entry returns the cursor on an entry further down, or up if by is negative.
-func (p *View) entry(at cursor, by int) cursor {
+func (p *View) entry(at logCursor, by int) logCursor {
 	if by < 0 {
 		at.index -= min(at.index, uint64(-by))
 		at.index = max(at.index, p.logs.First, 1)
@@ -126,12 +126,12 @@ func (p *View) entry(at cursor, by int) cursor {
 }
 
 // pick moves the cursor. It selects the entry there, or the node if there is none.
-func (p *View) pick(at cursor) pane.Action {
+func (p *View) pick(at logCursor) pane.Action {
 	if at.node == "" {
 		return nil
 	}
 	p.cursor = at
-	p.ballot.picked = ""
+	p.winners.picked = ""
 	p.Touch()
 	return p.logs.Select(at.node, at.index)
 }
@@ -140,7 +140,7 @@ func (p *View) pick(at cursor) pane.Action {
 func (p *View) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	lay := &p.lay
 	p.read(s)
-	if row := y - lay.ballot.top - 1; p.ballot.isShown() && 0 <= row && row < lay.ballot.rows {
+	if row := y - lay.ballot.top - 1; p.winners.isShown() && 0 <= row && row < lay.ballot.rows {
 		return p.pickRow(s, lay.ballot.first+row), true
 	}
 
@@ -172,8 +172,8 @@ func (p *View) Wheel(lines int, s *pane.Scene) pane.Action {
 
 // Copy implements pane.Pane. It returns "n1 2/5 set x=1 stored", or the explanation of a candidate.
 func (p *View) Copy(s *pane.Scene) string {
-	if row := p.ballot.row(); row >= 0 {
-		return grid.Clean(p.ballot.outlook.Explain(p.ballot.rows[row]))
+	if row := p.winners.row(); row >= 0 {
+		return grid.Clean(p.winners.outlook.Explain(p.winners.rows[row]))
 	}
 	if lost := p.chosenLost(s); lost != nil {
 		return pane.EntryText(s.View.Of(lost))
@@ -184,11 +184,11 @@ func (p *View) Copy(s *pane.Scene) string {
 	return ""
 }
 
-// Cell implements pane.Cells.
+// Cell implements pane.LogPane.
 func (p *View) Cell(s *pane.Scene) (node string, index uint64) {
 	p.read(s)
-	if p.ballot.picked != "" {
-		return p.ballot.picked, 0
+	if p.winners.picked != "" {
+		return p.winners.picked, 0
 	}
 	at := p.at(s)
 	return at.node, at.index

@@ -11,7 +11,7 @@ import (
 )
 
 // drawHeader draws the names of the nodes. The cursor is there if there are no entries.
-func (p *View) drawHeader(c grid.Canvas, at cursor, focused bool) {
+func (p *View) drawHeader(c grid.Canvas, at logCursor, focused bool) {
 	lay := &p.lay
 	if more := len(p.logs.Nodes) - (lay.more - lay.first); more > 0 {
 		c.Cut(1, 0, lay.cells-2, theme.Soft, strconv.Itoa(more)+" more")
@@ -37,7 +37,7 @@ func (p *View) drawHeader(c grid.Canvas, at cursor, focused bool) {
 }
 
 // drawEntries draws a row for each entry, and the line below the committed ones.
-func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool) {
+func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at logCursor, focused bool) {
 	lay := &p.lay
 	if lay.from == 0 {
 		return
@@ -73,7 +73,7 @@ func (p *View) drawEntries(c grid.Canvas, s *pane.Scene, at cursor, focused bool
 		for i := lay.first; i < lay.more; i++ {
 			n := &p.logs.Nodes[i]
 			p.logs.Draw(c, lay.x(i), y, lay.cellW, n, index, isPicked && lost == nil && n.Name == at.node, &signs)
-			if p.ballot.removes(n.Name, index) {
+			if p.winners.removes(n.Name, index) {
 				c.Rune(lay.x(i), y, theme.Bad, theme.Conflict)
 			}
 		}

@@ -12,11 +12,11 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// fact is a row below the entries: a number or a word for each node, or a sentence.
-type fact struct {
+// factRow is a row below the entries: a number or a word for each node, or a sentence.
+type factRow struct {
 	label  string // empty: text is the whole row
-	number func(*logdiff.Node) uint64
-	word   func(*logdiff.Node) string
+	number func(*logdiff.NodeLog) uint64
+	word   func(*logdiff.NodeLog) string
 	text   string // what the row means
 	zeros  bool   // show 0 for nodes that are up
 }
@@ -28,42 +28,42 @@ func (p *View) readFacts(s *pane.Scene) {
 	if best := p.logs.Best(); best != nil {
 		leader = best.Short
 	}
-	p.peers = map[string]replay.Progress{}
+	p.peers = map[string]replay.PeerProgress{}
 	for _, n := range p.logs.Nodes {
 		if n.Name != p.logs.Leader && n.State.Life > 0 && n.Member != replay.Outside {
 			p.peers[n.Name] = s.View.Progress(p.logs.Leader, n.Name)
 		}
 	}
-	if slices.ContainsFunc(p.logs.Nodes, func(n logdiff.Node) bool { return n.WrongFrom > 0 }) {
-		p.facts = append(p.facts, fact{label: "state", word: (*logdiff.Node).StateDiffers})
+	if slices.ContainsFunc(p.logs.Nodes, func(n logdiff.NodeLog) bool { return n.WrongFrom > 0 }) {
+		p.facts = append(p.facts, factRow{label: "state", word: (*logdiff.NodeLog).StateDiffers})
 	}
 	p.addCaches()
 	p.addRoles(s)
-	p.addFact(fact{label: "term", text: "t2 in an entry means term 2",
-		number: func(n *logdiff.Node) uint64 { return n.State.Term }})
+	p.addFact(factRow{label: "term", text: "t2 in an entry means term 2",
+		number: func(n *logdiff.NodeLog) uint64 { return n.State.Term }})
 	knowsZeros := !s.View.Records().InferredState // in a trace, no line may have revealed the index
-	p.addFact(fact{label: "committed", zeros: knowsZeros, number: func(n *logdiff.Node) uint64 { return n.Committed }})
+	p.addFact(factRow{label: "committed", zeros: knowsZeros, number: func(n *logdiff.NodeLog) uint64 { return n.Committed }})
 	applied := "to the FSM, except no-ops"
 	if s.View.Timeline().Traced() {
 		applied = "as far as the trace shows"
 	}
-	p.addFact(fact{label: "applied", text: applied, zeros: knowsZeros,
-		number: func(n *logdiff.Node) uint64 { return n.State.Applied }})
-	p.addFact(fact{label: "next", text: "the next entry " + leader + " will send",
-		number: func(n *logdiff.Node) uint64 { return p.peers[n.Name].Next }})
-	p.addFact(fact{label: "match", text: "the last entry confirmed to " + leader,
-		number: func(n *logdiff.Node) uint64 { return p.peers[n.Name].Match }})
-	p.addFact(fact{label: "snapshot", text: "the last entry in the snapshot",
-		number: func(n *logdiff.Node) uint64 { return n.Span.Snapshot }})
+	p.addFact(factRow{label: "applied", text: applied, zeros: knowsZeros,
+		number: func(n *logdiff.NodeLog) uint64 { return n.State.Applied }})
+	p.addFact(factRow{label: "next", text: "the next entry " + leader + " will send",
+		number: func(n *logdiff.NodeLog) uint64 { return p.peers[n.Name].Next }})
+	p.addFact(factRow{label: "match", text: "the last entry confirmed to " + leader,
+		number: func(n *logdiff.NodeLog) uint64 { return p.peers[n.Name].Match }})
+	p.addFact(factRow{label: "snapshot", text: "the last entry in the snapshot",
+		number: func(n *logdiff.NodeLog) uint64 { return n.Span.Snapshot }})
 	for _, l := range s.View.LogViews() {
 		for _, d := range l.Differences {
-			p.facts = append(p.facts, fact{text: d.Text})
+			p.facts = append(p.facts, factRow{text: d.Text})
 		}
 	}
 }
 
 // addFact adds a row with a number or a word for each node, unless no node has one.
-func (p *View) addFact(f fact) {
+func (p *View) addFact(f factRow) {
 	for i := range p.logs.Nodes {
 		if n := &p.logs.Nodes[i]; f.word != nil && f.word(n) != "" || f.number != nil && f.number(n) > 0 {
 			p.facts = append(p.facts, f)
@@ -74,17 +74,17 @@ func (p *View) addFact(f fact) {
 
 // addCaches adds the entries that are not synced, and what power cuts would change.
 func (p *View) addCaches() {
-	if p.ballot.power != "" {
-		p.facts = append(p.facts, fact{text: p.ballot.power})
+	if p.winners.power != "" {
+		p.facts = append(p.facts, factRow{text: p.winners.power})
 	}
 
-	word := func(n *logdiff.Node) string {
+	word := func(n *logdiff.NodeLog) string {
 		if n.Cached.Last == 0 {
 			return ""
 		}
 		return n.Cached.Text()
 	}
-	p.addFact(fact{label: string(theme.Cached) + " cached", word: word, text: "a power cut takes these"})
+	p.addFact(factRow{label: string(theme.Cached) + " cached", word: word, text: "a power cut takes these"})
 }
 
 // addRoles adds a row for nodes that are neither leader nor follower, and for members that a change
@@ -94,7 +94,7 @@ func (p *View) addRoles(s *pane.Scene) {
 	if config.Pending() {
 		text = "the membership change is not committed yet"
 	}
-	word := func(n *logdiff.Node) string {
+	word := func(n *logdiff.NodeLog) string {
 		switch {
 		case config.Was(n.Name) != "":
 			return n.Member
@@ -103,24 +103,24 @@ func (p *View) addRoles(s *pane.Scene) {
 		}
 		return n.Role
 	}
-	p.addFact(fact{label: "role", word: word, text: text})
+	p.addFact(factRow{label: "role", word: word, text: text})
 }
 
 // addFaults adds a first row for the faults that have no room next to the names of their nodes.
-func (p *View) addFaults(lay *layout) {
-	word := func(n *logdiff.Node) string {
+func (p *View) addFaults(lay *gridLayout) {
+	word := func(n *logdiff.NodeLog) string {
 		if lay.faultRoom(n) < grid.Width(n.Fault) {
 			return n.Fault
 		}
 		return ""
 	}
 	row := 0
-	if p.ballot.power != "" { // that sentence stays on top
+	if p.winners.power != "" { // that sentence stays on top
 		row = 1
 	}
 	for i := range p.logs.Nodes {
 		if word(&p.logs.Nodes[i]) != "" {
-			p.facts = slices.Insert(p.facts, row, fact{label: "fault", word: word})
+			p.facts = slices.Insert(p.facts, row, factRow{label: "fault", word: word})
 			return
 		}
 	}
@@ -151,7 +151,7 @@ func (p *View) drawFacts(c grid.Canvas) (end int) {
 
 // drawWords draws a word below each node. If the columns are too narrow, it draws them next to each
 // other, "n1 and n2 not started, n5 crashed", and reports false.
-func (p *View) drawWords(c grid.Canvas, y int, word func(*logdiff.Node) string) (fit bool) {
+func (p *View) drawWords(c grid.Canvas, y int, word func(*logdiff.NodeLog) string) (fit bool) {
 	lay := &p.lay
 	fit = true
 	var words []string

@@ -5,19 +5,19 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Keep implements pane.Keeper. A cell without an entry selects its node, so the place needs its index too.
+// Keep implements pane.PlaceKeeper. A cell without an entry selects its node, so the place needs its index too.
 func (p *View) Keep(s *pane.Scene, place *grammar.Place) {
 	p.read(s)
 	place.Top = int(p.top)
 	switch at := p.at(s); {
-	case p.ballot.picked != "":
+	case p.winners.picked != "":
 		place.List = grammar.ListWinners
 	case s.Node != "" && at.index != p.logs.Last:
 		place.Cursor = int(at.index)
 	}
 }
 
-// Resume implements pane.Keeper.
+// Resume implements pane.PlaceKeeper.
 func (p *View) Resume(s *pane.Scene, place grammar.Place) {
 	p.cursor.index = uint64(place.Cursor)
 	p.Enter(s)

@@ -7,8 +7,8 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// layout says where everything is. Rows and columns are those of the canvas.
-type layout struct {
+// gridLayout says where everything is. Rows and columns are those of the canvas.
+type gridLayout struct {
 	cells       int // column of the first node's cells
 	cellW       int // 0: no room
 	words       int // column of the text after the cells
@@ -20,7 +20,7 @@ type layout struct {
 	line     uint64 // the line of committed entries is after this one; 0: it is not on the screen
 	facts    int    // row of the first fact
 
-	ballot ballotLayout
+	ballot winnersLayout
 }
 
 // Sizes of the columns.
@@ -34,9 +34,9 @@ const (
 )
 
 // arrange computes the layout and loads the entries on the screen.
-func (p *View) arrange(w, h int, at *cursor) {
-	lay := layout{cells: max(labelW, grid.Digits(p.logs.Last)+5), ballot: p.arrangeBallot(h)}
-	for _, candidate := range p.ballot.rows {
+func (p *View) arrange(w, h int, at *logCursor) {
+	lay := gridLayout{cells: max(labelW, grid.Digits(p.logs.Last)+5), ballot: p.arrangeBallot(h)}
+	for _, candidate := range p.winners.rows {
 		lay.cells = max(lay.cells, grid.Width(p.short(candidate.Name))+len(winsLabel)+2)
 	}
 	h -= lay.ballot.height()
@@ -52,7 +52,7 @@ func (p *View) arrange(w, h int, at *cursor) {
 
 // arrangeNodes makes the columns of the nodes as wide as it is useful, and leaves out nodes if there
 // is no room for all of them.
-func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
+func (p *View) arrangeNodes(lay *gridLayout, w, h int, at string) {
 	nodes := p.logs.Nodes
 	if len(nodes) == 0 {
 		return
@@ -72,7 +72,7 @@ func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 	}
 	contents = p.logs.ContentsW(last, uint64(h), contents, contentsLong)
 	lay.cellW = min(max(p.logs.CellW(contents), least), (room-wordsMin)/len(nodes))
-	if p.ballot.isShown() { // its cells can use any width
+	if p.winners.isShown() { // its cells can use any width
 		lay.cellW = max(lay.cellW, least)
 	} else if lay.cellW < max(p.logs.CellW(pane.ContentsMin), least) {
 		lay.cellW = max(least, min((room-toldMax)/len(nodes), len("crashed")+1)) // the contents are in the text
@@ -88,7 +88,7 @@ func (p *View) arrangeNodes(lay *layout, w, h int, at string) {
 }
 
 // arrangeRows chooses the entries that have a row: the newest ones, or those around the cursor.
-func (p *View) arrangeRows(lay *layout, h int, at *cursor) {
+func (p *View) arrangeRows(lay *gridLayout, h int, at *logCursor) {
 	l := &p.logs
 	facts := len(p.facts)
 	if h+lay.ballot.height() < 10 {
@@ -159,7 +159,7 @@ func (p *View) spareRows(h int) int {
 }
 
 // y returns the row of an entry.
-func (lay *layout) y(index uint64) int {
+func (lay *gridLayout) y(index uint64) int {
 	y := 1 + int(index-lay.from)
 	if lay.earlier {
 		y++
@@ -171,10 +171,10 @@ func (lay *layout) y(index uint64) int {
 }
 
 // x returns the column of a node's cells.
-func (lay *layout) x(node int) int { return lay.cells + (node-lay.first)*lay.cellW }
+func (lay *gridLayout) x(node int) int { return lay.cells + (node-lay.first)*lay.cellW }
 
 // faultRoom returns the room for words after the name of a node, its role and the sign of a fault.
-func (lay *layout) faultRoom(n *logdiff.Node) int {
+func (lay *gridLayout) faultRoom(n *logdiff.NodeLog) int {
 	room := lay.cellW - grid.Width(n.Short) - 4
 	if n.State.Role == catalog.Leader {
 		room -= 2

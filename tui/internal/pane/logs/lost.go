@@ -57,7 +57,7 @@ func (p *View) chosenLost(s *pane.Scene) *replay.Machine {
 	switch {
 	case pane.IsWrite(m):
 		entry = s.View.Outcome(m.Machine).Entry
-	case isReplaced && (m.Machine == removed || facts.Is(m, catalog.Truncate)):
+	case isReplaced && (m.Machine == removed || facts.IsKind(m, catalog.Truncate)):
 		entry = removed
 	default:
 		return nil
@@ -71,13 +71,13 @@ func (p *View) chosenLost(s *pane.Scene) *replay.Machine {
 
 // pickLost moves the cursor to the write of a removed entry.
 func (p *View) pickLost(entry *replay.Machine) pane.Select {
-	p.pick(cursor{entry.Node(), facts.IndexOf(entry)})
+	p.pick(logCursor{entry.Node(), facts.IndexOf(entry)})
 	p.moved = true
 	return pane.Select{Machine: p.logs.View.Writer(entry).ID()}
 }
 
 // doOnLost carries out a verb that leads to a lost write, or acts on one. ok is false for other verbs.
-func (p *View) doOnLost(v keys.Verb, s *pane.Scene, at cursor) (a pane.Action, ok bool) {
+func (p *View) doOnLost(v keys.Verb, s *pane.Scene, at logCursor) (a pane.Action, ok bool) {
 	all := p.lostAt(at.index)
 	on := indexOfCopy(all, p.chosenLost(s))
 	isOnLastNode := p.logs.Next(at.node, 1) == at.node
@@ -86,11 +86,11 @@ func (p *View) doOnLost(v keys.Verb, s *pane.Scene, at cursor) (a pane.Action, o
 		return p.pickLost(all[min(on+1, len(all)-1)].Machine), true
 	case on < 0:
 	case v == pane.Open:
-		return pane.Subject{Machine: p.pickLost(all[on].Machine).Machine}, true
+		return pane.OpenSubject{Machine: p.pickLost(all[on].Machine).Machine}, true
 	case v == pane.Fold && on > 0:
 		return p.pickLost(all[on-1].Machine), true
 	case v == pane.Fold:
-		return p.pick(cursor{p.logs.Next(at.node, pane.Far), at.index}), true
+		return p.pick(logCursor{p.logs.Next(at.node, pane.Far), at.index}), true
 	}
 	return nil, false
 }

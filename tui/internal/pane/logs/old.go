@@ -17,13 +17,13 @@ const (
 )
 
 // Scan implements pane.Scanner. It reads the contents of the entries on the screen that a long run has forgotten.
-func (p *View) Scan(s *pane.Scene) pane.Step {
+func (p *View) Scan(s *pane.Scene) pane.ScanStep {
 	at, ok := p.firstUnread()
 	if !ok {
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
 	run := window.RunOf(s.View.Timeline())
-	return pane.Step{Of: p, Loads: true, Run: func(ctx context.Context) func() error {
+	return pane.ScanStep{Of: p, Loads: true, Run: func(ctx context.Context) func() error {
 		found, err := contentsAround(ctx, run, at)
 		return func() error {
 			if p.logs.Old == nil || len(p.logs.Old) > oldMax {

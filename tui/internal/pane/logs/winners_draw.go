@@ -21,15 +21,15 @@ const (
 	factRows     = 3 // for roles and terms
 )
 
-// ballotLayout says where the table is. It is zero if there is none.
-type ballotLayout struct {
+// winnersLayout says where the table is. It is zero if there is none.
+type winnersLayout struct {
 	top         int // row of the heading
 	first, rows int // the candidates on the screen
 	prose       int // rows for the explanation
 	gap         int // blank rows above the heading, and above the explanation
 }
 
-func (b ballotLayout) height() int {
+func (b winnersLayout) height() int {
 	if b.rows == 0 {
 		return 0
 	}
@@ -45,11 +45,11 @@ func (p *View) logRows() int {
 }
 
 // arrangeBallot divides h rows. The winners come first, then the entries, the explanation, the losers, the facts and blank rows.
-func (p *View) arrangeBallot(h int) (b ballotLayout) {
-	if !p.ballot.isShown() {
+func (p *View) arrangeBallot(h int) (b winnersLayout) {
+	if !p.winners.isShown() {
 		return b
 	}
-	b.rows = max(1, min(len(p.ballot.outlook.Winners()), h-1-entriesMin))
+	b.rows = max(1, min(len(p.winners.outlook.Winners()), h-1-entriesMin))
 
 	spare := h - b.height() - p.logRows()
 	take := func(rows int) int {
@@ -57,17 +57,17 @@ func (p *View) arrangeBallot(h int) (b ballotLayout) {
 		spare -= rows
 		return rows
 	}
-	if p.ballot.picked != "" && spare >= proseRows {
+	if p.winners.picked != "" && spare >= proseRows {
 		b.prose = take(proseRows)
 	}
-	b.rows += take(len(p.ballot.rows) - b.rows)
+	b.rows += take(len(p.winners.rows) - b.rows)
 	take(factRows) // the logs get all rows that the table leaves
 	b.gap = take(2) / 2
 	if b.prose > 0 {
 		b.prose += take(1)
 	}
 
-	b.first = max(0, p.ballot.row()-b.rows+1)
+	b.first = max(0, p.winners.row()-b.rows+1)
 	return b
 }
 
@@ -80,33 +80,33 @@ func (p *View) drawBallot(c grid.Canvas, focused bool) {
 	w, _ := c.Size()
 
 	x := c.Text(1, b.top, theme.Soft, "if")
-	if more := len(p.ballot.rows) - b.rows; more > 0 {
+	if more := len(p.winners.rows) - b.rows; more > 0 {
 		c.Text(x+1, b.top, theme.Soft, fmt.Sprintf("(%d more)", more))
 	}
 	if legend := string(theme.Conflict) + " would be removed"; grid.Fits(legend, p.lay.words-p.lay.cells-4) {
 		c.Text(p.lay.cells+2, b.top, theme.Soft, legend)
 	}
-	needs := p.ballot.rows[0].Log.Config.Needs()
+	needs := p.winners.rows[0].Log.Config.Needs()
 	heading := fmt.Sprintf("votes, %d needed", needs)
-	anyAbsent := slices.ContainsFunc(p.ballot.rows, func(c winners.Candidate) bool { return p.ballot.isAbsent(c.Name) })
+	anyAbsent := slices.ContainsFunc(p.winners.rows, func(c winners.Candidate) bool { return p.winners.isAbsent(c.Name) })
 	if long := heading + "   " + winners.AbsentLegend; anyAbsent && grid.Fits(long, w-p.lay.words) {
 		heading = long
 	}
 	p.explain(c, b.top, heading)
 
 	inWords := p.removalsFitInWords()
-	for i, candidate := range p.ballot.rows[b.first : b.first+b.rows] {
+	for i, candidate := range p.winners.rows[b.first : b.first+b.rows] {
 		y := b.top + 1 + i
 		end := p.drawCandidate(c, y, candidate, inWords)
 		p.drawVotes(c, max(end+2, p.lay.words), y, candidate, needs)
-		if focused && candidate.Name == p.ballot.picked {
+		if focused && candidate.Name == p.winners.picked {
 			c.Rune(0, y, theme.Strong, theme.Cursor)
 			c.Mark(0, y, w, grid.Selected)
 		}
 	}
 
-	if row := p.ballot.row(); row >= 0 && b.prose > 0 {
-		text := grid.Clean(p.ballot.outlook.Explain(p.ballot.rows[row]))
+	if row := p.winners.row(); row >= 0 && b.prose > 0 {
+		text := grid.Clean(p.winners.outlook.Explain(p.winners.rows[row]))
 		for i, line := range grid.Wrap(text, min(w-2, widthLong), b.prose) {
 			c.Line(1, b.top+1+b.rows+b.gap+i, theme.Ink, line)
 		}
@@ -142,7 +142,7 @@ func (p *View) drawCandidate(c grid.Canvas, y int, candidate winners.Candidate, 
 	return c.Text(c.Text(1, y, theme.Strong, name), y, theme.Ink, winsLabel)
 }
 
-func rangeText(r winners.Removal) string {
+func rangeText(r winners.RemovedSuffix) string {
 	if r.MayBeMore {
 		return r.Text() + string(theme.Unknown)
 	}
@@ -151,7 +151,7 @@ func rangeText(r winners.Removal) string {
 
 // removalsFitInWords reports whether all cells have room for "removes 2–5".
 func (p *View) removalsFitInWords() bool {
-	for _, candidate := range p.ballot.rows {
+	for _, candidate := range p.winners.rows {
 		for _, r := range candidate.Removals {
 			if !grid.Fits(removesLabel+rangeText(r), p.lay.cellW-1) {
 				return false
@@ -162,7 +162,7 @@ func (p *View) removalsFitInWords() bool {
 }
 
 // drawRemoval draws as much of "!2–5" as fits. It never cuts a number.
-func (p *View) drawRemoval(c grid.Canvas, x, y int, r winners.Removal) {
+func (p *View) drawRemoval(c grid.Canvas, x, y int, r winners.RemovedSuffix) {
 	c.Rune(x-1, y, theme.Bad, theme.Conflict)
 	for _, text := range []string{rangeText(r), fmt.Sprint(r.First, "–")} {
 		if grid.Fits(text, p.lay.cellW-2) {
@@ -204,7 +204,7 @@ func (p *View) votesText(candidate winners.Candidate) string {
 	var cells []string
 	for _, n := range p.logs.Nodes {
 		cell := candidate.VoteText(n.Name, n.Short)
-		if p.ballot.isAbsent(n.Name) && !candidate.IsAbsent(n.Name) { // another row has parentheses here
+		if p.winners.isAbsent(n.Name) && !candidate.IsAbsent(n.Name) { // another row has parentheses here
 			cell = " " + cell + " "
 		}
 		if !slices.Contains(candidate.Voters, n.Name) {
@@ -218,10 +218,10 @@ func (p *View) votesText(candidate winners.Candidate) string {
 // showsKeepers reports whether the column after the entries says who keeps them. Until the user selects a candidate, what
 // clients were told matters more.
 func (p *View) showsKeepers(s *pane.Scene) bool {
-	if !p.ballot.isShown() || len(p.ballot.outlook.Winners()) == 0 {
+	if !p.winners.isShown() || len(p.winners.outlook.Winners()) == 0 {
 		return false
 	}
-	for index := p.lay.from; index <= p.lay.to && p.ballot.picked == ""; index++ {
+	for index := p.lay.from; index <= p.lay.to && p.winners.picked == ""; index++ {
 		for _, e := range p.different(index) {
 			if e.Known() && s.View.Writer(e.Machine).Known() {
 				return false
@@ -233,7 +233,7 @@ func (p *View) showsKeepers(s *pane.Scene) bool {
 
 // drawKeepers draws which winners keep the entries at an index.
 func (p *View) drawKeepers(c grid.Canvas, y int, index uint64) {
-	o := p.ballot.outlook
+	o := p.winners.outlook
 	versions := o.KeptAt(index)
 	if len(versions) == 0 {
 		c.Line(p.lay.words, y, theme.Soft, "no winner")
@@ -260,7 +260,7 @@ func (p *View) drawKeepers(c grid.Canvas, y int, index uint64) {
 	c.Line(p.lay.words, y, style, strings.Join(parts, "  "))
 }
 
-func (p *View) keepersText(v winners.Version) string {
+func (p *View) keepersText(v winners.EntryVersion) string {
 	var names []string
 	for _, node := range v.Keepers {
 		names = append(names, p.short(node))

@@ -17,7 +17,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case pane.Up, pane.Down, pane.PageUp, pane.PageDown:
 		return p.Wheel(pane.Distance(v, p.h-2), s)
 	case pane.Top:
-		p.moved, p.cursor = true, place{}
+		p.moved, p.cursor = true, cursorPosition{}
 		return p.to(s, p.layout(s), 0)
 	case pane.Bottom:
 		p.moved = false
@@ -29,7 +29,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		return p.sideways(s, 1)
 	case pane.Open:
 		if m := p.machine(p.layout(s)); m != nil {
-			return pane.Subject{Machine: m.ID()}
+			return pane.OpenSubject{Machine: m.ID()}
 		}
 	case verbGo:
 		if pic := p.layout(s); len(pic.rows) > 0 {
@@ -41,19 +41,19 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 }
 
 // to puts the cursor on a row. On the moment shown, it follows that again.
-func (p *Pane) to(s *pane.Scene, pic *picture, i int) pane.Action {
+func (p *Pane) to(s *pane.Scene, pic *sequenceDiagram, i int) pane.Action {
 	if len(pic.rows) == 0 {
 		return nil
 	}
 	i = max(0, min(i, len(pic.rows)-1))
 	r := &pic.rows[i]
-	p.moved, p.cursor = i != pic.now, place{machine: r.id(), at: r.first}
+	p.moved, p.cursor = i != pic.now, cursorPosition{machine: r.id(), at: r.first}
 	p.Touch()
 	return p.choose(s, pic, i)
 }
 
 // message returns the message that the cursor selects in a row, or nil if the row is about something else.
-func (p *Pane) message(pic *picture, row int) (first *line) {
+func (p *Pane) message(pic *sequenceDiagram, row int) (first *messageArrow) {
 	for _, l := range pic.leaving(row) {
 		if l.Machine.ID() == p.chosen {
 			return l
@@ -66,7 +66,7 @@ func (p *Pane) message(pic *picture, row int) (first *line) {
 }
 
 // machine returns what the cursor is on, or nil.
-func (p *Pane) machine(pic *picture) *replay.Machine {
+func (p *Pane) machine(pic *sequenceDiagram) *replay.Machine {
 	if len(pic.rows) == 0 {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (p *Pane) machine(pic *picture) *replay.Machine {
 }
 
 // choose selects what a row is about. A message stays selected, whatever a fault does to it.
-func (p *Pane) choose(s *pane.Scene, pic *picture, row int) pane.Action {
+func (p *Pane) choose(s *pane.Scene, pic *sequenceDiagram, row int) pane.Action {
 	m := pic.rows[row].machine
 	if l := p.message(pic, row); l != nil {
 		m, p.chosen = l.Machine, l.Machine.ID()

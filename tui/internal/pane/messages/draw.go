@@ -8,18 +8,18 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// drawing draws the rows of a picture from top on.
-type drawing struct {
-	*picture
+// diagramPainter draws the rows of a picture from top on.
+type diagramPainter struct {
+	*sequenceDiagram
 	c    grid.Canvas // without the names above the lanes
 	s    *pane.Scene
 	top  int
 	w, h int
 
-	marked *line // the selected one of several messages in a row, or nil
+	marked *messageArrow // the selected one of several messages in a row, or nil
 }
 
-func (d *drawing) draw() {
+func (d *diagramPainter) draw() {
 	d.drawLanes()
 	for i := range d.lines {
 		d.drawLine(&d.lines[i])
@@ -34,10 +34,10 @@ func (d *drawing) draw() {
 }
 
 // y returns the line of the screen for a row.
-func (d *drawing) y(row int) int { return row - d.top }
+func (d *diagramPainter) y(row int) int { return row - d.top }
 
 // style is how a row looks: the time to come steps back.
-func (d *drawing) style(row int, s grid.Style) grid.Style {
+func (d *diagramPainter) style(row int, s grid.Style) grid.Style {
 	if row >= d.past {
 		return theme.Soft
 	}
@@ -45,8 +45,8 @@ func (d *drawing) style(row int, s grid.Style) grid.Style {
 }
 
 // drawLanes draws the role of each node, and when its disk worked.
-func (d *drawing) drawLanes() {
-	roles := make([]sequence.Role, len(d.lanes))
+func (d *diagramPainter) drawLanes() {
+	roles := make([]sequence.RoleChange, len(d.lanes))
 	next := 0
 	for i := range min(d.past, d.top+d.h) {
 		for ; next < len(d.Roles) && d.Roles[next].At <= d.rows[i].last; next++ {
@@ -82,7 +82,7 @@ func laneSign(role string) rune {
 }
 
 // drawLine draws the way of a message without its ends: from its sender to its track, down, and to its receiver.
-func (d *drawing) drawLine(l *line) {
+func (d *diagramPainter) drawLine(l *messageArrow) {
 	turn, into := theme.DownRight, theme.IntoRight
 	if !l.right() {
 		turn, into = theme.DownLeft, theme.IntoLeft
@@ -106,7 +106,7 @@ func (d *drawing) drawLine(l *line) {
 }
 
 // shaft draws a line between two columns, without them. It runs behind the lanes.
-func (d *drawing) shaft(row, from, to int) {
+func (d *diagramPainter) shaft(row, from, to int) {
 	for x := min(from, to) + 1; x < max(from, to); x++ {
 		if (x-timeWidth)%d.pitch() != 0 || d.c.At(x, d.y(row)) == ' ' {
 			d.put(x, row, theme.Shaft)
@@ -115,7 +115,7 @@ func (d *drawing) shaft(row, from, to int) {
 }
 
 // put draws a part of a message. Where another one runs, they cross.
-func (d *drawing) put(x, row int, r rune) {
+func (d *diagramPainter) put(x, row int, r rune) {
 	y := d.y(row)
 	if was := d.c.At(x, y); was == theme.Shaft && r == theme.Lane || was == theme.Lane && r == theme.Shaft || was == theme.Crossing {
 		r = theme.Crossing
@@ -127,7 +127,7 @@ func (d *drawing) put(x, row int, r rune) {
 var signs = [...]rune{sequence.Asks: theme.Asks, sequence.Answers: theme.Answers, sequence.Fault: theme.Fault, sequence.Will: 0}
 
 // drawWords draws the words next to the lanes in a row.
-func (d *drawing) drawWords(i int) {
+func (d *diagramPainter) drawWords(i int) {
 	y := d.y(i)
 	for _, n := range d.rows[i].notes {
 		n := &d.Notes[n]
@@ -157,7 +157,7 @@ func (d *drawing) drawWords(i int) {
 }
 
 // drawEnds draws the label of a message, and its head or what stopped it.
-func (d *drawing) drawEnds(l *line) {
+func (d *diagramPainter) drawEnds(l *messageArrow) {
 	d.drawLabel(l)
 	switch {
 	case l.Fate == sequence.Lost:
@@ -179,7 +179,7 @@ func (d *drawing) drawEnds(l *line) {
 }
 
 // drawLabel writes what a message says on its line, as near to its sender as there is room.
-func (d *drawing) drawLabel(l *line) {
+func (d *diagramPainter) drawLabel(l *messageArrow) {
 	y := d.y(l.sent)
 	if y < 0 || y >= d.h {
 		return
@@ -204,7 +204,7 @@ func (d *drawing) drawLabel(l *line) {
 }
 
 // label writes the label of a message from a column on.
-func (d *drawing) label(l *line, x int, text string) {
+func (d *diagramPainter) label(l *messageArrow, x int, text string) {
 	if l == d.marked {
 		d.c.Rune(x-1, d.y(l.sent), theme.Strong, theme.Cursor)
 	}

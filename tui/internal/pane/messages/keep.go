@@ -5,7 +5,7 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Keep implements pane.Keeper. The rows follow the cursor, so only the lanes are scrolled.
+// Keep implements pane.PlaceKeeper. The rows follow the cursor, so only the lanes are scrolled.
 func (p *Pane) Keep(s *pane.Scene, kept *grammar.Place) {
 	kept.Top = p.scrolled
 	pic := p.layout(s)
@@ -22,16 +22,16 @@ func (p *Pane) Keep(s *pane.Scene, kept *grammar.Place) {
 	}
 }
 
-// Resume implements pane.Keeper.
+// Resume implements pane.PlaceKeeper.
 func (p *Pane) Resume(s *pane.Scene, kept grammar.Place) {
 	p.scrolled = kept.Top % max(1, len(s.View.Roster()))
 	p.chosen = s.Selected
 	p.moved = kept.Line != grammar.Instant{}
-	p.cursor = place{machine: s.Selected, at: kept.Line.At, nth: kept.Line.Events}
+	p.cursor = cursorPosition{machine: s.Selected, at: kept.Line.At, nth: kept.Line.Events}
 }
 
 // nthRow returns the row of a place that counts the rows of its time, or -1.
-func (pic *picture) nthRow(at place) int {
+func (pic *sequenceDiagram) nthRow(at cursorPosition) int {
 	seen := 0
 	for i := range pic.rows {
 		if pic.rows[i].first != at.at {

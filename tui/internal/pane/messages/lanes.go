@@ -20,15 +20,15 @@ const (
 	pitchNarrow = 14 // with shorter words, if all nodes then fit
 )
 
-// lane is the column of a node.
-type lane struct {
+// nodeLane is the column of a node.
+type nodeLane struct {
 	node string
 	x    int
 }
 
 // lanes returns the nodes that fit into w columns, in the cluster's order. The lanes get narrow if all nodes then fit, or more of
 // a majority.
-func lanes(s *pane.Scene, w, scrolled int) []lane {
+func lanes(s *pane.Scene, w, scrolled int) []nodeLane {
 	show := s.View.Roster()
 	wide := max(1, min(lanesMax, 1+(w-timeWidth-wordsMin)/pitchMin))
 	narrow := min(lanesMax, (w-timeWidth+1)/pitchNarrow)
@@ -54,7 +54,7 @@ func chosenNodes(s *pane.Scene, room, scrolled int) []string {
 	show := wanted(s, names)
 	show = show[:min(len(show), room)]
 
-	var parts map[string]part
+	var parts map[string]majorityRole
 	if !s.Hurried { // else the lanes would change in every frame
 		parts = newestMajority(s.View, leader)
 	}
@@ -71,9 +71,9 @@ func chosenNodes(s *pane.Scene, room, scrolled int) []string {
 	return show
 }
 
-func spread(nodes []string, pitch int) (fit []lane) {
+func spread(nodes []string, pitch int) (fit []nodeLane) {
 	for i, name := range nodes {
-		fit = append(fit, lane{name, timeWidth + i*pitch})
+		fit = append(fit, nodeLane{name, timeWidth + i*pitch})
 	}
 	return fit
 }

@@ -19,7 +19,7 @@ import (
 func firstAnswers(v replay.View, m replay.MachineView, kind *sm.Kind) (nodes []string) {
 	var requests []replay.MachineView
 	for link := range m.EffectsBack {
-		if r := v.Of(link.Machine); facts.Is(r, kind) && facts.IsIn(r, catalog.Done) {
+		if r := v.Of(link.Machine); facts.IsKind(r, kind) && facts.IsIn(r, catalog.Done) {
 			requests = append(requests, r)
 		}
 	}
@@ -81,7 +81,7 @@ func checkEveryNodeIsInReach(t *testing.T, v replay.View) {
 		}
 
 		s.Choose(pane.SelectNode(v, node))
-		if !slices.ContainsFunc(lanes(s, 50, 0), func(l lane) bool { return l.node == node }) {
+		if !slices.ContainsFunc(lanes(s, 50, 0), func(l nodeLane) bool { return l.node == node }) {
 			t.Errorf("%s is selected, but has no lane", node)
 		}
 	}

@@ -6,21 +6,21 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// part is what a voter's answer has done for a majority. It is 0 if the answer was late, or never came.
-type part uint8
+// majorityRole is what a voter's answer has done for a majority. It is 0 if the answer was late, or never came.
+type majorityRole uint8
 
 const (
-	counted   part = iota + 1
-	completed      // the commit or the win follows this answer, so it matters most
+	counted   majorityRole = iota + 1
+	completed              // the commit or the win follows this answer, so it matters most
 )
 
 // newestMajority returns the voters behind a leader's newest commit, or behind its election if it has not committed since.
-func newestMajority(v replay.View, leader string) map[string]part {
+func newestMajority(v replay.View, leader string) map[string]majorityRole {
 	if leader == "" {
 		return nil
 	}
 
-	commit, hasCommit := v.FieldChange(leader, []replay.Field{replay.FieldCommit})
+	commit, hasCommit := v.FieldChange(leader, []replay.NodeField{replay.FieldCommit})
 	election := v.Newest(catalog.Election, leader)
 	if facts.IsIn(election, catalog.Won) && commit.Event < facts.LastMove(election) {
 		return electors(facts.BallotOf(v, election))
@@ -32,9 +32,9 @@ func newestMajority(v replay.View, leader string) map[string]part {
 }
 
 // confirmers returns the voters whose answers let a leader commit in the step from before to after.
-func confirmers(before, after replay.View, leader string) map[string]part {
+func confirmers(before, after replay.View, leader string) map[string]majorityRole {
 	index := after.Node(leader).Commit
-	parts := map[string]part{}
+	parts := map[string]majorityRole{}
 	for _, voter := range after.Voters(leader) {
 		switch {
 		case before.Progress(leader, voter).Match >= index:
@@ -47,8 +47,8 @@ func confirmers(before, after replay.View, leader string) map[string]part {
 }
 
 // electors returns the other voters whose votes won an election.
-func electors(b facts.Ballot) map[string]part {
-	parts := map[string]part{}
+func electors(b facts.Ballot) map[string]majorityRole {
+	parts := map[string]majorityRole{}
 	for _, vote := range b.Votes {
 		switch {
 		case vote.Answer != facts.Granted || !vote.Request.Known():

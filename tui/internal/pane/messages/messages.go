@@ -21,27 +21,27 @@ import (
 type Pane struct {
 	pane.Base
 	moved    bool
-	cursor   place // if moved
-	chosen   sm.ID // the message that is selected whenever it leaves in the row of the cursor
-	scrolled int   // how many nodes were skipped with h and l, see lanes
+	cursor   cursorPosition // if moved
+	chosen   sm.ID          // the message that is selected whenever it leaves in the row of the cursor
+	scrolled int            // how many nodes were skipped with h and l, see lanes
 
 	w, h    int // of the last drawing
-	from    drawnFrom
-	picture *picture
+	from    diagramKey
+	picture *sequenceDiagram
 }
 
-// place is where the cursor is: on the row that shows a machine at some time.
-type place struct {
+// cursorPosition is where the cursor is: on the row that shows a machine at some time.
+type cursorPosition struct {
 	machine sm.ID
 	at      sm.Time
 	nth     int // among the rows of that time, from 1; 0: the machine decides
 }
 
-// drawnFrom is everything that a picture depends on, besides its lanes.
-type drawnFrom struct {
+// diagramKey is everything that a picture depends on, besides its lanes.
+type diagramKey struct {
 	view   replay.View
 	moved  bool
-	cursor place
+	cursor cursorPosition
 	h      int
 }
 
@@ -70,8 +70,8 @@ func (p *Pane) Headline(s *pane.Scene) narrate.Headline {
 	return h
 }
 
-// Move implements pane.Mover.
-func (p *Pane) Move(*replay.Timeline) { p.from, p.picture = drawnFrom{}, nil }
+// Move implements pane.TimelineMover.
+func (p *Pane) Move(*replay.Timeline) { p.from, p.picture = diagramKey{}, nil }
 
 // Draw implements pane.Pane.
 func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
@@ -82,7 +82,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	pic := p.layout(s)
 	p.drawNames(c, s, pic, focused)
 	cursor := p.row(pic)
-	d := drawing{picture: pic, s: s, w: p.w, h: p.h - 1, top: p.top(pic, cursor),
+	d := diagramPainter{sequenceDiagram: pic, s: s, w: p.w, h: p.h - 1, top: p.top(pic, cursor),
 		c: c.Rows(1, p.h-1)}
 	if focused && len(pic.leaving(cursor)) > 1 {
 		d.marked = p.message(pic, cursor)
@@ -97,9 +97,9 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 }
 
 // layout returns the picture for a scene. It only reads the events around the cursor.
-func (p *Pane) layout(s *pane.Scene) *picture {
+func (p *Pane) layout(s *pane.Scene) *sequenceDiagram {
 	fit := lanes(s, p.w, p.scrolled)
-	is := drawnFrom{s.View, p.moved, p.cursor, p.h}
+	is := diagramKey{s.View, p.moved, p.cursor, p.h}
 	if p.picture != nil && p.from == is && slices.Equal(fit, p.picture.lanes) {
 		return p.picture
 	}
@@ -119,13 +119,13 @@ func (p *Pane) layout(s *pane.Scene) *picture {
 	for i := range seq.Notes {
 		seq.Notes[i].Text = s.Shown(seq.Notes[i].Text)
 	}
-	p.picture = newPicture(seq, fit, s.View.Now())
+	p.picture = newSequenceDiagram(seq, fit, s.View.Now())
 	p.from = is
 	return p.picture
 }
 
 // row returns the row of the cursor.
-func (p *Pane) row(pic *picture) int {
+func (p *Pane) row(pic *sequenceDiagram) int {
 	if !p.moved {
 		return max(0, pic.now)
 	}
@@ -144,7 +144,7 @@ func (p *Pane) row(pic *picture) int {
 }
 
 // top returns the first visible row. The moment shown is near the bottom, unless the cursor is above.
-func (p *Pane) top(pic *picture, cursor int) int {
+func (p *Pane) top(pic *sequenceDiagram, cursor int) int {
 	h := p.h - 1
 	end := len(pic.rows)
 	if pic.now >= 0 {

@@ -81,7 +81,7 @@ func TestCrossings(t *testing.T) {
 	for _, m := range moments {
 		tl := scenariotest.Run(t, m.scenario)
 		lanes := lanes(sceneAt(tl.View()), 200, 0)
-		p := newPicture(sequence.Of(tl.View(), 0, tl.Events()), lanes, tl.Now())
+		p := newSequenceDiagram(sequence.Of(tl.View(), 0, tl.Events()), lanes, tl.Now())
 		for i := range p.lines {
 			for k := range p.lines[:i] {
 				a, b := &p.lines[i], &p.lines[k]
@@ -108,8 +108,8 @@ func TestCrossings(t *testing.T) {
 }
 
 // crossings counts where the way down of one message meets the way across of the other.
-func crossings(a, b *line, p *picture) (n int) {
-	for _, two := range [][2]*line{{a, b}, {b, a}} {
+func crossings(a, b *messageArrow, p *sequenceDiagram) (n int) {
+	for _, two := range [][2]*messageArrow{{a, b}, {b, a}} {
 		down, across := two[0], two[1]
 		for _, part := range [][3]int{
 			{across.sent, p.lanes[across.from].x, across.track},

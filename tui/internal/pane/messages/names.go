@@ -11,7 +11,7 @@ import (
 )
 
 // drawNames writes the names of the nodes above their lanes, and how many nodes do not fit.
-func (p *Pane) drawNames(c grid.Canvas, s *pane.Scene, pic *picture, focused bool) {
+func (p *Pane) drawNames(c grid.Canvas, s *pane.Scene, pic *sequenceDiagram, focused bool) {
 	end := 0
 	for _, l := range pic.lanes {
 		end = drawName(c.Sub(grid.Rect{X: l.x, W: pic.pitch() - 1, H: 1}), s, l.node) + l.x
@@ -40,7 +40,7 @@ func drawName(c grid.Canvas, s *pane.Scene, node string) int {
 		c.Repaint(0, 0, x, theme.Down)
 		x = c.Rune(x+1, 0, theme.Bad, theme.Failed)
 	}
-	switch down, fault := narrate.Down(s.View, n), narrate.FaultOn(s.View, n); {
+	switch down, fault := narrate.DownWords(s.View, n), narrate.FaultOn(s.View, n); {
 	case down != "":
 		x = c.Cut(x+1, 0, w-x-1, theme.Soft, down)
 	case fault != "":

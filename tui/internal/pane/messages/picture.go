@@ -9,15 +9,15 @@ import (
 	"raftscope/sm"
 )
 
-// picture is a sequence as rows, with a column for each lane.
+// sequenceDiagram is a sequence as rows, with a column for each lane.
 //
 // Every row shows one instant. What happens less than rowSpan later goes into the same row if there is room. A message
 // leaves on one row and arrives on a later one. In between, it runs down a column of its own, its track.
-type picture struct {
+type sequenceDiagram struct {
 	*sequence.Sequence
-	lanes []lane
-	rows  []row
-	lines []line
+	lanes []nodeLane
+	rows  []diagramRow
+	lines []messageArrow
 	notes []int // positions in Notes, in the order of the rows
 	now   int   // the row of the moment shown; -1: it is not in the picture
 	past  int   // number of rows that do not show the time to come
@@ -26,19 +26,19 @@ type picture struct {
 // rowSpan is the longest time that one row covers. Nobody sees such a difference.
 const rowSpan = 50_000 // 50 µs
 
-// row is a row of the picture.
-type row struct {
+// diagramRow is a row of the picture.
+type diagramRow struct {
 	first, last sm.Time         // of what it shows
 	machine     *replay.Machine // what it is mostly about; may be nil
-	rank        rank            // of machine
-	taken       spots
+	rank        rowRank         // of machine
+	taken       spotSet
 	words       lanesSet // lanes with words
 	hit         lanesSet // lanes that a message from the right reaches
-	notes       []int    // positions in Notes; a part of picture.notes
+	notes       []int    // positions in Notes; a part of sequenceDiagram.notes
 }
 
-// line is a message in the picture.
-type line struct {
+// messageArrow is a message in the picture.
+type messageArrow struct {
 	*sequence.Message
 	from, to int // lanes
 	sent     int // row; -1: above the picture
@@ -47,7 +47,7 @@ type line struct {
 }
 
 // id returns the machine that the row is about, or 0.
-func (r *row) id() sm.ID {
+func (r *diagramRow) id() sm.ID {
 	if r.machine == nil {
 		return 0
 	}
@@ -55,39 +55,39 @@ func (r *row) id() sm.ID {
 }
 
 // right reports whether the message goes to the right.
-func (l *line) right() bool { return l.from < l.to }
+func (l *messageArrow) right() bool { return l.from < l.to }
 
 // stops reports whether the message ends on the row where it was sent.
-func (l *line) stops() bool {
+func (l *messageArrow) stops() bool {
 	return l.Fate == sequence.Lost || l.Fate == sequence.Held || l.Fate == sequence.Unseen
 }
 
 // underway reports whether faults can still hit the message.
-func (l *line) underway() bool { return l.Fate == sequence.Flying || l.Fate == sequence.Held }
+func (l *messageArrow) underway() bool { return l.Fate == sequence.Flying || l.Fate == sequence.Held }
 
-// rank says what a row is mostly about. It also orders what happens at the same time.
-type rank uint8
+// rowRank says what a row is mostly about. It also orders what happens at the same time.
+type rowRank uint8
 
 const (
-	none rank = iota
+	none rowRank = iota
 	leaves
 	arrives
 	happens
 )
 
-// mark is something that needs a place in a row.
-type mark struct {
+// rowItem is something that needs a place in a row.
+type rowItem struct {
 	at   sm.Time
-	rank rank
+	rank rowRank
 	i    int // position in Notes or in lines
 }
 
-// newPicture lays out a sequence. now is the moment shown.
-func newPicture(s *sequence.Sequence, lanes []lane, now sm.Time) *picture {
-	p := &picture{Sequence: s, lanes: lanes, now: -1}
+// newSequenceDiagram lays out a sequence. now is the moment shown.
+func newSequenceDiagram(s *sequence.Sequence, lanes []nodeLane, now sm.Time) *sequenceDiagram {
+	p := &sequenceDiagram{Sequence: s, lanes: lanes, now: -1}
 	marks := p.marks()
 	p.notes = make([]int, 0, len(p.Notes))
-	p.rows = make([]row, 0, len(marks)+1)
+	p.rows = make([]diagramRow, 0, len(marks)+1)
 	i := 0
 	for ; i < len(marks) && marks[i].at <= now; i++ {
 		p.place(marks[i])
@@ -103,29 +103,29 @@ func newPicture(s *sequence.Sequence, lanes []lane, now sm.Time) *picture {
 }
 
 // marks returns everything that needs a place, by time. A message arrives before it has effects.
-func (p *picture) marks() []mark {
-	all := make([]mark, 0, len(p.Notes)+2*len(p.Messages))
+func (p *sequenceDiagram) marks() []rowItem {
+	all := make([]rowItem, 0, len(p.Notes)+2*len(p.Messages))
 	for i := range p.Notes {
 		if p.lane(p.Notes[i].Node) >= 0 {
-			all = append(all, mark{p.Notes[i].At, happens, i})
+			all = append(all, rowItem{p.Notes[i].At, happens, i})
 		}
 	}
-	p.lines = make([]line, 0, len(p.Messages))
+	p.lines = make([]messageArrow, 0, len(p.Messages))
 	for i := range p.Messages {
 		m := &p.Messages[i]
-		l := line{Message: m, from: p.lane(m.From), to: p.lane(m.To), sent: -1, arrives: below}
+		l := messageArrow{Message: m, from: p.lane(m.From), to: p.lane(m.To), sent: -1, arrives: below}
 		if l.from < 0 || l.to < 0 || l.from == l.to {
 			continue
 		}
 		if m.Sent >= p.From {
-			all = append(all, mark{m.Sent, leaves, len(p.lines)})
+			all = append(all, rowItem{m.Sent, leaves, len(p.lines)})
 		}
 		if m.Arrives > 0 && (m.Arrives <= p.To || m.Fate == sequence.Flying) {
-			all = append(all, mark{max(m.Arrives, m.Sent+1), arrives, len(p.lines)})
+			all = append(all, rowItem{max(m.Arrives, m.Sent+1), arrives, len(p.lines)})
 		}
 		p.lines = append(p.lines, l)
 	}
-	slices.SortStableFunc(all, func(a, b mark) int { return cmp.Or(cmp.Compare(a.at, b.at), order[a.rank]-order[b.rank]) })
+	slices.SortStableFunc(all, func(a, b rowItem) int { return cmp.Or(cmp.Compare(a.at, b.at), order[a.rank]-order[b.rank]) })
 	return all
 }
 
@@ -135,15 +135,15 @@ const below = 1 << 30
 var order = [...]int{arrives: 0, happens: 1, leaves: 2}
 
 // lane returns the position of a node's lane, or -1.
-func (p *picture) lane(node string) int {
-	return slices.IndexFunc(p.lanes, func(l lane) bool { return l.node == node })
+func (p *sequenceDiagram) lane(node string) int {
+	return slices.IndexFunc(p.lanes, func(l nodeLane) bool { return l.node == node })
 }
 
 // place puts a mark into the last row, or into a new one.
-func (p *picture) place(m mark) {
+func (p *sequenceDiagram) place(m rowItem) {
 	n := len(p.rows) - 1
 	if n < 0 || n < p.past || m.at-p.rows[n].first > rowSpan || !p.fits(n, m) {
-		p.rows = append(p.rows, row{first: m.at})
+		p.rows = append(p.rows, diagramRow{first: m.at})
 		n++
 	}
 	r := &p.rows[n]
@@ -155,7 +155,7 @@ func (p *picture) place(m mark) {
 }
 
 // placeNow finds the row of the moment shown. If nothing happens then, it gets an empty one.
-func (p *picture) placeNow(now sm.Time) {
+func (p *sequenceDiagram) placeNow(now sm.Time) {
 	n := len(p.rows)
 	for p.now = n; p.now > 0 && p.rows[p.now-1].last >= now; {
 		p.now--
@@ -165,13 +165,13 @@ func (p *picture) placeNow(now sm.Time) {
 	case n > 0 && now-p.rows[n-1].last <= rowSpan:
 		p.now--
 	default:
-		p.rows = append(p.rows, row{first: now, last: now})
+		p.rows = append(p.rows, diagramRow{first: now, last: now})
 	}
 	p.past = len(p.rows)
 	p.rows[p.past-1].last = now
 }
 
-func (p *picture) machine(m mark) *replay.Machine {
+func (p *sequenceDiagram) machine(m rowItem) *replay.Machine {
 	if m.rank == happens {
 		return p.Notes[m.i].Machine
 	}
@@ -179,18 +179,18 @@ func (p *picture) machine(m mark) *replay.Machine {
 }
 
 // leaving returns the messages that leave in a row, by their receivers from left to right.
-func (p *picture) leaving(row int) (all []*line) {
+func (p *sequenceDiagram) leaving(row int) (all []*messageArrow) {
 	for i := range p.lines {
 		if l := &p.lines[i]; l.sent == row && l.Machine != nil {
 			all = append(all, l)
 		}
 	}
-	slices.SortFunc(all, func(a, b *line) int { return a.to - b.to })
+	slices.SortFunc(all, func(a, b *messageArrow) int { return a.to - b.to })
 	return all
 }
 
 // pitch returns the number of columns from one lane to the next.
-func (p *picture) pitch() int {
+func (p *sequenceDiagram) pitch() int {
 	if len(p.lanes) < 2 {
 		return pitchMax
 	}

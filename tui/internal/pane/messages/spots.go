@@ -4,9 +4,9 @@ import (
 	"raftscope/tui/internal/grid"
 )
 
-// spots is a set of places in a row. Between two lanes there are three, from left to right: for the words of the left
+// spotSet is a set of places in a row. Between two lanes there are three, from left to right: for the words of the left
 // lane, for messages that arrive there, and for messages that arrive at the right lane.
-type spots uint64
+type spotSet uint64
 
 const (
 	wordsSpot = iota
@@ -15,10 +15,10 @@ const (
 	spotsPerLane
 )
 
-func spot(lane, which int) spots { return 1 << (lane*spotsPerLane + which) }
+func spot(lane, which int) spotSet { return 1 << (lane*spotsPerLane + which) }
 
 // between returns all spots from one to another.
-func between(fromLane, from, toLane, to int) spots {
+func between(fromLane, from, toLane, to int) spotSet {
 	return spot(toLane, to)<<1 - spot(fromLane, from)
 }
 
@@ -27,7 +27,7 @@ type lanesSet uint32
 func (s lanesSet) has(lane int) bool { return s>>lane&1 != 0 }
 
 // spots returns what a message takes on the row where it leaves or arrives.
-func (l *line) spots(r rank) spots {
+func (l *messageArrow) spots(r rowRank) spotSet {
 	switch {
 	case r == leaves && l.right():
 		return between(l.from, wordsSpot, l.to-1, rightSpot)
@@ -40,7 +40,7 @@ func (l *line) spots(r rank) spots {
 }
 
 // fits reports whether there is room for a mark in a row.
-func (p *picture) fits(n int, m mark) bool {
+func (p *sequenceDiagram) fits(n int, m rowItem) bool {
 	r := &p.rows[n]
 	if m.rank == happens {
 		lane := p.lane(p.Notes[m.i].Node)
@@ -64,13 +64,13 @@ func (p *picture) fits(n int, m mark) bool {
 }
 
 // hasRoom reports whether the words next to a lane and the label of a message fit between two lanes.
-func (p *picture) hasRoom(r *row, lane int, label string) bool {
+func (p *sequenceDiagram) hasRoom(r *diagramRow, lane int, label string) bool {
 	const tracks, around = 4, 6
 	return p.wordsWidth(r, lane)+grid.Width(label)+tracks+around <= p.pitch()
 }
 
 // wordsWidth returns how many columns the words next to a lane need in a row.
-func (p *picture) wordsWidth(r *row, lane int) int {
+func (p *sequenceDiagram) wordsWidth(r *diagramRow, lane int) int {
 	for _, i := range r.notes {
 		if n := &p.Notes[i]; p.lane(n.Node) == lane {
 			w := grid.Width(n.Text)
@@ -84,7 +84,7 @@ func (p *picture) wordsWidth(r *row, lane int) int {
 }
 
 // take puts a mark into a row.
-func (p *picture) take(n int, m mark) {
+func (p *sequenceDiagram) take(n int, m rowItem) {
 	r := &p.rows[n]
 	if m.rank == happens {
 		r.words |= 1 << p.lane(p.Notes[m.i].Node)

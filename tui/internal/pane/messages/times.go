@@ -10,7 +10,7 @@ import (
 
 // drawTimes writes the time of each row relative to the moment shown. Rows of the same instant share it. The unit
 // is only written where it changes.
-func (d *drawing) drawTimes() {
+func (d *diagramPainter) drawTimes() {
 	if !d.showsNow() {
 		d.drawClock()
 		return
@@ -46,11 +46,11 @@ func (d *drawing) drawTimes() {
 }
 
 // showsNow reports whether the moment shown is on the screen.
-func (d *drawing) showsNow() bool { return d.now >= d.top && d.now < d.top+d.h }
+func (d *diagramPainter) showsNow() bool { return d.now >= d.top && d.now < d.top+d.h }
 
 // drawClock writes the time of each row in the run. Far from the moment shown, three digits of a distance would be the
 // same on all rows.
-func (d *drawing) drawClock() {
+func (d *diagramPainter) drawClock() {
 	before := ""
 	for i := d.top; i < min(d.top+d.h, len(d.rows)); i++ {
 		if text := clock(d.rows[i].first); text != before {

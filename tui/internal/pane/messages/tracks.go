@@ -6,7 +6,7 @@ import "raftscope/tui/internal/grid"
 //
 // Messages that are sent later run farther from the receiver than those still on their way. So two messages
 // cross exactly if one overtakes the other.
-func (p *picture) layTracks() {
+func (p *sequenceDiagram) layTracks() {
 	for i := range p.lines {
 		l := &p.lines[i]
 		from, to := p.gap(l)
@@ -34,7 +34,7 @@ func (p *picture) layTracks() {
 
 // gap returns the columns for tracks to the receiver of a message, the nearest first. They leave room for the words
 // next to the lane on the left.
-func (p *picture) gap(l *line) (from, to int) {
+func (p *sequenceDiagram) gap(l *messageArrow) (from, to int) {
 	x, words := p.lanes[l.to].x, min(20, p.pitch()-10)
 	if l.right() {
 		return x - 2, x - p.pitch() + words + 2
@@ -49,7 +49,7 @@ func (p *picture) gap(l *line) (from, to int) {
 	return min(from, to), to
 }
 
-func (p *picture) firstFree(i, from, to, step int) int {
+func (p *sequenceDiagram) firstFree(i, from, to, step int) int {
 	for x := from; x != to+step; x += step {
 		if p.free(i, x) {
 			return x
@@ -59,7 +59,7 @@ func (p *picture) firstFree(i, from, to, step int) int {
 }
 
 // free reports whether no earlier message uses a column at the same time.
-func (p *picture) free(i, x int) bool {
+func (p *sequenceDiagram) free(i, x int) bool {
 	for k := range p.lines[:i] {
 		if o := &p.lines[k]; o.track == x && o.overlaps(&p.lines[i]) {
 			return false
@@ -69,4 +69,6 @@ func (p *picture) free(i, x int) bool {
 }
 
 // overlaps reports whether two messages are on their way on the same row.
-func (l *line) overlaps(o *line) bool { return l.sent <= o.arrives && o.sent <= l.arrives }
+func (l *messageArrow) overlaps(o *messageArrow) bool {
+	return l.sent <= o.arrives && o.sent <= l.arrives
+}

@@ -7,7 +7,7 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Keep implements pane.Keeper. It does not count notes, because the new one gets a row too.
+// Keep implements pane.PlaceKeeper. It does not count notes, because the new one gets a row too.
 func (p *Pane) Keep(_ *pane.Scene, place *grammar.Place) {
 	if len(p.rows) == 0 {
 		return
@@ -21,13 +21,15 @@ func (p *Pane) Keep(_ *pane.Scene, place *grammar.Place) {
 	}
 }
 
-// Resume implements pane.Keeper.
+// Resume implements pane.PlaceKeeper.
 func (p *Pane) Resume(_ *pane.Scene, place grammar.Place) {
 	p.kept = place.Line
 	p.setRows(p.rows)
 }
 
-func (r row) countsAt(line grammar.Instant) bool { return r.at == line.At && r.place.Note.Text == "" }
+func (r outcomeRow) countsAt(line grammar.Instant) bool {
+	return r.at == line.At && r.place.Note.Text == ""
+}
 
 // keptRow returns the row that Resume has asked for, or -1.
 func (p *Pane) keptRow() int {
@@ -36,7 +38,7 @@ func (p *Pane) keptRow() int {
 	}
 
 	seen := 0
-	return slices.IndexFunc(p.rows, func(r row) bool {
+	return slices.IndexFunc(p.rows, func(r outcomeRow) bool {
 		if r.countsAt(p.kept) {
 			seen++
 		}

@@ -10,9 +10,9 @@ import (
 )
 
 // Losses has the truncations whose headlines say that writes are lost. It never changes, and has no timeline.
-type Losses []loss
+type Losses []truncationLoss
 
-type loss struct {
+type truncationLoss struct {
 	position int // of the truncation's end
 	writes   int
 }
@@ -23,9 +23,9 @@ func (all Losses) With(p window.Part) Losses {
 	t := p.Timeline()
 	for event, truncation := range p.Finished(catalog.Truncate, p.From) {
 		then := t.At(t.EndOfInstant(event))
-		l := loss{position: event}
+		l := truncationLoss{position: event}
 		for _, w := range facts.RemovedWrites(then, then.Of(truncation)) {
-			if facts.Is(w.Write, catalog.Exec) && then.Outcome(w.Write.Machine).Fate == replay.FateTruncated {
+			if facts.IsKind(w.Write, catalog.Exec) && then.Outcome(w.Write.Machine).Fate == replay.FateTruncated {
 				l.writes++
 			}
 		}
@@ -39,7 +39,7 @@ func (all Losses) With(p window.Part) Losses {
 
 // at returns the lost writes of the truncation that ends at a position, or 0.
 func (all Losses) at(position int) int {
-	if i := slices.IndexFunc(all, func(l loss) bool { return l.position == position }); i >= 0 {
+	if i := slices.IndexFunc(all, func(l truncationLoss) bool { return l.position == position }); i >= 0 {
 		return all[i].writes
 	}
 	return 0

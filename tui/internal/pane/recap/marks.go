@@ -13,14 +13,14 @@ import (
 var markSigns = []rune{theme.Removed, theme.Failed, theme.Slow, theme.Unknown, theme.Resigned, theme.Fault, theme.Done, theme.NotYet}
 
 // marksOf returns the marks for the rows of a run with some end.
-func marksOf(rows []row, until sm.Time) pane.Marks {
-	marks := pane.Marks{Until: until}
+func marksOf(rows []outcomeRow, until sm.Time) pane.TimelineMarks {
+	marks := pane.TimelineMarks{Until: until}
 	for _, r := range rows {
 		if !slices.Contains(markSigns, r.sign) {
 			continue
 		}
 
-		m := pane.Mark{From: r.at, To: r.at, Sign: r.sign, Style: r.signStyle(), Place: r.place, Node: r.node}
+		m := pane.TimelineMark{From: r.at, To: r.at, Sign: r.sign, Style: r.signStyle(), Place: r.place, Node: r.node}
 		m.IsRoutine = r.sign == theme.Done || r.sign == theme.NotYet
 		if r.sign == theme.Slow {
 			m.Rest = theme.Slow
@@ -41,7 +41,7 @@ func marksOf(rows []row, until sm.Time) pane.Marks {
 		}
 	}
 
-	slices.SortStableFunc(marks.All, func(a, b pane.Mark) int {
+	slices.SortStableFunc(marks.All, func(a, b pane.TimelineMark) int {
 		return cmp.Compare(slices.Index(markSigns, a.Sign), slices.Index(markSigns, b.Sign))
 	})
 	return marks

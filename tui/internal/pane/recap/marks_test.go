@@ -9,11 +9,11 @@ import (
 )
 
 func TestOutageEndsWithEachStall(t *testing.T) {
-	stalls := []latency.Span{{From: 1e9, To: 2e9}, {From: 7e9, To: 8e9}}
+	stalls := []latency.TimeSpan{{From: 1e9, To: 2e9}, {From: 7e9, To: 8e9}}
 	item := outcome.Item{Kind: outcome.Stall, From: 1e9, To: 8e9, Stalls: stalls}
-	var r Run
+	var r RunSummary
 
-	marks := marksOf([]row{r.itemRow(item)}, 9e9).All
+	marks := marksOf([]outcomeRow{r.itemRow(item)}, 9e9).All
 	if len(marks) != len(stalls) {
 		t.Fatalf("got %+v, want a mark for each of %v", marks, stalls)
 	}

@@ -1,6 +1,6 @@
 // Package recap shows the outcome of a run, and lists what happened. A recording opens on it.
 //
-// It reads no events itself. Package times adds up the run, and makes the [Run].
+// It reads no events itself. Package times adds up the run, and makes the [RunSummary].
 package recap
 
 import (
@@ -26,13 +26,13 @@ type Pane struct {
 	headline narrate.Headline
 
 	// The rows are made from these.
-	run    *Run
+	run    *RunSummary
 	events int
 	notes  notes.List
-	within pane.Range
+	within pane.TimeRange
 
-	rows   []row
-	list   pane.List
+	rows   []outcomeRow
+	list   pane.ListCursor
 	height int             // of the list, as last drawn
 	chosen Bookmark        // the cursor stays on this row when the list fills in
 	kept   grammar.Instant // the row of a note's place, until the user chooses one
@@ -40,11 +40,11 @@ type Pane struct {
 
 // Bookmark is a row that the user has chosen. With the zero value, the cursor is on the one that matters most.
 type Bookmark struct {
-	place debugger.Place
+	place debugger.SummaryPlace
 	text  string
 }
 
-func (r row) bookmark() Bookmark { return Bookmark{r.place, r.text} }
+func (r outcomeRow) bookmark() Bookmark { return Bookmark{r.place, r.text} }
 
 // Bookmark returns that of the list.
 func (p *Pane) Bookmark() Bookmark { return p.chosen }
@@ -58,7 +58,7 @@ func (p *Pane) Return(b Bookmark) {
 }
 
 // Show keeps the list up to date. While run is nil, the headline is pending, and only the rows that need no survey are there.
-func (p *Pane) Show(s *pane.Scene, run *Run, pending narrate.Headline) {
+func (p *Pane) Show(s *pane.Scene, run *RunSummary, pending narrate.Headline) {
 	headline := pending
 	if run != nil {
 		headline = run.Headline(s)
@@ -82,12 +82,12 @@ func (p *Pane) Show(s *pane.Scene, run *Run, pending narrate.Headline) {
 // leadIn is how many rows above the first selected one are in sight. They often led to it.
 const leadIn = 5
 
-func (p *Pane) setRows(all []row) {
+func (p *Pane) setRows(all []outcomeRow) {
 	p.rows = all
 	p.Touch()
 
 	if p.chosen != (Bookmark{}) {
-		if i := slices.IndexFunc(all, func(r row) bool { return r.bookmark() == p.chosen }); i >= 0 {
+		if i := slices.IndexFunc(all, func(r outcomeRow) bool { return r.bookmark() == p.chosen }); i >= 0 {
 			p.list.At = i
 		}
 		p.list.At = max(0, min(p.list.At, len(all)-1))
@@ -98,11 +98,11 @@ func (p *Pane) setRows(all []row) {
 	if best < 0 {
 		best = firstSelected(all)
 	}
-	p.list = pane.List{At: best, Top: max(0, best-leadIn)}
+	p.list = pane.ListCursor{At: best, Top: max(0, best-leadIn)}
 }
 
 // firstSelected returns the row on which the cursor begins.
-func firstSelected(all []row) (best int) {
+func firstSelected(all []outcomeRow) (best int) {
 	for i := range all {
 		if all[i].rank >= all[best].rank {
 			best = i
@@ -111,15 +111,15 @@ func firstSelected(all []row) (best int) {
 	return best
 }
 
-func (p *Pane) selected() row {
+func (p *Pane) selected() outcomeRow {
 	if len(p.rows) == 0 {
-		return row{}
+		return outcomeRow{}
 	}
 	return p.rows[p.list.At]
 }
 
 // Choose returns the place of the selected row. The cursor then stays on that row when the list fills in.
-func (p *Pane) Choose() debugger.Place {
+func (p *Pane) Choose() debugger.SummaryPlace {
 	p.chosen = p.selected().bookmark()
 	return p.selected().place
 }
@@ -131,7 +131,7 @@ func (p *Pane) RowTime() (sm.Time, bool) { return p.selected().at, len(p.rows) >
 const aroundInstant = sm.Time(500 * time.Millisecond)
 
 // RowRange returns the time of the selected row.
-func (p *Pane) RowRange() pane.Range {
+func (p *Pane) RowRange() pane.TimeRange {
 	on := p.selected()
 	if on.span.IsSet() {
 		return on.span
@@ -218,13 +218,13 @@ func (p *Pane) selectItem(dir int, none string) pane.Action {
 	for i := p.list.At + dir; 0 <= i && i < len(p.rows); i += dir {
 		if p.rows[i].isItem() {
 			p.list.At = i
-			return pane.Say{}
+			return pane.ShowMessage{}
 		}
 	}
 	if p.run == nil { // the items are not known yet
 		return nil
 	}
-	return pane.Say{Text: none}
+	return pane.ShowMessage{Text: none}
 }
 
 // Click implements pane.Pane. It opens the row at once.

@@ -21,39 +21,39 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// row is one thing that happened.
-type row struct {
+// outcomeRow is one thing that happened.
+type outcomeRow struct {
 	at      sm.Time
-	span    pane.Range // of a row that lasts for a time
-	order   int        // within its instant
+	span    pane.TimeRange // of a row that lasts for a time
+	order   int            // within its instant
 	sign    rune
 	node    string // that has crashed, stepped down or truncated its log
 	text    string
-	detail  string         // all about an item; empty for other rows
-	plain   words          // text and detail without commands; empty where they are the same
-	isWrite bool           // its place has one
-	stalls  []latency.Span // of an outage
-	lost    int            // writes, if it is a truncation
-	rank    rank
-	place   debugger.Place
+	detail  string             // all about an item; empty for other rows
+	plain   rowText            // text and detail without commands; empty where they are the same
+	isWrite bool               // its place has one
+	stalls  []latency.TimeSpan // of an outage
+	lost    int                // writes, if it is a truncation
+	rank    rowRank
+	place   debugger.SummaryPlace
 }
 
-// words are the text and the detail of a row.
-type words struct{ text, detail string }
+// rowText are the text and the detail of a row.
+type rowText struct{ text, detail string }
 
 // shown returns what a row says on the screen. Where the user asks for the names to type, it has the commands.
-func (r row) shown(s *pane.Scene) words {
+func (r outcomeRow) shown(s *pane.Scene) rowText {
 	if s.Names {
-		return words{r.text, r.detail}
+		return rowText{r.text, r.detail}
 	}
-	return words{cmp.Or(r.plain.text, r.text), cmp.Or(r.plain.detail, r.detail)}
+	return rowText{cmp.Or(r.plain.text, r.text), cmp.Or(r.plain.detail, r.detail)}
 }
 
-// rank decides where the cursor begins: on the last row with the highest one.
-type rank int
+// rowRank decides where the cursor begins: on the last row with the highest one.
+type rowRank int
 
 const (
-	ordinary rank = iota
+	ordinary rowRank = iota
 	endOfRun
 	singleWrite
 	tracedTruncation
@@ -65,9 +65,9 @@ const (
 // afterEvents is the order of a row that has only a time.
 const afterEvents = math.MaxInt
 
-func (r row) isItem() bool { return r.detail != "" }
+func (r outcomeRow) isItem() bool { return r.detail != "" }
 
-func (r row) signStyle() grid.Style {
+func (r outcomeRow) signStyle() grid.Style {
 	switch r.sign {
 	case theme.Failed, theme.Removed:
 		return theme.Bad
@@ -80,36 +80,36 @@ func (r row) signStyle() grid.Style {
 }
 
 // rows returns those that come from the survey, in no order.
-func (r *Run) rows() []row {
+func (r *RunSummary) rows() []outcomeRow {
 	return slices.Concat(r.withItems(r.eventRows()), r.writeRows(), r.failureRows())
 }
 
 // rowsOf returns at least one row, in the order of time. run is that of the range, and nil until it is added up.
-func rowsOf(run *Run, end replay.View, noted notes.List, within pane.Range) (all []row) {
+func rowsOf(run *RunSummary, end replay.View, noted notes.List, within pane.TimeRange) (all []outcomeRow) {
 	all = serverRows(end)
 	for _, n := range noted {
-		all = append(all, row{at: n.At, order: afterEvents, sign: theme.Note, text: n.Text, place: debugger.Place{Note: n, IsNote: true}})
+		all = append(all, outcomeRow{at: n.At, order: afterEvents, sign: theme.Note, text: n.Text, place: debugger.SummaryPlace{Note: n, IsNote: true}})
 	}
-	all = slices.DeleteFunc(all, func(r row) bool { return !within.Has(r.at) })
+	all = slices.DeleteFunc(all, func(r outcomeRow) bool { return !within.Has(r.at) })
 	if run != nil {
 		all = append(run.rows(), all...)
 	}
-	slices.SortStableFunc(all, func(a, b row) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order)) })
+	slices.SortStableFunc(all, func(a, b outcomeRow) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order)) })
 
 	if within.IsSet() && within.To < end.Now() {
-		return append(all, row{at: within.To, span: within, text: "the end of the range", rank: endOfRun, place: debugger.Place{At: within.To}})
+		return append(all, outcomeRow{at: within.To, span: within, text: "the end of the range", rank: endOfRun, place: debugger.SummaryPlace{At: within.To}})
 	}
-	return append(all, row{at: end.Now(), span: within, text: "the end of the run", rank: endOfRun, place: debugger.Place{IsEnd: true}})
+	return append(all, outcomeRow{at: end.Now(), span: within, text: "the end of the run", rank: endOfRun, place: debugger.SummaryPlace{IsEnd: true}})
 }
 
-var eventSigns = map[periods.Kind]rune{
+var eventSigns = map[periods.EventKind]rune{
 	periods.Command: theme.Fault, periods.Leader: theme.Leader, periods.StepDown: theme.Resigned, periods.Truncation: theme.Removed,
 	periods.Crash: theme.Failed, periods.Deadlock: theme.Failed, periods.Failure: theme.Failed, periods.Violation: theme.Failed,
 	periods.Unrecorded: theme.Unknown,
 }
 
 // eventsOfNode are the kinds whose sign is about one node.
-var eventsOfNode = []periods.Kind{periods.StepDown, periods.Truncation, periods.Crash, periods.Deadlock, periods.Failure}
+var eventsOfNode = []periods.EventKind{periods.StepDown, periods.Truncation, periods.Crash, periods.Deadlock, periods.Failure}
 
 // commandText returns a command as it was typed. Nobody has typed the one that ends a timed fault.
 func commandText(e periods.Event) string {
@@ -130,14 +130,14 @@ func commandWords(e periods.Event) string {
 	return e.Words.Does
 }
 
-func (r *Run) eventRows() (all []row) {
+func (r *RunSummary) eventRows() (all []outcomeRow) {
 	for _, e := range r.events {
 		text := e.String()
 		if e.Kind == periods.Command { // its sign has a column here
 			text = commandText(e)
 		}
-		place := debugger.Place{Events: e.Position + 1, Operation: sm.ID(e.Operation.ID), IsNotable: e.Kind != periods.Command}
-		is := row{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place}
+		place := debugger.SummaryPlace{Events: e.Position + 1, Operation: sm.ID(e.Operation.ID), IsNotable: e.Kind != periods.Command}
+		is := outcomeRow{at: e.At, order: e.Position, sign: eventSigns[e.Kind], text: text, place: place}
 		if e.Kind == periods.Command {
 			is.plain.text = commandWords(e)
 		}
@@ -157,17 +157,17 @@ func (r *Run) eventRows() (all []row) {
 	if r.unlisted > 0 && len(all) > 0 {
 		rest := all[len(all)-1]
 		rest.sign = grid.Ellipsis
-		rest.plain = words{}
+		rest.plain = rowText{}
 		rest.text = "the list lacks the last " + human.Count(r.unlisted, "event") + ". Go here, and press e for each"
 		all = append(all, rest)
 	}
 	return all
 }
 
-var itemSigns = map[outcome.Kind]rune{outcome.Slow: theme.Slow, outcome.Lag: theme.Slow, outcome.Undecided: theme.Unknown}
+var itemSigns = map[outcome.ItemKind]rune{outcome.Slow: theme.Slow, outcome.Lag: theme.Slow, outcome.Undecided: theme.Unknown}
 
 // withItems adds the items to the rows of the events. One that only restates an event takes over its row.
-func (r *Run) withItems(all []row) []row {
+func (r *RunSummary) withItems(all []outcomeRow) []outcomeRow {
 	onScreen := r.outcome.ForScreen()
 	for i, x := range r.outcome.Items {
 		at := slices.IndexFunc(r.events, func(e periods.Event) bool {
@@ -193,19 +193,19 @@ func (r *Run) withItems(all []row) []row {
 
 // eventOfStall returns the index of the event for an item's held stall, or -1. A stall is found between events, so the time of
 // that event can be much later.
-func (r *Run) eventOfStall(x outcome.Item) int {
+func (r *RunSummary) eventOfStall(x outcome.Item) int {
 	if x.HeldStall == (facts.HeldStall{}) {
 		return -1
 	}
 	return slices.IndexFunc(r.events, func(e periods.Event) bool { return e.HeldStall == x.HeldStall })
 }
 
-func (r *Run) itemRow(x outcome.Item) row {
-	is := row{at: x.Moment(), order: afterEvents, sign: cmp.Or(itemSigns[x.Kind], theme.Failed), text: strings.TrimSuffix(x.Harm(), ".")}
-	is.place = debugger.Place{Events: x.Events, Operation: sm.ID(x.Operation.ID), IsExact: x.Open}
+func (r *RunSummary) itemRow(x outcome.Item) outcomeRow {
+	is := outcomeRow{at: x.Moment(), order: afterEvents, sign: cmp.Or(itemSigns[x.Kind], theme.Failed), text: strings.TrimSuffix(x.Harm(), ".")}
+	is.place = debugger.SummaryPlace{Events: x.Events, Operation: sm.ID(x.Operation.ID), IsExact: x.Open}
 	is.span = pane.RangeAround(x.From, x.To)
 	is.stalls = x.Stalls
-	if slices.ContainsFunc(r.outcome.Writes, func(w outcome.Write) bool { return standsFor(x, w) }) {
+	if slices.ContainsFunc(r.outcome.Writes, func(w outcome.NamedWrite) bool { return standsFor(x, w) }) {
 		is.order = r.writes[x.Operation].began
 		is.isWrite = true
 	}
@@ -216,17 +216,17 @@ func (r *Run) itemRow(x outcome.Item) row {
 }
 
 // failureRows has the failure of a test, if there is one.
-func (r *Run) failureRows() []row {
+func (r *RunSummary) failureRows() []outcomeRow {
 	f := r.outcome.Failure
 	if f == nil {
 		return nil
 	}
-	place := debugger.Place{Events: f.Events, Operation: sm.ID(f.Operation.ID)}
-	return []row{{at: f.At, sign: theme.Failed, text: strings.TrimSuffix(f.String(), "."), rank: testFailure, place: place}}
+	place := debugger.SummaryPlace{Events: f.Events, Operation: sm.ID(f.Operation.ID)}
+	return []outcomeRow{{at: f.At, sign: theme.Failed, text: strings.TrimSuffix(f.String(), "."), rank: testFailure, place: place}}
 }
 
 // settled returns after how many events a failed write has both its answer and its fate. It is 0 if only the end shows that.
-func (r *Run) settled(w outcome.Write) int {
+func (r *RunSummary) settled(w outcome.NamedWrite) int {
 	if decided := r.writes[w.Operation].decided; decided > 0 || w.Fate == facts.NeverStored {
 		return max(w.Events, decided+1)
 	}
@@ -234,19 +234,19 @@ func (r *Run) settled(w outcome.Write) int {
 }
 
 // standsFor reports whether the row of an item makes that of a write unnecessary.
-func standsFor(x outcome.Item, w outcome.Write) bool {
+func standsFor(x outcome.Item, w outcome.NamedWrite) bool {
 	return len(x.Writes) > 0 && x.Operation == w.Operation && x.From == w.From
 }
 
 // writeRows has each of a handful of writes at its start.
-func (r *Run) writeRows() (all []row) {
+func (r *RunSummary) writeRows() (all []outcomeRow) {
 	for _, w := range r.outcome.Writes {
 		if slices.ContainsFunc(r.outcome.Items, func(x outcome.Item) bool { return standsFor(x, w) }) {
 			continue
 		}
 		sign, answer := answerOf(w)
-		place := debugger.Place{Events: w.Events, Operation: sm.ID(w.Operation.ID)}
-		all = append(all, row{
+		place := debugger.SummaryPlace{Events: w.Events, Operation: sm.ID(w.Operation.ID)}
+		all = append(all, outcomeRow{
 			at: w.From, span: pane.RangeAround(w.From, w.To), order: r.writes[w.Operation].began,
 			sign: sign, text: w.Name + ": " + answer, rank: singleWrite, place: place, isWrite: true,
 		})
@@ -254,7 +254,7 @@ func (r *Run) writeRows() (all []row) {
 	return all
 }
 
-func answerOf(w outcome.Write) (sign rune, text string) {
+func answerOf(w outcome.NamedWrite) (sign rune, text string) {
 	after := " after " + human.Duration(w.To-w.From)
 	switch {
 	case w.IsLost:
@@ -270,17 +270,17 @@ func answerOf(w outcome.Write) (sign rune, text string) {
 }
 
 // serverRows returns the slowest write and the marks of real servers.
-func serverRows(end replay.View) (all []row) {
+func serverRows(end replay.View) (all []outcomeRow) {
 	if w := end.SlowestWrite(); w.Known() {
 		answered, _, _ := w.Entered(w.State())
 		text := "the slowest write that succeeded: " + human.Duration(w.Since()-w.Born())
-		all = append(all, row{at: w.Born(), order: w.BornEvent(), sign: theme.Done, text: text, place: debugger.Place{Events: answered + 1, Operation: w.ID()}, isWrite: true})
+		all = append(all, outcomeRow{at: w.Born(), order: w.BornEvent(), sign: theme.Done, text: text, place: debugger.SummaryPlace{Events: answered + 1, Operation: w.ID()}, isWrite: true})
 	}
 
 	if j := end.Timeline().Join(); j != nil {
 		for _, m := range j.Marks {
-			place := debugger.Place{Note: notes.Note{Moment: notes.Moment{Seq: m.Seq, At: m.At}}, IsNote: true}
-			all = append(all, row{at: m.At, order: afterEvents, sign: theme.Note, text: "mark from " + m.Node + ": " + m.Text, rank: serverMark, place: place})
+			place := debugger.SummaryPlace{Note: notes.Note{Moment: notes.Moment{Seq: m.Seq, At: m.At}}, IsNote: true}
+			all = append(all, outcomeRow{at: m.At, order: afterEvents, sign: theme.Note, text: "mark from " + m.Node + ": " + m.Text, rank: serverMark, place: place})
 		}
 	}
 	return all

@@ -17,30 +17,30 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Run is what the list needs of a survey. It never changes, and has no timeline.
-type Run struct {
+// RunSummary is what the list needs of a survey. It never changes, and has no timeline.
+type RunSummary struct {
 	outcome  outcome.Outcome
 	headline narrate.Headline
 	quoting  narrate.Headline // the headline with the commands, which a search finds
 	losses   Losses
 	events   []periods.Event
-	unlisted int                    // events that came after those
-	writes   map[cond.Ref]positions // if there is only a handful
-	end      int                    // the number of events
-	marks    pane.Marks
+	unlisted int                         // events that came after those
+	writes   map[cond.Ref]writePositions // if there is only a handful
+	end      int                         // the number of events
+	marks    pane.TimelineMarks
 
-	requests map[cond.Ref]debugger.Place // the end of the request behind each truncation of a trace
+	requests map[cond.Ref]debugger.SummaryPlace // the end of the request behind each truncation of a trace
 }
 
-// positions has two events of a write.
-type positions struct {
+// writePositions has two events of a write.
+type writePositions struct {
 	began   int
 	decided int // its fate; 0 if that is open
 }
 
 // Of takes a survey that is complete at a view, and any of its tables. It fails like window.VisitMachines.
-func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, end replay.View) (*Run, error) {
-	r := &Run{outcome: s.Outcome, events: periods.Folded(s.Outcome.Events), unlisted: t.Unlisted, writes: map[cond.Ref]positions{}}
+func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, end replay.View) (*RunSummary, error) {
+	r := &RunSummary{outcome: s.Outcome, events: periods.Folded(s.Outcome.Events), unlisted: t.Unlisted, writes: map[cond.Ref]writePositions{}}
 	r.end = end.Events()
 	r.losses = losses
 	r.headline = headlineOf(&s.Outcome)
@@ -62,7 +62,7 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, 
 		writes = append(writes, w.Operation)
 	}
 	err := window.VisitMachines(ctx, end, writes, func(v replay.View, write *replay.Machine) {
-		is := positions{began: facts.FirstAttempt(v, write).BornEvent()}
+		is := writePositions{began: facts.FirstAttempt(v, write).BornEvent()}
 		if event, ok := v.Decided(v.Outcome(write)); ok {
 			is.decided = event
 		}
@@ -74,13 +74,13 @@ func Of(ctx context.Context, s *health.Survey, t *periods.Table, losses Losses, 
 }
 
 // Marks returns the rows for the timeline.
-func (r *Run) Marks() *pane.Marks { return &r.marks }
+func (r *RunSummary) Marks() *pane.TimelineMarks { return &r.marks }
 
 // Events returns how many events are added up.
-func (r *Run) Events() int { return r.end }
+func (r *RunSummary) Events() int { return r.end }
 
 // findRequests sets requests. In a trace of dqlite, only the request is linked to the entries that a truncation removes.
-func (r *Run) findRequests(ctx context.Context, end replay.View) error {
+func (r *RunSummary) findRequests(ctx context.Context, end replay.View) error {
 	var truncations []cond.Ref
 	for _, e := range r.events {
 		if e.IsTraced && e.Kind == periods.Truncation {
@@ -88,17 +88,17 @@ func (r *Run) findRequests(ctx context.Context, end replay.View) error {
 		}
 	}
 
-	r.requests = map[cond.Ref]debugger.Place{}
+	r.requests = map[cond.Ref]debugger.SummaryPlace{}
 	return window.VisitMachines(ctx, end, truncations, func(v replay.View, op *replay.Machine) {
 		if request := facts.CauseAs(v, v.Of(op), catalog.TruncatesBy); request.Known() {
 			last := max(facts.LastMove(request), facts.LastMove(v.Of(op)))
-			r.requests[op.Ref()] = debugger.Place{Events: last + 1, Operation: request.ID()}
+			r.requests[op.Ref()] = debugger.SummaryPlace{Events: last + 1, Operation: request.ID()}
 		}
 	})
 }
 
 // Headline has the worst item and the totals, with what the scene's recording lacks.
-func (r *Run) Headline(s *pane.Scene) narrate.Headline {
+func (r *RunSummary) Headline(s *pane.Scene) narrate.Headline {
 	if len(s.Unread) == 0 {
 		return r.headline
 	}

@@ -7,15 +7,15 @@ import (
 )
 
 // Searchable returns the rows of the list for a search. The headline belongs to the row on which the list opens.
-func Searchable(run *Run, s *pane.Scene) (all []search.Row) {
-	rows := rowsOf(run, s.End, s.Notes, pane.Range{})
+func Searchable(run *RunSummary, s *pane.Scene) (all []search.OutcomeRow) {
+	rows := rowsOf(run, s.End, s.Notes, pane.TimeRange{})
 	for _, r := range rows {
 		more := []string{r.detail}
 		if r.lost > 0 {
 			more = append(more, r.text+". "+human.Count(r.lost, "write")+human.Pick(r.lost, " is lost", " are lost"))
 		}
 		plain := map[string]string{r.text: r.plain.text, r.detail: r.plain.detail}
-		found := search.Row{At: r.at, Place: r.place, Text: r.text, More: more, Plain: plain}
+		found := search.OutcomeRow{At: r.at, Place: r.place, Text: r.text, More: more, Plain: plain}
 		if len(r.stalls) > 0 { // the live view's word for it
 			found.Topic = "outage"
 		}

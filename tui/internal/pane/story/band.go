@@ -10,12 +10,12 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Band is the pane at the bottom. It describes the selected server, lists the findings, or shows the line of the moment. Its keys
+// DetailPane is the pane at the bottom. It describes the selected server, lists the findings, or shows the line of the moment. Its keys
 // are those of the Story. It implements pane.Pane.
-type Band struct{ *Story }
+type DetailPane struct{ *Story }
 
 // Draw implements pane.Pane.
-func (b Band) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
+func (b DetailPane) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
 	server, line := s.Last.Newest(catalog.LoggedServer, s.Node), s.View.Newest(catalog.LoggedLine, "")
 	switch {
 	case s.Node != "" && server.Known():
@@ -30,7 +30,7 @@ func (b Band) Draw(c grid.Canvas, s *pane.Scene, _ bool) {
 }
 
 // Rows returns how many rows the band can use.
-func (b Band) Rows(s *pane.Scene) int {
+func (b DetailPane) Rows(s *pane.Scene) int {
 	if b.listing && s.Node == "" && b.findings.onChronology() {
 		return min(b.findings.rows(), 3) // the table needs the room
 	}
@@ -41,7 +41,7 @@ func (b Band) Rows(s *pane.Scene) int {
 }
 
 // Click implements pane.Pane. It selects a finding.
-func (b Band) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
+func (b DetailPane) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 	if list := &b.findings.list; b.listing && s.Node == "" && list.Top+y < b.findings.rows() {
 		list.At = list.Top + y
 		return b.chosen(s), true
@@ -50,7 +50,7 @@ func (b Band) Click(_, y int, s *pane.Scene) (pane.Action, bool) {
 }
 
 // Wheel implements pane.Pane.
-func (b Band) Wheel(lines int, s *pane.Scene) pane.Action {
+func (b DetailPane) Wheel(lines int, s *pane.Scene) pane.Action {
 	if lines < 0 {
 		return b.Do(pane.Up, s)
 	}

@@ -34,10 +34,10 @@ func chronologyOf(run replay.View) chronology {
 const shownMin = 3
 
 // layOut returns the rows of the page. If the table does not fit, it shows its end, below its header.
-func (o *chronology) layOut(s *pane.Scene, w, h int) (page []row) {
+func (o *chronology) layOut(s *pane.Scene, w, h int) (page []findingRow) {
 	prose := func(text string, bad bool) {
 		for _, line := range human.Wrap(s.Shown(text), min(w-2, proseMax)) {
-			page = append(page, row{text: line, bad: bad})
+			page = append(page, findingRow{text: line, bad: bad})
 		}
 	}
 
@@ -53,9 +53,9 @@ func (o *chronology) layOut(s *pane.Scene, w, h int) (page []row) {
 		o.size = size
 	}
 	if len(page) > 0 && len(page)+len(o.table) < h {
-		page = append(page, row{})
+		page = append(page, findingRow{})
 	}
-	page = append(page, row{text: grid.Clean(o.table[0].Text)})
+	page = append(page, findingRow{text: grid.Clean(o.table[0].Text)})
 
 	lines := o.table[1:]
 	o.shown = 0
@@ -63,11 +63,11 @@ func (o *chronology) layOut(s *pane.Scene, w, h int) (page []row) {
 		o.shown = room - 1
 		hidden := len(lines) - o.shown
 		o.back = max(0, min(o.back, hidden))
-		page = append(page, row{text: scrollHint(hidden-o.back, o.back), raw: true})
+		page = append(page, findingRow{text: scrollHint(hidden-o.back, o.back), raw: true})
 		lines = lines[hidden-o.back:][:o.shown]
 	}
 	for _, line := range lines {
-		page = append(page, row{text: grid.Clean(line.Text), bad: line.NoLeader})
+		page = append(page, findingRow{text: grid.Clean(line.Text), bad: line.NoLeader})
 	}
 	return page
 }

@@ -14,40 +14,40 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// findings is the list of the findings. The chronology comes before them, and a row about the logs themselves follows them.
-type findings struct {
+// findingList is the list of the findings. The chronology comes before them, and a row about the logs themselves follows them.
+type findingList struct {
 	chronology chronology
 	all        []*replay.Machine
-	list       pane.List
+	list       pane.ListCursor
 
 	// Of the selected one, as it was last drawn.
-	page        []row
-	columns     columns
+	page        []findingRow
+	columns     lineColumns
 	top, height int
 }
 
-// row is a row of a finding's page.
-type row struct {
+// findingRow is a row of a finding's page.
+type findingRow struct {
 	text string
 	line *replay.Machine // nil for prose
 	raw  bool            // it has sources, or the server's own words
 	bad  bool            // it is a cause, or a time without a leader
 }
 
-func (f *findings) rows() int { return f.first() + len(f.all) + 1 }
+func (f *findingList) rows() int { return f.first() + len(f.all) + 1 }
 
 // first returns the row of the first finding.
-func (f *findings) first() int {
+func (f *findingList) first() int {
 	if f.chronology.Page == nil {
 		return 0
 	}
 	return 1
 }
 
-func (f *findings) onChronology() bool { return f.list.At < f.first() }
+func (f *findingList) onChronology() bool { return f.list.At < f.first() }
 
 // scroll moves the page by some rows.
-func (f *findings) scroll(rows int) {
+func (f *findingList) scroll(rows int) {
 	if shown := f.chronology.shown; f.onChronology() && shown > 0 {
 		f.chronology.back -= max(-shown, min(rows, shown)) // its header and sentences stay
 	} else {
@@ -56,13 +56,13 @@ func (f *findings) scroll(rows int) {
 }
 
 // selected returns the finding under the cursor, or nil.
-func (f *findings) selected() *replay.Machine {
+func (f *findingList) selected() *replay.Machine {
 	return itemAt(f.all, f.list.At-f.first())
 }
 
 // moment returns the number of events at the moment of the selected finding. Lines can have the same time, so its own last one counts.
 // That of the chronology is the end. Without a finding, it is the moment of the first leader, or else the end.
-func (f *findings) moment(run replay.View) int {
+func (f *findingList) moment(run replay.View) int {
 	if f.onChronology() {
 		return run.Events()
 	}
@@ -113,7 +113,7 @@ func about(run replay.View) string {
 const detailMax = 2000
 
 // layOut returns the rows of the selected finding: what it adds to its headline, and its lines.
-func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
+func (f *findingList) layOut(s *pane.Scene, w, h int) (page []findingRow) {
 	if f.onChronology() {
 		return f.chronology.layOut(s, w, h)
 	}
@@ -126,7 +126,7 @@ func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
 	}
 	for paragraph := range strings.Lines(prose) {
 		for _, text := range grid.Wrap(s.Shown(human.Clip(strings.TrimSpace(paragraph), detailMax)), min(w-2, proseMax), 0) {
-			page = append(page, row{text: text})
+			page = append(page, findingRow{text: text})
 		}
 	}
 	if m == nil {
@@ -134,26 +134,26 @@ func (f *findings) layOut(s *pane.Scene, w, h int) (page []row) {
 	}
 	lines := f.layOutLines(s, m.Now().Effects(), w, h-len(page)-1)
 	if len(page) > 0 && len(page)+len(lines) < h {
-		page = append(page, row{})
+		page = append(page, findingRow{})
 	}
 	return append(page, lines...)
 }
 
 // layOutLines returns the rows for the lines of a finding. If they fit, each line has a second row with its source and the server's
 // own words. Else the sources are next to the lines or, on a narrow screen, below them.
-func (f *findings) layOutLines(s *pane.Scene, lines []replay.Link, w, h int) (page []row) {
+func (f *findingList) layOutLines(s *pane.Scene, lines []replay.Link, w, h int) (page []findingRow) {
 	var sources []string
 	both, sourceW := 2*len(lines) <= h, 0
 	for _, l := range lines {
-		if page = append(page, row{line: l.Machine}); both {
-			page = append(page, row{line: l.Machine, raw: true})
+		if page = append(page, findingRow{line: l.Machine}); both {
+			page = append(page, findingRow{line: l.Machine, raw: true})
 		} else {
 			sources, sourceW = append(sources, source(l.Machine.Now(), sourceMax)), max(sourceW, len(l.Machine.Subject()))
 		}
 	}
 	if f.columns = columnsOf(s, w, sourceW); f.columns.source == 0 && len(sources) > 0 {
 		for _, text := range grid.Wrap("from "+strings.Join(sources, ", "), w-4, 0) {
-			page = append(page, row{text: text, raw: true})
+			page = append(page, findingRow{text: text, raw: true})
 		}
 	}
 	return page
@@ -163,7 +163,7 @@ func (f *findings) layOutLines(s *pane.Scene, lines []replay.Link, w, h int) (pa
 const proseMax = 100
 
 // drawSelected draws the page of the selected finding.
-func (f *findings) drawSelected(c grid.Canvas, s *pane.Scene) {
+func (f *findingList) drawSelected(c grid.Canvas, s *pane.Scene) {
 	w, h := c.Size()
 	f.page, f.height = f.layOut(s, w, h), h
 	f.top = max(0, min(f.top, len(f.page)-h))
@@ -192,7 +192,7 @@ func (f *findings) drawSelected(c grid.Canvas, s *pane.Scene) {
 }
 
 // drawList draws a row for each finding.
-func (f *findings) drawList(c grid.Canvas, s *pane.Scene) {
+func (f *findingList) drawList(c grid.Canvas, s *pane.Scene) {
 	w, h := c.Size()
 	f.list.Fit(f.rows(), h)
 	numberW := len(human.Thousands(len(f.all))) + 1

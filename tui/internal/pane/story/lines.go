@@ -11,24 +11,24 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// lines is the list of the lines of all servers. Its cursor is the moment.
-type lines struct {
-	from    linesFrom
+// lineList is the list of the lines of all servers. Its cursor is the moment.
+type lineList struct {
+	from    lineListKey
 	all     []*replay.Machine // those that match the filter
 	sourceW int               // of the longest source
 	top     int
 	height  int // when last drawn
 }
 
-// linesFrom is everything that the list depends on.
-type linesFrom struct {
+// lineListKey is everything that the list depends on.
+type lineListKey struct {
 	events int
 	filter string
 }
 
 // read returns the position of the newest line at the moment, or -1.
-func (l *lines) read(s *pane.Scene) (now int) {
-	if from := (linesFrom{s.Last.Events(), s.Filter.String()}); from != l.from {
+func (l *lineList) read(s *pane.Scene) (now int) {
+	if from := (lineListKey{s.Last.Events(), s.Filter.String()}); from != l.from {
 		t := s.Last.Timeline()
 		l.from, l.all = from, s.Last.ByKind(catalog.LoggedLine)
 		if !s.Filter.Empty() {
@@ -45,7 +45,7 @@ func (l *lines) read(s *pane.Scene) (now int) {
 }
 
 // draw draws the lines around the moment. Those that show the finding stand out.
-func (l *lines) draw(c grid.Canvas, s *pane.Scene, finding *replay.Machine, focused bool) {
+func (l *lineList) draw(c grid.Canvas, s *pane.Scene, finding *replay.Machine, focused bool) {
 	w, h := c.Size()
 	now := l.read(s)
 	if len(l.all) == 0 {
@@ -74,7 +74,7 @@ func (l *lines) draw(c grid.Canvas, s *pane.Scene, finding *replay.Machine, focu
 }
 
 // scroll keeps some lines before and after the moment on the screen. After a jump, the moment is in the middle.
-func (l *lines) scroll(now, h int) {
+func (l *lineList) scroll(now, h int) {
 	if margin := h / 4; now < l.top || now >= l.top+h || h != l.height {
 		l.top = now - h/2
 	} else {
@@ -84,7 +84,7 @@ func (l *lines) scroll(now, h int) {
 }
 
 // move goes some lines down, or up.
-func (l *lines) move(s *pane.Scene, by int) pane.Action {
+func (l *lineList) move(s *pane.Scene, by int) pane.Action {
 	if now := l.read(s); len(l.all) > 0 && by != 0 {
 		return goTo(s, l.all[max(0, min(now+by, len(l.all)-1))])
 	}

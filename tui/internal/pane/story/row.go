@@ -10,8 +10,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// columns say where the parts of a line's row begin.
-type columns struct {
+// lineColumns say where the parts of a line's row begin.
+type lineColumns struct {
 	calendar                 replay.Calendar
 	time, server, sign, text int
 	source                   int // 0: no room
@@ -26,8 +26,8 @@ const (
 )
 
 // columnsOf returns the columns for a width. They only depend on the run, so nothing jumps.
-func columnsOf(s *pane.Scene, w, sourceW int) columns {
-	cols := columns{calendar: s.Last.Timeline().Calendar(), time: 3, w: w}
+func columnsOf(s *pane.Scene, w, sourceW int) lineColumns {
+	cols := lineColumns{calendar: s.Last.Timeline().Calendar(), time: 3, w: w}
 	cols.server = cols.time + len(cols.calendar.Short(0)) + 2
 	cols.sign = cols.server + nameWidth(s, true) + 1
 	cols.text = cols.sign + 2
@@ -55,7 +55,7 @@ func name(s *pane.Scene, m *replay.Machine) string {
 }
 
 // draw draws the row of a line: when, who, and what it means.
-func (cols columns) draw(c grid.Canvas, y int, s *pane.Scene, line replay.MachineView, style grid.Style) {
+func (cols lineColumns) draw(c grid.Canvas, y int, s *pane.Scene, line replay.MachineView, style grid.Style) {
 	c.Text(cols.time, y, theme.Soft, cols.calendar.Short(line.Born()))
 	c.Text(cols.server, y, style, name(s, line.Machine))
 	switch line.State() {

@@ -16,17 +16,17 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// Servers is the pane in the place of the cluster. It implements pane.Pane. The zero value is ready.
-type Servers struct {
+// ServerPane is the pane in the place of the cluster. It implements pane.Pane. The zero value is ready.
+type ServerPane struct {
 	pane.Base
-	list   pane.List
-	strips strips
+	list   pane.ListCursor
+	strips roleStrips
 	height int // rows for servers, when last drawn
-	lay    layout
+	lay    serverColumns
 }
 
-// layout says where the columns of the servers begin.
-type layout struct {
+// serverColumns says where the columns of the servers begin.
+type serverColumns struct {
 	star, role, term int
 	strip, stripW    int
 	clock, unreached int // 0: left out
@@ -52,7 +52,7 @@ func ordered(s *pane.Scene) (all []*replay.Machine, logged int) {
 	return all, logged
 }
 
-func (p *Servers) arrange(s *pane.Scene, w int) (lay layout) {
+func (p *ServerPane) arrange(s *pane.Scene, w int) (lay serverColumns) {
 	calendar := s.Last.Timeline().Calendar()
 	lay.star = nameWidth(s, false) + 2
 	lay.role = lay.star + 2
@@ -88,19 +88,19 @@ func termWord(w int) string {
 }
 
 // Rows returns how many servers get a row on a screen of a height. Those without a log only get one if there is room to spare.
-func (p *Servers) Rows(s *pane.Scene, h int) int {
+func (p *ServerPane) Rows(s *pane.Scene, h int) int {
 	all, logged := ordered(s)
 	return min(len(all), max(logged, h/6))
 }
 
 // Span returns the first column and the width of the roles over time. The timeline above them has the same.
-func (p *Servers) Span(s *pane.Scene, w int) (x, width int) {
+func (p *ServerPane) Span(s *pane.Scene, w int) (x, width int) {
 	lay := p.arrange(s, w)
 	return lay.strip, lay.stripW
 }
 
 // Draw implements pane.Pane.
-func (p *Servers) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
+func (p *ServerPane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	w, h := c.Size()
 	all, _ := ordered(s)
 	p.lay, p.height = p.arrange(s, w), max(1, h-1)
@@ -116,7 +116,7 @@ func (p *Servers) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 }
 
 // drawHeader draws the names of the columns, the signs, and how many servers have no row.
-func (p *Servers) drawHeader(c grid.Canvas, more int) {
+func (p *ServerPane) drawHeader(c grid.Canvas, more int) {
 	lay, x := &p.lay, 0
 	if more > 0 {
 		x = c.Text(1, 0, theme.Soft, strconv.Itoa(more)+" more")
@@ -133,7 +133,7 @@ func (p *Servers) drawHeader(c grid.Canvas, more int) {
 	}
 }
 
-func (p *Servers) drawRow(c grid.Canvas, y int, s *pane.Scene, m *replay.Machine) {
+func (p *ServerPane) drawRow(c grid.Canvas, y int, s *pane.Scene, m *replay.Machine) {
 	lay := &p.lay
 	if !hasLog(m) {
 		c.Text(1, y, theme.Soft, name(s, m))
@@ -141,7 +141,7 @@ func (p *Servers) drawRow(c grid.Canvas, y int, s *pane.Scene, m *replay.Machine
 		return
 	}
 	w, _ := c.Size()
-	state := whole(s.View).LoggedServer(m.Node())
+	state := endOfInstant(s.View).LoggedServer(m.Node())
 	c.Text(1, y, theme.Strong, name(s, m))
 	switch role := roleName(state.Role); {
 	case state.Role == catalog.ServerLeader:
@@ -186,9 +186,9 @@ func clockWords(server replay.MachineView) string {
 }
 
 // Do implements pane.Pane. Open shows only the lines of the server.
-func (p *Servers) Do(v keys.Verb, s *pane.Scene) pane.Action {
+func (p *ServerPane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	if v == pane.Open && s.Node != "" {
-		return pane.Command{Line: "filter node:" + s.Node}
+		return pane.RunCommand{Line: "filter node:" + s.Node}
 	}
 	p.Touch()
 	p.list.Do(v, len(s.Last.ByKind(catalog.LoggedServer)), p.height)
@@ -196,7 +196,7 @@ func (p *Servers) Do(v keys.Verb, s *pane.Scene) pane.Action {
 }
 
 // Enter implements pane.Pane.
-func (p *Servers) Enter(s *pane.Scene) pane.Action {
+func (p *ServerPane) Enter(s *pane.Scene) pane.Action {
 	if all, _ := ordered(s); p.list.At < len(all) {
 		return pane.SelectNode(s.View, all[p.list.At].Node())
 	}
@@ -204,7 +204,7 @@ func (p *Servers) Enter(s *pane.Scene) pane.Action {
 }
 
 // Click implements pane.Pane. A click on the roles over time goes to that moment.
-func (p *Servers) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
+func (p *ServerPane) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	if at := x - p.lay.strip; at >= 0 && at < p.lay.stripW {
 		return pane.GoTo{Events: overview.Scale{Run: s.Last, Width: p.lay.stripW}.At(at).Events()}, false
 	}
@@ -215,11 +215,11 @@ func (p *Servers) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 }
 
 // Wheel implements pane.Pane.
-func (p *Servers) Wheel(lines int, s *pane.Scene) pane.Action {
+func (p *ServerPane) Wheel(lines int, s *pane.Scene) pane.Action {
 	p.Touch()
 	p.list.Wheel(lines, len(s.Last.ByKind(catalog.LoggedServer)), p.height)
 	return nil
 }
 
 // Copy implements pane.Pane. It returns what is known about the files and the clocks.
-func (p *Servers) Copy(s *pane.Scene) string { return about(s.Last) }
+func (p *ServerPane) Copy(s *pane.Scene) string { return about(s.Last) }

@@ -1,8 +1,8 @@
 // Package story shows a run that is derived from server logs. Its three panes take the places of the cluster, the tree and the words:
 //
-//   - Servers has a row for each server, with its role over the whole time.
+//   - ServerPane has a row for each server, with its role over the whole time.
 //   - Story shows the chronology or a finding with its lines, or else the lines of all servers around the moment.
-//   - Band lists the findings, or else shows the line of the moment as the server wrote it.
+//   - DetailPane lists the findings, or else shows the line of the moment as the server wrote it.
 package story
 
 import (
@@ -21,8 +21,8 @@ type Story struct {
 	pane.Base
 	listing  bool // it shows the findings
 	moment   int  // the number of events at which it does
-	findings findings
-	lines    lines
+	findings findingList
+	lines    lineList
 }
 
 // ShowFindings shows the findings again, until the moment changes. It returns the number of events at the selected one.
@@ -73,7 +73,7 @@ func (p *Story) Headline(s *pane.Scene) narrate.Headline {
 
 // linesHeadline says how the cluster is, after the filter that narrows the lines.
 func linesHeadline(s *pane.Scene) narrate.Headline {
-	h := narrate.HeadlineOf(whole(s.View), nil)
+	h := narrate.HeadlineOf(endOfInstant(s.View), nil)
 	if !s.Filter.Empty() {
 		h.Text = narrate.JoinSentences("The lines are filtered by "+pane.FilterName(s.Filter.String())+".", h.Text)
 	}
@@ -181,8 +181,8 @@ func goTo(s *pane.Scene, line *replay.Machine) pane.Action {
 	return pane.GoTo{Events: s.Last.Timeline().EndOfInstant(line.BornEvent())}
 }
 
-// whole returns a moment at the end of its instant, with everything that its line shows. A search stops in the middle of one.
-func whole(v replay.View) replay.View {
+// endOfInstant returns a moment at the end of its instant, with everything that its line shows. A search stops in the middle of one.
+func endOfInstant(v replay.View) replay.View {
 	if v.Events() == 0 {
 		return v
 	}

@@ -10,23 +10,23 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// strips are the roles of the servers over the whole time. They are only read again if the run or the width changes.
-type strips struct {
+// roleStrips are the roles of the servers over the whole time. They are only read again if the run or the width changes.
+type roleStrips struct {
 	scale overview.Scale
-	cells map[*replay.Machine][]cell
+	cells map[*replay.Machine][]stripCell
 
 	events int    // of the run when term was read
 	term   uint64 // the highest one
 }
 
-// cell is a column of a strip.
-type cell struct {
+// stripCell is a column of a strip.
+type stripCell struct {
 	role sm.State
 	term uint64
 }
 
 // termMax returns the highest term of a run.
-func (p *strips) termMax(run replay.View) uint64 {
+func (p *roleStrips) termMax(run replay.View) uint64 {
 	for t := run.Timeline(); p.events < run.Events(); p.events++ {
 		if e := t.Event(p.events); e.Type == sm.Attributed && e.Key == catalog.AttrTerm {
 			p.term = max(p.term, uint64(max(0, e.Num)))
@@ -36,13 +36,13 @@ func (p *strips) termMax(run replay.View) uint64 {
 }
 
 // draw draws the strip of a server. The column of the moment is marked.
-func (p *strips) draw(c grid.Canvas, s *pane.Scene, server *replay.Machine) {
+func (p *roleStrips) draw(c grid.Canvas, s *pane.Scene, server *replay.Machine) {
 	w, _ := c.Size()
 	if w <= 0 {
 		return
 	}
 	if scale := (overview.Scale{Run: s.Last, Width: w}); scale != p.scale {
-		p.scale, p.cells = scale, map[*replay.Machine][]cell{}
+		p.scale, p.cells = scale, map[*replay.Machine][]stripCell{}
 	}
 	if p.cells[server] == nil {
 		p.cells[server] = cellsOf(p.scale, server)
@@ -63,9 +63,9 @@ func (p *strips) draw(c grid.Canvas, s *pane.Scene, server *replay.Machine) {
 }
 
 // cellsOf returns the roles of a server by column. If a column has several, the highest one wins, so that a short leadership shows.
-func cellsOf(scale overview.Scale, server *replay.Machine) []cell {
-	t, cells := scale.Run.Timeline(), make([]cell, scale.Width)
-	now, from := cell{}, 0
+func cellsOf(scale overview.Scale, server *replay.Machine) []stripCell {
+	t, cells := scale.Run.Timeline(), make([]stripCell, scale.Width)
+	now, from := stripCell{}, 0
 	fill := func(to int) {
 		for x := from; x <= to; x++ {
 			if c := &cells[x]; c.role == catalog.ServerUnknown || now.role > c.role && now.role != catalog.ServerStopped {
@@ -77,7 +77,7 @@ func cellsOf(scale overview.Scale, server *replay.Machine) []cell {
 		then := t.At(t.EndOfInstant(move.Event))
 		column := max(from, min(scale.Column(then), scale.Width-1))
 		fill(max(from, column-1))
-		if now, from = (cell{role: move.State}), column; now.role == catalog.ServerLeader {
+		if now, from = (stripCell{role: move.State}), column; now.role == catalog.ServerLeader {
 			now.term = then.Of(server).Number(catalog.AttrTerm)
 		}
 	}

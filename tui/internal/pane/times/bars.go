@@ -36,29 +36,29 @@ func (p *Pane) drawBars(c grid.Canvas, s *pane.Scene, hasHistogram bool) {
 // showsAverage reports whether the bars are those of an average write.
 func (p *Pane) showsAverage() bool { return p.opened == nil && p.isEven() && p.summary.OK > 0 }
 
-// table has the parts of an average write and, next to them, those of one write: the selected one, or
+// latencyTable has the parts of an average write and, next to them, those of one write: the selected one, or
 // else the subject. Without an average, it only has that write, or the waits of the selected period.
-type table struct {
+type latencyTable struct {
 	title  string // of the first column of numbers
 	more   string // of the second one; empty if there is none
 	period string // of the average
-	rows   []row
+	rows   []latencyRow
 	mixed  bool // the first column is the average of several writes
 	short  bool // there is no room for the total, which the headline says too
 }
 
-// row is a part of a write's time, in both columns.
-type row struct {
-	name   string
-	step   // not in a joined run
-	class  latency.Class
-	took   [2]sm.Time
-	folded bool // it is the sum of several parts
+// latencyRow is a part of a write's time, in both columns.
+type latencyRow struct {
+	name       string
+	latencyKey // not in a joined run
+	class      latency.ResourceClass
+	took       [2]sm.Time
+	folded     bool // it is the sum of several parts
 }
 
-// step is what the stretches in a row have in common.
-type step struct {
-	stage    latency.Stage
+// latencyKey is what the stretches in a row have in common.
+type latencyKey struct {
+	stage    latency.WriteStage
 	resource latency.Resource
 	own      bool
 }
@@ -73,8 +73,8 @@ const barCellsMin = 3
 const usualRows = 16
 
 // bars reads the table. If wide is not set, there is only room for one column.
-func (p *Pane) bars(s *pane.Scene, wide bool) table {
-	t := table{rows: make([]row, 0, usualRows)}
+func (p *Pane) bars(s *pane.Scene, wide bool) latencyTable {
+	t := latencyTable{rows: make([]latencyRow, 0, usualRows)}
 	if period := p.period(); period != nil && !p.isEven() {
 		t.title = "sum of the waits"
 		t.period = ", " + p.table.CellsOf(period).When + " s"
@@ -109,23 +109,23 @@ func (p *Pane) bars(s *pane.Scene, wide bool) table {
 				t.addWaits(w.Waits, s.Alias, column)
 			case column == 0:
 				for _, sum := range latency.Totals(latency.Renamed(w.Path, s.Alias.Of)) {
-					t.rows = append(t.rows, row{name: sum.Name, class: sum.Class, took: [2]sm.Time{sum.Took}})
+					t.rows = append(t.rows, latencyRow{name: sum.Name, class: sum.Class, took: [2]sm.Time{sum.Took}})
 				}
 			default: // it is compared with the average, stage by stage
 				t.add(w.Path, s.Alias, column)
 			}
 		}
 	}
-	slices.SortStableFunc(t.rows, func(a, b row) int { return cmp.Compare(a.stage, b.stage) })
+	slices.SortStableFunc(t.rows, func(a, b latencyRow) int { return cmp.Compare(a.stage, b.stage) })
 	return t
 }
 
 // single returns what the table needs of its one write.
-func (p *Pane) single(s *pane.Scene) (w latency.Brief, ok bool) {
+func (p *Pane) single(s *pane.Scene) (w latency.WriteRow, ok bool) {
 	v := s.Covered()
 	for _, id := range [...]sm.ID{s.Selected, s.Subject} {
 		if i := p.place(id); i >= 0 { // it may not be loaded
-			return p.writes()[i].Brief, true
+			return p.writes()[i].WriteRow, true
 		}
 		if m := v.Machine(id); pane.IsWrite(m) {
 			if w.Command, w.Name = m.Command(), m.Name(); v.Timeline().Joined() {
@@ -141,15 +141,15 @@ func (p *Pane) single(s *pane.Scene) (w latency.Brief, ok bool) {
 
 // add puts a path into a column of the table. If a stretch belongs to different nodes in the two
 // columns, its name has none.
-func (t *table) add(path []latency.Stretch, alias *pane.Aliases, column int) {
+func (t *latencyTable) add(path []latency.PathStretch, alias *pane.Aliases, column int) {
 	for _, s := range path {
-		of := step{s.Stage, s.Cause.Resource, s.Own}
+		of := latencyKey{s.Stage, s.Cause.Resource, s.Own}
 		s.Node, s.Cause, s.Held = alias.Of(s.Node), s.Cause.Renamed(alias.Of), false
 		name := s.Name()
-		i := slices.IndexFunc(t.rows, func(r row) bool { return r.step == of })
+		i := slices.IndexFunc(t.rows, func(r latencyRow) bool { return r.latencyKey == of })
 		if i < 0 {
 			i = len(t.rows)
-			t.rows = append(t.rows, row{name: name, step: of, class: s.Class()})
+			t.rows = append(t.rows, latencyRow{name: name, latencyKey: of, class: s.Class()})
 		}
 		if t.rows[i].name != name {
 			s.Node, s.Cause = "", latency.Cause{Resource: s.Cause.Resource}
@@ -160,21 +160,21 @@ func (t *table) add(path []latency.Stretch, alias *pane.Aliases, column int) {
 }
 
 // addWaits is add for real servers. Their writes have many short stretches, so a row is a cause.
-func (t *table) addWaits(waits []latency.Wait, alias *pane.Aliases, column int) {
+func (t *latencyTable) addWaits(waits []latency.CauseWait, alias *pane.Aliases, column int) {
 	for _, w := range waits {
 		w.Cause = w.Renamed(alias.Of)
 		name := w.Name()
-		i := slices.IndexFunc(t.rows, func(r row) bool { return r.name == name })
+		i := slices.IndexFunc(t.rows, func(r latencyRow) bool { return r.name == name })
 		if i < 0 {
 			i = len(t.rows)
-			t.rows = append(t.rows, row{name: name, class: w.Class()})
+			t.rows = append(t.rows, latencyRow{name: name, class: w.Class()})
 		}
 		t.rows[i].took[column] += w.Took
 	}
 }
 
 // fold adds up the shortest parts until the table fits into that many rows, with its header.
-func (t *table) fold(height int) {
+func (t *latencyTable) fold(height int) {
 	if len(t.rows)+2 <= height {
 		return
 	}
@@ -187,10 +187,10 @@ func (t *table) fold(height int) {
 	for _, r := range t.rows {
 		all[0], all[1] = all[0]+r.took[0], all[1]+r.took[1]
 	}
-	share := func(r row) float64 { // of the column in which the part matters most
+	share := func(r latencyRow) float64 { // of the column in which the part matters most
 		return max(float64(r.took[0])/float64(max(1, all[0])), float64(r.took[1])/float64(max(1, all[1])))
 	}
-	other := row{name: "other parts", folded: true}
+	other := latencyRow{name: "other parts", folded: true}
 	for len(t.rows) >= room && len(t.rows) > 0 {
 		i := 0
 		for k, r := range t.rows {
@@ -221,7 +221,7 @@ func ofOneWrite(unit human.Unit, parts []sm.Time) (texts []string, sum string) {
 
 // draw draws the table, with numbers that end before column end, and returns its height. It leaves
 // out parts that would print as zero.
-func (t *table) draw(c grid.Canvas, end int) int {
+func (t *latencyTable) draw(c grid.Canvas, end int) int {
 	if len(t.rows) == 0 {
 		return 0
 	}

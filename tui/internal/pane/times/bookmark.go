@@ -4,8 +4,8 @@ import "raftscope/tui/internal/pane"
 
 // Bookmark is what the pane shows, and where its cursor is. The zero value is the table, with the cursor on the worst period.
 type Bookmark struct {
-	opened *roster
-	at     mark
+	opened *openedPeriod
+	at     cursorMark
 	moved  bool
 }
 
@@ -23,7 +23,7 @@ func (p *Pane) Return(b Bookmark, s *pane.Scene) {
 
 	p.opened = b.opened
 	p.moved = b.moved
-	p.list = pane.List{}
+	p.list = pane.ListCursor{}
 	p.restore(b.at)
 	if p.Busy(s) {
 		p.wanted = b.at
@@ -32,9 +32,9 @@ func (p *Pane) Return(b Bookmark, s *pane.Scene) {
 }
 
 // PeriodRange returns the time of the period under the cursor. It is the zero value elsewhere.
-func (p *Pane) PeriodRange() pane.Range {
+func (p *Pane) PeriodRange() pane.TimeRange {
 	if !p.IsOnPeriod() {
-		return pane.Range{}
+		return pane.TimeRange{}
 	}
 	return pane.RangeAround(p.period().From, p.period().To)
 }

@@ -38,7 +38,7 @@ func (p *Pane) fate() *pane.FateRow {
 	return nil
 }
 
-func (p *Pane) write() *latency.Member {
+func (p *Pane) write() *latency.WriteListItem {
 	if _, writes, end := p.places(); writes <= p.cursor && p.cursor < end {
 		return &p.writes()[p.cursor-writes]
 	}
@@ -49,42 +49,42 @@ func (p *Pane) write() *latency.Member {
 func (p *Pane) IsOnPeriod() bool { return !p.addsUp() && p.period() != nil }
 
 // selected returns the write that the cursor stands for. It is zero if there is none.
-func (p *Pane) selected() pane.Visit {
+func (p *Pane) selected() pane.VisitSubject {
 	if w := p.write(); w != nil {
-		return pane.Visit{Machine: w.ID, Event: w.Event}
+		return pane.VisitSubject{Machine: w.ID, Event: w.Event}
 	}
 	if r := p.fate(); r != nil {
 		return r.Newest
 	}
-	return pane.Visit{}
+	return pane.VisitSubject{}
 }
 
 // place returns the position of a write in the list, or -1.
 func (p *Pane) place(id sm.ID) int {
-	return slices.IndexFunc(p.writes(), func(w latency.Member) bool { return w.ID == id })
+	return slices.IndexFunc(p.writes(), func(w latency.WriteListItem) bool { return w.ID == id })
 }
 
-// mark is what the cursor is on, in a form that outlives the figures.
-type mark struct {
+// cursorMark is what the cursor is on, in a form that outlives the figures.
+type cursorMark struct {
 	isFate bool
 	write  sm.ID   // 0 for a period
 	row    int     // among the fates or the writes
 	middle sm.Time // of a period, whose borders can move
 }
 
-func (p *Pane) mark() mark {
+func (p *Pane) mark() cursorMark {
 	fates, writes, _ := p.places()
 	switch {
 	case p.period() != nil:
-		return mark{middle: p.period().From + p.period().Took()/2}
+		return cursorMark{middle: p.period().From + p.period().Took()/2}
 	case p.fate() != nil:
-		return mark{isFate: true, write: p.selected().Machine, row: p.cursor - fates}
+		return cursorMark{isFate: true, write: p.selected().Machine, row: p.cursor - fates}
 	}
-	return mark{write: p.selected().Machine, row: p.cursor - writes}
+	return cursorMark{write: p.selected().Machine, row: p.cursor - writes}
 }
 
 // restore puts the cursor on a mark, or as near to it as it can.
-func (p *Pane) restore(m mark) {
+func (p *Pane) restore(m cursorMark) {
 	fates, writes, end := p.places()
 	switch {
 	case !p.moved && p.worst != nil:

@@ -20,23 +20,25 @@ const (
 	widthBeside = rosterWidth + moreEnd + 1 // from here on, the bars stand next to the list
 )
 
-// canvas is a part of the pane that knows its first row, for clicks.
-type canvas struct {
+// clickCanvas is a part of the pane that knows its first row, for clicks.
+type clickCanvas struct {
 	grid.Canvas
 	top int
 }
 
 // below returns the rows from y on.
-func (c canvas) below(y int) canvas {
+func (c clickCanvas) below(y int) clickCanvas {
 	_, h := c.Size()
-	return canvas{c.Rows(y, max(0, h-y)), c.top + y}
+	return clickCanvas{c.Rows(y, max(0, h-y)), c.top + y}
 }
 
 // corner returns at most the first w columns and h rows.
-func (c canvas) corner(w, h int) canvas { return canvas{c.Sub(grid.Rect{W: w, H: max(0, h)}), c.top} }
+func (c clickCanvas) corner(w, h int) clickCanvas {
+	return clickCanvas{c.Sub(grid.Rect{W: w, H: max(0, h)}), c.top}
+}
 
 // offer makes a row a place for the cursor, and marks w cells of it if the cursor is there.
-func (p *Pane) offer(c canvas, y, w, place int) {
+func (p *Pane) offer(c clickCanvas, y, w, place int) {
 	if _, h := c.Size(); y >= h {
 		return
 	}
@@ -56,7 +58,7 @@ func (p *Pane) Draw(c grid.Canvas, s *pane.Scene, focused bool) {
 		p.atRow = append(p.atRow, -1)
 	}
 
-	all := canvas{Canvas: c}
+	all := clickCanvas{Canvas: c}
 	switch {
 	case p.addsUp():
 	case p.opened != nil:
@@ -107,7 +109,7 @@ func gapIn(h int) int {
 }
 
 // drawOverview draws the table, which gets all the room that the lists can spare.
-func (p *Pane) drawOverview(c canvas, s *pane.Scene) {
+func (p *Pane) drawOverview(c clickCanvas, s *pane.Scene) {
 	_, h := c.Size()
 	on := p.mark()
 	p.fates = pane.FateRows(&p.failed, max(1, (h-6)/3), s.Alias)
@@ -127,7 +129,7 @@ func (p *Pane) drawOverview(c canvas, s *pane.Scene) {
 func withHeader(rows int) int { return rows + min(rows, 1) }
 
 // drawDetails draws the lists in some columns. The bars and the histogram get the room that is left.
-func (p *Pane) drawDetails(c canvas, s *pane.Scene, width int) {
+func (p *Pane) drawDetails(c clickCanvas, s *pane.Scene, width int) {
 	w, h := c.Size()
 	lists := c.corner(width-4, h)
 	if _, hasRoom := lists.Size(); p.opened == nil && hasRoom >= withHeader(len(p.fates)) {

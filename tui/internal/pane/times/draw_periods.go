@@ -10,27 +10,27 @@ import (
 // columnGap is the room between two columns of the table.
 const columnGap = 2
 
-// sheet is the table of periods, laid out for the screen.
-type sheet struct {
-	of sheetOf
+// periodTable is the table of periods, laid out for the screen.
+type periodTable struct {
+	of periodTableKey
 
 	headers   []string
 	ends      []int // of the columns of figures that have room
 	remarks   string
 	remarksAt int
-	rows      []sheetRow
-	scroll    pane.List
+	rows      []periodTableRow
+	scroll    pane.ListCursor
 }
 
-// sheetOf is everything that a sheet depends on.
-type sheetOf struct {
-	figures *sum
+// periodTableKey is everything that a periodTable depends on.
+type periodTableKey struct {
+	figures *runSum
 	alias   *pane.Aliases
 	w, room int
 }
 
-// sheetRow is a period, a line of events, or the remarks that have no room next to their period.
-type sheetRow struct {
+// periodTableRow is a period, a line of events, or the remarks that have no room next to their period.
+type periodTableRow struct {
 	period int      // its place, or -1 for events
 	cells  []string // events only have the first one, and remarks none
 	text   string
@@ -38,20 +38,20 @@ type sheetRow struct {
 }
 
 // layOut returns the table with as many events as fit into some rows. If even the shortest one is too long, it scrolls.
-func (p *Pane) layOut(s *pane.Scene, w, room int) *sheet {
-	of := sheetOf{p.scanned, s.Alias, w, room}
+func (p *Pane) layOut(s *pane.Scene, w, room int) *periodTable {
+	of := periodTableKey{p.scanned, s.Alias, w, room}
 	if p.sheet.of == of {
 		return &p.sheet
 	}
 	t := &p.sheet
-	*t = sheet{of: of, scroll: t.scroll}
-	ofPeriods := t.measure(&p.figures, s)
+	*t = periodTable{of: of, scroll: t.scroll}
+	ofPeriods := t.measure(&p.runFigures, s)
 
 	extra := 1 - len(ofPeriods) // the header, and the rows of remarks
 	for _, rows := range ofPeriods {
 		extra += len(rows)
 	}
-	var lines []periods.Line
+	var lines []periods.TableLine
 	for _, lines = range p.lines {
 		if len(lines)+extra <= room {
 			break
@@ -60,7 +60,7 @@ func (p *Pane) layOut(s *pane.Scene, w, room int) *sheet {
 
 	for _, l := range lines {
 		if l.Period == nil {
-			t.rows = append(t.rows, sheetRow{period: -1, cells: []string{l.When()}, text: s.Shown(l.Text()), style: theme.Soft})
+			t.rows = append(t.rows, periodTableRow{period: -1, cells: []string{l.When()}, text: s.Shown(l.Text()), style: theme.Soft})
 			continue
 		}
 		t.rows = append(t.rows, ofPeriods[0]...)
@@ -70,7 +70,7 @@ func (p *Pane) layOut(s *pane.Scene, w, room int) *sheet {
 }
 
 // measure places the columns, and returns the rows of each period.
-func (t *sheet) measure(f *figures, s *pane.Scene) (ofPeriods [][]sheetRow) {
+func (t *periodTable) measure(f *runFigures, s *pane.Scene) (ofPeriods [][]periodTableRow) {
 	columns := f.table.Columns()
 	last := len(columns) - 1
 	cells := make([][]string, len(f.periods))
@@ -99,7 +99,7 @@ func (t *sheet) measure(f *figures, s *pane.Scene) (ofPeriods [][]sheetRow) {
 	t.remarksAt = x
 
 	for i, period := range f.periods {
-		row := sheetRow{period: i, cells: cells[i], text: cells[i][last], style: theme.Ink}
+		row := periodTableRow{period: i, cells: cells[i], text: cells[i][last], style: theme.Ink}
 		if period.Slow || period.Failed > 0 {
 			row.style = theme.Strong
 		}
@@ -107,21 +107,21 @@ func (t *sheet) measure(f *figures, s *pane.Scene) (ofPeriods [][]sheetRow) {
 			if hasWaits[i] {
 				t.remarks = columns[last].Header
 			}
-			ofPeriods = append(ofPeriods, []sheetRow{row})
+			ofPeriods = append(ofPeriods, []periodTableRow{row})
 			continue
 		}
-		below := sheetRow{period: i, text: row.text, style: row.style}
+		below := periodTableRow{period: i, text: row.text, style: row.style}
 		if hasWaits[i] {
 			below.text = periods.WaitedFor + " " + row.text
 		}
 		row.text = ""
-		ofPeriods = append(ofPeriods, []sheetRow{row, below})
+		ofPeriods = append(ofPeriods, []periodTableRow{row, below})
 	}
 	return ofPeriods
 }
 
 // drawPeriods draws the table into at most some rows, and returns its height.
-func (p *Pane) drawPeriods(c canvas, s *pane.Scene, room int) int {
+func (p *Pane) drawPeriods(c clickCanvas, s *pane.Scene, room int) int {
 	if len(p.lines[0]) == 0 || room < 2 {
 		return 0
 	}
@@ -154,7 +154,7 @@ func (p *Pane) drawPeriods(c canvas, s *pane.Scene, room int) int {
 }
 
 // scrollTo shows a period with the events that follow it, and as far as possible those before it.
-func (t *sheet) scrollTo(period, height int) {
+func (t *periodTable) scrollTo(period, height int) {
 	show := func(row int) {
 		t.scroll.At = row
 		t.scroll.Fit(len(t.rows), height)
@@ -177,7 +177,7 @@ func (t *sheet) scrollTo(period, height int) {
 	}
 }
 
-func (t *sheet) drawRow(c grid.Canvas, y int, row sheetRow) {
+func (t *periodTable) drawRow(c grid.Canvas, y int, row periodTableRow) {
 	for k, cell := range row.cells[:min(len(row.cells), len(t.ends))] {
 		c.Right(t.ends[k], y, row.style, cell)
 	}

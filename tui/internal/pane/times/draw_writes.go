@@ -12,7 +12,7 @@ import (
 )
 
 // drawFates draws the failed writes by fate, and returns their height.
-func (p *Pane) drawFates(c canvas) int {
+func (p *Pane) drawFates(c clickCanvas) int {
 	if len(p.fates) == 0 {
 		return 0
 	}
@@ -26,7 +26,7 @@ func (p *Pane) drawFates(c canvas) int {
 }
 
 // drawWrites fills a canvas with the list of writes and its header.
-func (p *Pane) drawWrites(c canvas, s *pane.Scene) {
+func (p *Pane) drawWrites(c clickCanvas, s *pane.Scene) {
 	const beganWidth, beganFrom = 12, 76
 	w, h := c.Size()
 	all := p.writes()
@@ -69,7 +69,7 @@ func (p *Pane) drawWrites(c canvas, s *pane.Scene) {
 }
 
 // drawWhy draws the error of a write, what it still waits for, or else its longest part.
-func drawWhy(c grid.Canvas, s *pane.Scene, write *latency.Member, unit human.Unit) {
+func drawWhy(c grid.Canvas, s *pane.Scene, write *latency.WriteListItem, unit human.Unit) {
 	const errorMax, numberWidth = 200, 6
 	w, _ := c.Size()
 	if write.Error != "" {

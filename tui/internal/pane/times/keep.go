@@ -5,7 +5,7 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// Keep implements pane.Keeper. The place has the selected write already.
+// Keep implements pane.PlaceKeeper. The place has the selected write already.
 func (p *Pane) Keep(_ *pane.Scene, place *grammar.Place) {
 	switch on := p.mark(); {
 	case p.opened != nil:
@@ -19,19 +19,19 @@ func (p *Pane) Keep(_ *pane.Scene, place *grammar.Place) {
 	}
 }
 
-// Resume implements pane.Keeper. The figures are still to come.
+// Resume implements pane.PlaceKeeper. The figures are still to come.
 func (p *Pane) Resume(s *pane.Scene, place grammar.Place) {
 	isOnWrite := pane.IsWrite(s.Machine()) && place.Row.Form != 0
 	switch {
 	case place.List == grammar.ListWrites:
-		p.reopens = &mark{middle: place.Line.At}
-		p.wanted = mark{write: s.Selected}
+		p.reopens = &cursorMark{middle: place.Line.At}
+		p.wanted = cursorMark{write: s.Selected}
 	case place.Cursor > 0:
-		p.wanted = mark{isFate: true, row: place.Cursor - 1}
+		p.wanted = cursorMark{isFate: true, row: place.Cursor - 1}
 	case place.Line.At > 0:
-		p.wanted = mark{middle: place.Line.At}
+		p.wanted = cursorMark{middle: place.Line.At}
 	case isOnWrite:
-		p.wanted = mark{write: s.Selected}
+		p.wanted = cursorMark{write: s.Selected}
 	default:
 		return
 	}

@@ -14,9 +14,9 @@ import (
 // rosterMax is how many failed writes of a period are listed, and how many others.
 const rosterMax = 500
 
-// roster is an opened period with its writes. It stays as it is while the run continues, although the table may get other borders.
-type roster struct {
-	latency.Roster
+// openedPeriod is an opened period with its writes. It stays as it is while the run continues, although the table may get other borders.
+type openedPeriod struct {
+	latency.WriteList
 	period   periods.Period
 	sentence string
 	isLast   bool // it also has what happened at its end
@@ -29,9 +29,9 @@ type roster struct {
 // open lists the writes of a period of the table.
 func (p *Pane) open(period *periods.Period) {
 	isLast := period == &p.table.Periods[len(p.table.Periods)-1]
-	p.opened = &roster{period: *period, sentence: p.table.Sentence(period), isLast: isLast}
+	p.opened = &openedPeriod{period: *period, sentence: p.table.Sentence(period), isLast: isLast}
 	p.cursor = 0
-	p.list = pane.List{}
+	p.list = pane.ListCursor{}
 	p.moved = true
 }
 
@@ -39,15 +39,15 @@ func (p *Pane) open(period *periods.Period) {
 func (p *Pane) IsOpen() bool { return p.opened != nil }
 
 // step returns the step that finds the writes, in the run up to a view.
-func (r *roster) step(v replay.View) pane.Step {
-	span := r.period.Span
+func (r *openedPeriod) step(v replay.View) pane.ScanStep {
+	span := r.period.TimeSpan
 	if r.isLast {
 		span.To++
 	}
-	return pane.Step{Of: r, Loads: true, Run: func(ctx context.Context) func() error {
-		found, err := latency.RosterOf(ctx, v, span, rosterMax)
+	return pane.ScanStep{Of: r, Loads: true, Run: func(ctx context.Context) func() error {
+		found, err := latency.WriteListOf(ctx, v, span, rosterMax)
 		return func() error {
-			r.Roster = found
+			r.WriteList = found
 			r.err = err
 			r.isRead = true
 			r.isNews = true
@@ -57,7 +57,7 @@ func (r *roster) step(v replay.View) pane.Step {
 }
 
 // title says how many writes there are, and which of them are listed.
-func (r *roster) title() string {
+func (r *openedPeriod) title() string {
 	switch {
 	case !r.isRead:
 		return "Looking for its writes."

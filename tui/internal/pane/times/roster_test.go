@@ -52,7 +52,7 @@ func listed(p *times.Pane, s *pane.Scene) (all []sm.ID) {
 }
 
 // writesIn looks at every write of a whole run, and returns those of a period, the slowest first.
-func writesIn(v replay.View, span latency.Span) (all []sm.ID) {
+func writesIn(v replay.View, span latency.TimeSpan) (all []sm.ID) {
 	took := map[sm.ID]sm.Time{}
 	for _, exec := range v.ByKind(catalog.Exec) {
 		call := facts.CallOf(v, exec)
@@ -69,7 +69,7 @@ func TestEnterListsTheWritesOfAPeriod(t *testing.T) {
 	tier.Slow(t)
 	whole := scenariotest.Lines(t, troubled)
 	long := windowtest.Roll(t, whole, 500, nil).Newest()
-	if window.Has(long.View(), whole.AtTime(4e9).Events()) {
+	if window.IsExactFrom(long.View(), whole.AtTime(4e9).Events()) {
 		t.Fatal("the stall is loaded")
 	}
 	servers := servertest.Join(t, servertest.Record(t, servertest.Options{}, func(c *servertest.Cluster) {
@@ -98,7 +98,7 @@ func TestEnterListsTheWritesOfAPeriod(t *testing.T) {
 			if period.IsIdle() {
 				continue
 			}
-			span := period.Span
+			span := period.TimeSpan
 			if i == len(table.Periods)-1 {
 				span.To++
 			}

@@ -9,12 +9,14 @@ import (
 )
 
 // isAt reports whether a sum, which may be nil, is that of a moment.
-func (s *sum) isAt(v replay.View) bool { return s != nil && s.moment == v.Events() && s.now == v.Now() }
+func (s *runSum) isAt(v replay.View) bool {
+	return s != nil && s.moment == v.Events() && s.now == v.Now()
+}
 
 // ScanWhole returns the next step toward Whole. It continues the pane's own scan, so a run is only read once for both.
-func (p *Pane) ScanWhole(end replay.View) pane.Step {
+func (p *Pane) ScanWhole(end replay.View) pane.ScanStep {
 	if p.whole.isAt(end) {
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
 
 	step := p.scan.Toward(end)
@@ -36,7 +38,7 @@ func (p *Pane) keepWhole(end replay.View) {
 }
 
 // Whole returns what happened up to the end of the run, or else the progress toward that. If the run grows, it can be a little older.
-func (p *Pane) Whole(end replay.View) (_ *recap.Run, percent int, err error) {
+func (p *Pane) Whole(end replay.View) (_ *recap.RunSummary, percent int, err error) {
 	p.keepWhole(end)
 	if p.whole != nil {
 		return p.whole.recap, 100, nil
@@ -47,7 +49,7 @@ func (p *Pane) Whole(end replay.View) (_ *recap.Run, percent int, err error) {
 }
 
 // ScanOutcome returns the next step toward Outcome.
-func (p *Pane) ScanOutcome(s *pane.Scene) pane.Step {
+func (p *Pane) ScanOutcome(s *pane.Scene) pane.ScanStep {
 	if s.Range.IsSet() {
 		return p.scan.Covering(s)
 	}
@@ -55,7 +57,7 @@ func (p *Pane) ScanOutcome(s *pane.Scene) pane.Step {
 }
 
 // Outcome is Whole for the range of a scene, if that has one.
-func (p *Pane) Outcome(s *pane.Scene) (_ *recap.Run, percent int, err error) {
+func (p *Pane) Outcome(s *pane.Scene) (_ *recap.RunSummary, percent int, err error) {
 	if !s.Range.IsSet() {
 		return p.Whole(s.End)
 	}
@@ -69,7 +71,7 @@ func (p *Pane) Outcome(s *pane.Scene) (_ *recap.Run, percent int, err error) {
 
 // Marks returns the rows for the timeline, or nil if no outcome is known. That of the whole run comes first, because a range may
 // have nothing with which to compare its slow writes.
-func (p *Pane) Marks(s *pane.Scene) *pane.Marks {
+func (p *Pane) Marks(s *pane.Scene) *pane.TimelineMarks {
 	if whole, _, _ := p.Whole(s.End); whole != nil && whole.Marks().Until >= s.Range.To {
 		return whole.Marks()
 	}

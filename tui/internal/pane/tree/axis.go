@@ -17,14 +17,14 @@ func axisRows(height int) int {
 	return 1
 }
 
-// axis maps time to columns. All bars of a tree share one.
-type axis struct {
+// timeAxis maps time to columns. All bars of a tree share one.
+type timeAxis struct {
 	from, to sm.Time
 	zero     sm.Time // from which its labels count; never after from
 	unit     human.Unit
 	one      sm.Time // of the unit
 
-	folding      folding
+	folding      axisFolds
 	lacksHeading bool // the pane is too low for the row that has the unit
 
 	// See fit.
@@ -45,7 +45,7 @@ var tenths = []sm.Time{10, 20, 50, 12, 15, 25, 30, 40, 60, 80}
 
 // newAxis returns an axis for the life of the first row. It leaves room for what is still to come,
 // and for what happens soon after.
-func newAxis(v replay.View, rows []row) axis {
+func newAxis(v replay.View, rows []machineRow) timeAxis {
 	root := rows[0]
 	motion, took := latency.BarMotion(v, root.MachineView)
 	took = min(took, axisMax)
@@ -81,8 +81,8 @@ func isAged(m replay.MachineView, from sm.Time) bool {
 }
 
 // axisOf returns an axis for a time.
-func axisOf(from, length sm.Time) axis {
-	a := axis{from: from, to: from + length, zero: from, one: 1e6}
+func axisOf(from, length sm.Time) timeAxis {
+	a := timeAxis{from: from, to: from + length, zero: from, one: 1e6}
 	if length >= 10e9 {
 		a.one = 1e9
 	}
@@ -91,7 +91,7 @@ func axisOf(from, length sm.Time) axis {
 }
 
 // fit spreads the axis over w columns.
-func (a *axis) fit(v replay.View, w int) {
+func (a *timeAxis) fit(v replay.View, w int) {
 	a.w = max(1, w-1)
 	if a.folding.bursts != nil {
 		a.fold(w)
@@ -103,16 +103,16 @@ func (a *axis) fit(v replay.View, w int) {
 }
 
 // has reports whether a time is on the axis.
-func (a *axis) has(at sm.Time) bool { return a.from <= at && at <= a.to }
+func (a *timeAxis) has(at sm.Time) bool { return a.from <= at && at <= a.to }
 
 // shows reports whether some of a machine's time is on the axis.
-func (a *axis) shows(v replay.View, m replay.MachineView) bool {
+func (a *timeAxis) shows(v replay.View, m replay.MachineView) bool {
 	_, took := latency.BarMotion(v, m)
 	return m.Born() <= a.to && m.Born()+took >= a.from
 }
 
 // offset says where a machine is that the axis does not show: "at 510 ms", or "1.49 s earlier" than its start.
-func (a *axis) offset(v replay.View, m replay.MachineView) string {
+func (a *timeAxis) offset(v replay.View, m replay.MachineView) string {
 	if m.Born() > a.to {
 		return "at " + human.Duration(m.Born()-a.zero)
 	}
@@ -136,7 +136,7 @@ func round(d sm.Time, tenths []sm.Time) sm.Time {
 }
 
 // column returns the column of a time. Earlier times are in the first one, later ones in the last.
-func (a *axis) column(at sm.Time) int {
+func (a *timeAxis) column(at sm.Time) int {
 	at = min(max(at, a.from), a.to)
 	if a.folding.isFolded() {
 		return a.folding.column(at)
@@ -145,7 +145,7 @@ func (a *axis) column(at sm.Time) int {
 }
 
 // timeAt returns the first time in a column, or the end of the axis if there is none.
-func (a *axis) timeAt(column int) sm.Time {
+func (a *timeAxis) timeAt(column int) sm.Time {
 	from, to := a.from, a.to
 	for from < to {
 		if middle := from + (to-from)/2; a.column(middle) < column {

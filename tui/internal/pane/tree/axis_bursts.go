@@ -27,7 +27,7 @@ const foldMax = axisMax / barMax
 const burstUsual = sm.Time(8 * time.Millisecond)
 
 // storyAxis returns the axis for the lines of the body.
-func (t *Tree) storyAxis(s *pane.Scene) axis {
+func (t *Tree) storyAxis(s *pane.Scene) timeAxis {
 	rows := t.rows
 	if whole := t.whole.rows[:t.whole.own]; len(whole) > 0 && !t.request.isRetried() { // folding changes no scale
 		rows = whole
@@ -40,7 +40,7 @@ func (t *Tree) storyAxis(s *pane.Scene) axis {
 	from, end, settled := t.storySpan()
 	if bursts := t.burstsOf(s, from, end); bursts != nil {
 		a := axisOf(from, max(end, bursts[len(bursts)-1].To)-from)
-		a.folding = folding{bursts: bursts, end: a.to, settled: settled}
+		a.folding = axisFolds{bursts: bursts, end: a.to, settled: settled}
 		return a
 	}
 	if from < plain.from || end > plain.to {
@@ -50,7 +50,7 @@ func (t *Tree) storyAxis(s *pane.Scene) axis {
 }
 
 // storySpan returns when the root began, and when its fate was settled: committed, or removed. Until then, that is the present.
-func (g *grower) storySpan() (from, end sm.Time, settled bool) {
+func (g *rowBuilder) storySpan() (from, end sm.Time, settled bool) {
 	root := g.rows[0]
 	from = root.Born()
 	end = facts.EndOf(g.v, root.Machine)
@@ -97,8 +97,8 @@ func (t *Tree) burstsOf(s *pane.Scene, from, end sm.Time) []timefold.Burst {
 	return slices.DeleteFunc(bursts, func(b timefold.Burst) bool { return b.From > from && b.Disk == 0 && !b.Election })
 }
 
-// activity is what the lines of a tree do between two times.
-type activity struct {
+// lineActivity is what the lines of a tree do between two times.
+type lineActivity struct {
 	from, to    sm.Time
 	parts       []timefold.Burst
 	firstDisk   sm.Time // the first disk work that is over
@@ -108,8 +108,8 @@ type activity struct {
 // movesMax limits the moves of one line that decide the pauses.
 const movesMax = 32
 
-func (t *Tree) activityOf(s *pane.Scene, from, to sm.Time) activity {
-	all := activity{from: from, to: to, parts: make([]timefold.Burst, 0, 4*len(t.body))}
+func (t *Tree) activityOf(s *pane.Scene, from, to sm.Time) lineActivity {
+	all := lineActivity{from: from, to: to, parts: make([]timefold.Burst, 0, 4*len(t.body))}
 	all.add(timefold.Instant(from))
 	all.add(timefold.Instant(to))
 	for i := range t.body {
@@ -142,14 +142,14 @@ func (t *Tree) activityOf(s *pane.Scene, from, to sm.Time) activity {
 	return all
 }
 
-func (all *activity) add(instant timefold.Burst) {
+func (all *lineActivity) add(instant timefold.Burst) {
 	if all.from <= instant.From && instant.From <= all.to {
 		all.parts = append(all.parts, instant)
 	}
 }
 
 // addDisk adds disk work, also just after the end: the followers of a late commit are only a moment behind.
-func (all *activity) addDisk(from, to sm.Time) {
+func (all *lineActivity) addDisk(from, to sm.Time) {
 	work := timefold.DiskWork(max(from, all.from), min(to, all.to+burstUsual))
 	if work.From <= work.To {
 		all.parts = append(all.parts, work)
@@ -157,8 +157,8 @@ func (all *activity) addDisk(from, to sm.Time) {
 	}
 }
 
-func (all *activity) addMachine(v replay.View, m replay.MachineView) {
-	all.add(timefold.Burst{From: m.Born(), To: m.Born(), Election: facts.Is(m, catalog.Election)})
+func (all *lineActivity) addMachine(v replay.View, m replay.MachineView) {
+	all.add(timefold.Burst{From: m.Born(), To: m.Born(), Election: facts.IsKind(m, catalog.Election)})
 
 	if at, isForgotten := facts.ForgottenAt(v, m); isForgotten {
 		all.add(timefold.Instant(at))
@@ -176,7 +176,7 @@ func (all *activity) addMachine(v replay.View, m replay.MachineView) {
 	switch {
 	case facts.IsMessage(m):
 		trip := facts.TripOf(v, m)
-		for _, leg := range [...]facts.Leg{trip.Request, trip.Answer} {
+		for _, leg := range [...]facts.TripLeg{trip.Request, trip.Answer} {
 			if leg.Fate == facts.LegArrived || leg.Fate.IsLost() {
 				all.add(timefold.Instant(leg.To))
 			}

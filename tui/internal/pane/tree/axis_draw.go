@@ -13,14 +13,14 @@ import (
 const tickSpace = 5
 
 // draw draws the labels and the moment on the screen, in the first row and from column x on.
-func (a *axis) draw(c grid.Canvas, x int) {
+func (a *timeAxis) draw(c grid.Canvas, x int) {
 	if a.w < tickSpace {
 		return
 	}
 
 	c = c.Sub(grid.Rect{X: x, W: a.w + 1, H: 1})
 	if !a.folding.isFolded() {
-		a.drawTicks(c, segment{from: a.from, perColumn: (a.to - a.from) / sm.Time(a.w), w: a.w + 1}, a.to, 0)
+		a.drawTicks(c, axisSegment{from: a.from, perColumn: (a.to - a.from) / sm.Time(a.w), w: a.w + 1}, a.to, 0)
 	}
 	for i, s := range a.folding.segments {
 		until := a.to
@@ -38,14 +38,14 @@ func (a *axis) draw(c grid.Canvas, x int) {
 }
 
 // label returns the shortest label of a burst.
-func (a *axis) label(from sm.Time) string {
+func (a *timeAxis) label(from sm.Time) string {
 	if from == a.zero {
 		return "0 " + a.unit.Name
 	}
 	return a.unit.Text(from - a.zero)
 }
 
-func (a *axis) drawSegment(c grid.Canvas, s segment, until sm.Time) {
+func (a *timeAxis) drawSegment(c grid.Canvas, s axisSegment, until sm.Time) {
 	if s.kind == band {
 		c.Rune(s.x+(s.w-1)/2, 0, theme.Soft, theme.Pause)
 		return
@@ -64,7 +64,7 @@ func (a *axis) drawSegment(c grid.Canvas, s segment, until sm.Time) {
 }
 
 // drawTicks labels the round times of a segment up to a time, from the column free on.
-func (a *axis) drawTicks(c grid.Canvas, s segment, until sm.Time, free int) {
+func (a *timeAxis) drawTicks(c grid.Canvas, s axisSegment, until sm.Time, free int) {
 	step := human.Step(max(a.one/100, s.perColumn*tickSpace))
 	if s.from > a.from { // its numbers are longer, and its label is rounded
 		step = human.Step(max(2*a.one, s.perColumn*2*tickSpace))
@@ -87,7 +87,7 @@ func (a *axis) drawTicks(c grid.Canvas, s segment, until sm.Time, free int) {
 }
 
 // shade marks the bands in a row that is drawn. The axis begins in column x.
-func (a *axis) shade(c grid.Canvas, x, y int) {
+func (a *timeAxis) shade(c grid.Canvas, x, y int) {
 	for _, s := range a.folding.segments {
 		if s.kind == band {
 			c.Mark(x+s.x, y, s.w, grid.Shaded)
@@ -96,18 +96,18 @@ func (a *axis) shade(c grid.Canvas, x, y int) {
 }
 
 // hasOneUnit reports whether the last column has its unit in the heading. Next to many seconds, no unit also suits a disk write.
-func (a *axis) hasOneUnit() bool { return a.one < 1e9 }
+func (a *timeAxis) hasOneUnit() bool { return a.one < 1e9 }
 
 // tookHeading returns the heading of the last column.
-func (a *axis) tookHeading() string {
+func (a *timeAxis) tookHeading() string {
 	if a.hasOneUnit() {
 		return a.unit.Name
 	}
 	return "took"
 }
 
-// took returns a duration for the last column. It has a unit if that of the heading would hide it, or if there is no heading.
-func (a *axis) took(d sm.Time) string {
+// formatDuration returns a duration for the last column. It has a unit if that of the heading would hide it, or if there is no heading.
+func (a *timeAxis) formatDuration(d sm.Time) string {
 	if isHidden := d < a.one/100; d > 0 && (isHidden || !a.hasOneUnit()) {
 		return human.Duration(d)
 	}

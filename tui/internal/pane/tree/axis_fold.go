@@ -22,16 +22,16 @@ import (
 // At first, the first burst alone sets the scale, and leaves half of the columns for what follows. So the bars stay where they are
 // while the user steps. They change once, when a later burst has disk work.
 
-// folding has the parts of an axis with pauses.
-type folding struct {
+// axisFolds has the parts of an axis with pauses.
+type axisFolds struct {
 	bursts   []timefold.Burst // nil if the axis is linear
 	end      sm.Time          // if that is after the last burst, a band follows
 	settled  bool             // no burst will follow
-	segments []segment        // see fold
+	segments []axisSegment    // see fold
 }
 
-// segment is a burst or a band, with its columns. It lasts until the next one begins.
-type segment struct {
+// axisSegment is a burst or a band, with its columns. It lasts until the next one begins.
+type axisSegment struct {
 	from      sm.Time
 	perColumn sm.Time
 	x, w      int
@@ -47,19 +47,19 @@ const (
 )
 
 // end returns the time after the last column.
-func (s segment) end() sm.Time { return s.from + s.perColumn*sm.Time(s.w) }
+func (s axisSegment) end() sm.Time { return s.from + s.perColumn*sm.Time(s.w) }
 
-func (f *folding) isFolded() bool { return len(f.segments) > 0 }
+func (f *axisFolds) isFolded() bool { return len(f.segments) > 0 }
 
 // column returns the column of a time on the axis.
-func (f *folding) column(at sm.Time) int {
+func (f *axisFolds) column(at sm.Time) int {
 	next := sort.Search(len(f.segments), func(i int) bool { return f.segments[i].from > at })
 	s := f.segments[max(0, next-1)]
 	return s.x + int(min(sm.Time(s.w-1), (at-s.from)/s.perColumn))
 }
 
 // fold divides w columns among the bursts and the bands.
-func (a *axis) fold(w int) {
+func (a *timeAxis) fold(w int) {
 	f := &a.folding
 	f.segments = f.segments[:0]
 	a.to = f.end
@@ -79,7 +79,7 @@ func (a *axis) fold(w int) {
 
 // foldPlan decides which bursts get columns, and how many.
 type foldPlan struct {
-	a         *axis
+	a         *timeAxis
 	bursts    []labeledBurst
 	w, band   int     // the columns of the axis, and of a band
 	perColumn sm.Time // in bursts with disk work
@@ -161,7 +161,7 @@ func (p *foldPlan) place() {
 	spare := max(0, p.spare())
 	x := 0
 	for i, b := range p.bursts {
-		s := segment{from: b.From, perColumn: p.perColumn, x: x, w: p.widthOf(b), kind: diskBurst}
+		s := axisSegment{from: b.From, perColumn: p.perColumn, x: x, w: p.widthOf(b), kind: diskBurst}
 		if !b.hasDisk() {
 			s.kind = otherBurst
 			s.perColumn = 1 + round(max(b.To-b.From, quietMin), tenths)/sm.Time(s.w)
@@ -175,7 +175,7 @@ func (p *foldPlan) place() {
 			return
 		}
 
-		pause := segment{x: s.x + s.w, w: p.band}
+		pause := axisSegment{x: s.x + s.w, w: p.band}
 		until := f.end
 		if !isLast {
 			until = p.bursts[i+1].From

@@ -10,21 +10,21 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// bar draws a row's time along the axis. Each cell only shows what happened during that cell's time.
-type bar struct {
+// barPainter draws a row's time along the axis. Each cell only shows what happened during that cell's time.
+type barPainter struct {
 	c    grid.Canvas // one row, from the first column of the axis on
-	a    *axis
+	a    *timeAxis
 	free int // the column after everything drawn so far
 }
 
 // newBar returns the bar of a row. It has the line for the moment on the screen, which everything else covers.
-func newBar(c grid.Canvas, cols columns, a *axis, y int) bar {
+func newBar(c grid.Canvas, cols columnLayout, a *timeAxis, y int) barPainter {
 	area := grid.Rect{X: cols.bar, Y: y, H: 1}
 	if cols.barW > 0 {
 		area.W = cols.barW + overhang
 	}
 
-	b := bar{c: c.Sub(area), a: a}
+	b := barPainter{c: c.Sub(area), a: a}
 	if a.now >= 0 {
 		b.c.Rune(a.now, 0, theme.Line, theme.Edge)
 	}
@@ -32,7 +32,7 @@ func newBar(c grid.Canvas, cols columns, a *axis, y int) bar {
 }
 
 // states draws a machine's states up to a time. Only the last one in a column is visible. A wait has the name of its state.
-func (b *bar) states(m replay.MachineView, end sm.Time) {
+func (b *barPainter) states(m replay.MachineView, end sm.Time) {
 	hasMarks := !catalog.IsDisk(m.Kind().Ordinary())
 	first := b.a.column(m.Born())
 
@@ -56,7 +56,7 @@ func (b *bar) states(m replay.MachineView, end sm.Time) {
 const lettersMin = 6
 
 // name writes the state of a span between two columns, if there is room.
-func (b *bar) name(x, end int, m replay.MachineView, s latency.BarSpan) {
+func (b *barPainter) name(x, end int, m replay.MachineView, s latency.BarSpan) {
 	if end <= x {
 		return
 	}
@@ -71,7 +71,7 @@ func (b *bar) name(x, end int, m replay.MachineView, s latency.BarSpan) {
 
 // moves marks each column after the first in which a machine has moved. The last move has the sign for its end. If others share
 // its column, their mark stands before that sign.
-func (b *bar) moves(m replay.MachineView, first int, end sm.Time) {
+func (b *barPainter) moves(m replay.MachineView, first int, end sm.Time) {
 	marked, isCrowded := first, false
 	for move := range m.EachMove {
 		if move.At > min(end, b.a.to) {
@@ -97,7 +97,7 @@ func (b *bar) moves(m replay.MachineView, first int, end sm.Time) {
 }
 
 // path draws the critical path of a write.
-func (b *bar) path(v replay.View, all []latency.Stretch) {
+func (b *barPainter) path(v replay.View, all []latency.PathStretch) {
 	for _, s := range all {
 		x, end := b.free, s.From+s.Took
 		b.piece(s.From, end, s.OwnClass())
@@ -108,7 +108,7 @@ func (b *bar) path(v replay.View, all []latency.Stretch) {
 }
 
 // piece draws a part of the bar. Work is visible even if it is very short.
-func (b *bar) piece(from, to sm.Time, class latency.Class) {
+func (b *barPainter) piece(from, to sm.Time, class latency.ResourceClass) {
 	if to <= b.a.from || from >= b.a.to {
 		return
 	}
@@ -133,7 +133,7 @@ func (b *bar) piece(from, to sm.Time, class latency.Class) {
 }
 
 // ahead draws the time from now until a machine continues.
-func (b *bar) ahead(due sm.Time, class latency.Class) {
+func (b *barPainter) ahead(due sm.Time, class latency.ResourceClass) {
 	if b.a.now < 0 {
 		return
 	}
@@ -144,14 +144,14 @@ func (b *bar) ahead(due sm.Time, class latency.Class) {
 	b.c.Fill(b.a.now+1, 0, b.a.column(due)-b.a.now, style, theme.NextBar)
 }
 
-// sign is a mark with its style. The zero value draws nothing.
-type sign struct {
+// styledSign is a mark with its style. The zero value draws nothing.
+type styledSign struct {
 	mark  rune
 	style grid.Style
 }
 
 // draw draws the sign, and returns the next column.
-func (s sign) draw(c grid.Canvas, x, y int) int {
+func (s styledSign) draw(c grid.Canvas, x, y int) int {
 	if s.mark == 0 {
 		return x
 	}
@@ -160,20 +160,20 @@ func (s sign) draw(c grid.Canvas, x, y int) int {
 
 // endSign returns the sign for how a machine has ended. There is none while it runs, and none for an entry that stays on the
 // disk of a node that is down.
-func endSign(m replay.MachineView, ending latency.Ending) sign {
+func endSign(m replay.MachineView, ending latency.BarEnding) styledSign {
 	switch {
 	case m.Open(), ending == latency.BarStored:
-		return sign{}
+		return styledSign{}
 	case ending == latency.BarInterrupted:
-		return sign{theme.Unknown, theme.Soft}
+		return styledSign{theme.Unknown, theme.Soft}
 	case ending == latency.BarCached:
-		return sign{theme.Cached, theme.Spike}
+		return styledSign{theme.Cached, theme.Spike}
 	case ending == latency.BarRemoved, ending == latency.BarForgotten:
-		return sign{theme.Removed, theme.Bad}
+		return styledSign{theme.Removed, theme.Bad}
 	case m.Kind().OrdinaryState(m.State()) == catalog.Rejected:
-		return sign{theme.Refused, theme.Spike}
+		return styledSign{theme.Refused, theme.Spike}
 	case m.Failed() && !latency.IsDoneBeforeCrash(m), ending == latency.BarFailed:
-		return sign{theme.Failed, theme.Bad}
+		return styledSign{theme.Failed, theme.Bad}
 	}
-	return sign{theme.Done, theme.Good}
+	return styledSign{theme.Done, theme.Good}
 }

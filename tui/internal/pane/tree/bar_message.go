@@ -27,20 +27,20 @@ const overhang = 2
 
 // placedSign is a sign with its time and its column.
 type placedSign struct {
-	sign
+	styledSign
 	at sm.Time
 	x  int
 }
 
 var (
-	arrivalSign = sign{theme.Head, theme.Net}
-	lossSign    = sign{theme.Failed, theme.Bad}
-	holdSign    = sign{theme.Fault, theme.Spike}
-	giveUpSign  = sign{theme.Failed, theme.Soft}
+	arrivalSign = styledSign{theme.Head, theme.Net}
+	lossSign    = styledSign{theme.Failed, theme.Bad}
+	holdSign    = styledSign{theme.Fault, theme.Spike}
+	giveUpSign  = styledSign{theme.Failed, theme.Soft}
 )
 
 // message draws the trip of a message, and the sign with which its call has ended.
-func (b *bar) message(v replay.View, m replay.MachineView, end sm.Time, ended sign) {
+func (b *barPainter) message(v replay.View, m replay.MachineView, end sm.Time, ended styledSign) {
 	trip := facts.TripOf(v, m)
 	signs := make([]placedSign, 0, 4)
 	wasHeld := false
@@ -75,7 +75,7 @@ func (b *bar) message(v replay.View, m replay.MachineView, end sm.Time, ended si
 }
 
 // signs draws signs from left to right. Two equal marks in one column count as one.
-func (b *bar) signs(all []placedSign) {
+func (b *barPainter) signs(all []placedSign) {
 	last := placedSign{x: -1}
 	for _, s := range all {
 		isRepeat := s.mark == last.mark && s.x <= last.x

@@ -74,7 +74,7 @@ func (d drawing) checkMessage(y int, m replay.MachineView) string {
 	isAnswered := len(arrived) == 2
 	for cell, r := range bar[:d.W] {
 		span := d.span(cell)
-		touches := func(s latency.Span) bool { return s.From <= span.To && span.From <= s.To }
+		touches := func(s latency.TimeSpan) bool { return s.From <= span.To && span.From <= s.To }
 		isTrue := cell >= d.Column(m.Born())
 		switch r {
 		case ' ':
@@ -88,7 +88,7 @@ func (d drawing) checkMessage(y int, m replay.MachineView) string {
 		case theme.Failed:
 			isTrue = isTrue && len(arrivals(d.s.Last, d.s.Last.Of(m.Machine))) < 2
 		case theme.Fault:
-			isTrue = slices.ContainsFunc(m.Holds(), func(h replay.Hold) bool { return d.isNear(cell, h.From) })
+			isTrue = slices.ContainsFunc(m.Holds(), func(h replay.HoldPeriod) bool { return d.isNear(cell, h.From) })
 		case theme.Shaft:
 			isTrue = isTrue && (!isAnswered || slices.ContainsFunc(work(v, m, latency.Network), touches))
 		}

@@ -13,17 +13,17 @@ import (
 )
 
 // lossRemark says what became of a lost message. Its state only says what the sender knows.
-func lossRemark(s *pane.Scene, trip facts.Trip) remark {
+func lossRemark(s *pane.Scene, trip facts.RoundTrip) captionRemark {
 	long, brief := latency.LossWords(s.View, trip)
 	if trip.Request.Loss.Cause == replay.CutLink { // the cut has a line of its own
 		brief = catalog.FaultDropped
 	}
-	return remark{long: s.Shown(human.ClipError(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
+	return captionRemark{long: s.Shown(human.ClipError(long, copyWidth)), brief: brief, matters: true, mayBeCut: true}
 }
 
 // isStoredUnheard reports whether a follower has stored the entries of a request, and the sender will never hear of that.
 func isStoredUnheard(v replay.View, m replay.MachineView) bool {
-	if !facts.Is(m, catalog.AppendRPC) || !wasCutShort(v, m) && !facts.TripOf(v, m).Answer.Fate.IsLost() {
+	if !facts.IsKind(m, catalog.AppendRPC) || !wasCutShort(v, m) && !facts.TripOf(v, m).Answer.Fate.IsLost() {
 		return false
 	}
 
@@ -38,10 +38,10 @@ func countsAsDelivered(v replay.View, m replay.MachineView) bool {
 }
 
 // storedRemark names the receiver's result first, because the state of such a request looks like a loss.
-func storedRemark(s *pane.Scene, m replay.MachineView, why string) remark {
+func storedRemark(s *pane.Scene, m replay.MachineView, why string) captionRemark {
 	const stored = "stored"
 	reason := reasonRemark(s, m, why)
-	is := remark{long: stored + ", " + reason.long, brief: stored, matters: true, mayBeCut: true}
+	is := captionRemark{long: stored + ", " + reason.long, brief: stored, matters: true, mayBeCut: true}
 	if !wasCutShort(s.View, m) { // no other row says what became of the response
 		is.brief += ", " + reason.brief
 	}
@@ -49,7 +49,7 @@ func storedRemark(s *pane.Scene, m replay.MachineView, why string) remark {
 }
 
 // lostAlike reports whether two messages get no answer, and one remark and one bar are true of both.
-func (g *grower) lostAlike(a, b replay.MachineView) bool {
+func (g *rowBuilder) lostAlike(a, b replay.MachineView) bool {
 	if !facts.IsMessage(a) || a.Fault() != b.Fault() || !latency.Unanswered(g.v, a) || !latency.Unanswered(g.v, b) {
 		return false
 	}

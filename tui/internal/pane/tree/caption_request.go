@@ -16,7 +16,7 @@ import (
 )
 
 // lineCaption returns the caption of a line of the body.
-func (t *Tree) lineCaption(s *pane.Scene, l *line) caption {
+func (t *Tree) lineCaption(s *pane.Scene, l *bodyLine) lineCaption {
 	switch l.kind {
 	case rowLine:
 		r := t.rows[l.row]
@@ -37,14 +37,14 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line) caption {
 		if s.Names {
 			name, _ = faultsName(l.faults)
 		}
-		return caption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].StateWord(), isCommand: true, hasMoved: t.isNews(l)}
+		return lineCaption{name: s.Shown(human.Clip(name, nameWidth)), state: l.faults[0].StateWord(), isCommand: true, hasMoved: t.isNews(l)}
 	case blankLine, headingLine:
-		return caption{}
+		return lineCaption{}
 	}
 
-	c := t.captionOf(s, &row{MachineView: l.machine, Depth: l.depth, Parent: -1})
+	c := t.captionOf(s, &machineRow{MachineView: l.machine, Depth: l.depth, Parent: -1})
 	if l.kind == storyLine && facts.IsMessage(l.machine) && !c.remark.matters { // its cause says what it is about
-		c.remark = remark{}
+		c.remark = captionRemark{}
 	}
 	if l.kind == neighborLine {
 		c.remark = cmp.Or(relationRemark(l.neighbor, t.labels.of(s, t.rows[0].MachineView).What), c.remark)
@@ -53,7 +53,7 @@ func (t *Tree) lineCaption(s *pane.Scene, l *line) caption {
 }
 
 // relate adds what a row has to do with the other lines of a request.
-func (t *Tree) relate(s *pane.Scene, l *line, c *caption) {
+func (t *Tree) relate(s *pane.Scene, l *bodyLine, c *lineCaption) {
 	switch r := &t.rows[l.row]; {
 	case t.request.isRetried() && r.Depth == 1:
 		t.nameAttempts(s, l, c)
@@ -74,7 +74,7 @@ func (t *Tree) relate(s *pane.Scene, l *line, c *caption) {
 	}
 }
 
-func (t *Tree) nameAttempts(s *pane.Scene, l *line, c *caption) {
+func (t *Tree) nameAttempts(s *pane.Scene, l *bodyLine, c *lineCaption) {
 	number := 1 + slices.Index(t.request.Attempts, l.machine)
 	switch {
 	case len(l.alike) > 0:
@@ -83,37 +83,37 @@ func (t *Tree) nameAttempts(s *pane.Scene, l *line, c *caption) {
 		c.name = fmt.Sprint("attempt ", number)
 	}
 	if !l.machine.Failed() { // it would repeat the number
-		c.remark = remark{}
+		c.remark = captionRemark{}
 	}
 }
 
-func removalRemark(s *pane.Scene, removal replay.MachineView) remark {
+func removalRemark(s *pane.Scene, removal replay.MachineView) captionRemark {
 	request := facts.CauseAs(s.View, removal, catalog.TruncatesBy)
 	if !request.Known() {
-		return remark{}
+		return captionRemark{}
 	}
 	leader, _, ok := request.Ends()
 	if !ok {
-		return remark{}
+		return captionRemark{}
 	}
 
 	purpose := s.Shown("to match " + leader)
-	return remark{long: purpose + "'s log", brief: purpose}
+	return captionRemark{long: purpose + "'s log", brief: purpose}
 }
 
 // crashRemark says whether a removal had taken effect when its node crashed. Its state is the same in both cases.
-func crashRemark(removal replay.MachineView, other remark) remark {
+func crashRemark(removal replay.MachineView, other captionRemark) captionRemark {
 	switch {
 	case removal.DoneAnyway():
-		return remark{long: "took effect before the crash", brief: "took effect", matters: true}
+		return captionRemark{long: "took effect before the crash", brief: "took effect", matters: true}
 	case removal.CrashedAt():
-		return remark{long: "had no effect", brief: "no effect", matters: true}
+		return captionRemark{long: "had no effect", brief: "no effect", matters: true}
 	}
 	return other
 }
 
 // nameReplacement names the request or the disk write that follows a removal. Its usual name would seem to be about the old entries.
-func nameReplacement(s *pane.Scene, m replay.MachineView, c *caption) {
+func nameReplacement(s *pane.Scene, m replay.MachineView, c *lineCaption) {
 	if s.Names {
 		return
 	}
@@ -127,40 +127,40 @@ func nameReplacement(s *pane.Scene, m replay.MachineView, c *caption) {
 }
 
 // sharedRemark says who else is in the leader's disk write.
-func (t *Tree) sharedRemark(s *pane.Scene, disk *row) remark {
+func (t *Tree) sharedRemark(s *pane.Scene, disk *machineRow) captionRemark {
 	i := slices.IndexFunc(t.request.neighbors, func(n meanwhile.Neighbor) bool { return n.Relation == meanwhile.Batched })
 	first, last, ok := disk.Range()
 	switch {
 	case i < 0 || !ok || t.rows[disk.Parent].Machine != disk.Entry:
-		return remark{}
+		return captionRemark{}
 	case last == first+1:
-		return remark{long: "shared with " + t.labels.of(s, t.request.neighbors[i].Write).What, brief: "shared"}
+		return captionRemark{long: "shared with " + t.labels.of(s, t.request.neighbors[i].Write).What, brief: "shared"}
 	}
-	return remark{long: "shared by " + human.Plural(last+1-first, "entry"), brief: "shared"}
+	return captionRemark{long: "shared by " + human.Plural(last+1-first, "entry"), brief: "shared"}
 }
 
 // relationRemark says what another write has to do with the root.
-func relationRemark(n *meanwhile.Neighbor, root string) remark {
+func relationRemark(n *meanwhile.Neighbor, root string) captionRemark {
 	switch {
 	case n.Relation == meanwhile.Batched:
-		return remark{long: "in one batch with " + root, brief: "same batch"}
+		return captionRemark{long: "in one batch with " + root, brief: "same batch"}
 	case n.Relation == meanwhile.Ahead && n.Swapped:
-		return remark{long: "overtook " + root, brief: "overtook it"}
+		return captionRemark{long: "overtook " + root, brief: "overtook it"}
 	case n.Relation == meanwhile.Ahead:
-		return remark{long: "made " + root + " queue", brief: "ahead"}
+		return captionRemark{long: "made " + root + " queue", brief: "ahead"}
 	case n.Relation == meanwhile.Behind && n.Swapped:
-		return remark{long: "overtaken by " + root, brief: "overtaken"}
+		return captionRemark{long: "overtaken by " + root, brief: "overtaken"}
 	case n.Relation == meanwhile.Behind:
-		return remark{long: "queued behind " + root, brief: "queued behind"}
+		return captionRemark{long: "queued behind " + root, brief: "queued behind"}
 	}
-	return remark{}
+	return captionRemark{}
 }
 
 // callCaption returns the caption of a request with several attempts.
-func (t *Tree) callCaption(s *pane.Scene) caption {
+func (t *Tree) callCaption(s *pane.Scene) lineCaption {
 	q := &t.request
-	c := t.captionOf(s, &row{MachineView: q.Last(), Parent: -1, Omitted: t.rows[0].Omitted})
-	c.remark = remark{long: human.Count(len(q.Attempts), "attempt")}
+	c := t.captionOf(s, &machineRow{MachineView: q.Last(), Parent: -1, Omitted: t.rows[0].Omitted})
+	c.remark = captionRemark{long: human.Count(len(q.Attempts), "attempt")}
 	if q.Pending && !q.Last().Open() {
 		c.state = "retrying"
 		c.ending = latency.BarRunning

@@ -37,19 +37,19 @@ func (t *Tree) Click(x, y int, s *pane.Scene) (pane.Action, bool) {
 }
 
 // branchOf returns the columns in which drawGuides joins a line of some depth to its cause.
-func branchOf(s *pane.Scene, depth int) span {
+func branchOf(s *pane.Scene, depth int) columnSpan {
 	if depth == 0 {
-		return span{}
+		return columnSpan{}
 	}
 	end := nodeColumn(s) + indent*min(depth, depthShown)
-	return span{end - indent, end}
+	return columnSpan{end - indent, end}
 }
 
 // clickAxis returns the move to the time of a column, or nil outside the axis. The axis can reach beyond the end of the run.
 func (t *Tree) clickAxis(x int, s *pane.Scene) pane.Action {
 	t.prepare(s)
 	cols := layOut(s, t.size.W, t.need)
-	if len(t.rows) == 0 || !(span{cols.bar, cols.bar + cols.barW}).has(x) {
+	if len(t.rows) == 0 || !(columnSpan{cols.bar, cols.bar + cols.barW}).has(x) {
 		return nil
 	}
 

@@ -5,9 +5,9 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// columns are the positions of the columns. Those of an ordinary write only depend on the width, so nothing moves when its
+// columnLayout are the positions of the columns. Those of an ordinary write only depend on the width, so nothing moves when its
 // tree grows. No column gets narrower in a wider pane.
-type columns struct {
+type columnLayout struct {
 	label, labelW int // the captions, with the states at their end
 	bar, barW     int // barW is 0 if there is no room for the axis
 	took          int // the column after the numbers. Then there is a sign if the axis has none
@@ -44,8 +44,8 @@ func nodeColumn(s *pane.Scene) int {
 func fixedWidth(s *pane.Scene) int { return nodeColumn(s) + 1 + tookWidth + signWidth }
 
 // layOut divides a width between the captions and the axis.
-func layOut(s *pane.Scene, w int, need widths) columns {
-	c := columns{label: nodeColumn(s)}
+func layOut(s *pane.Scene, w int, need captionWidths) columnLayout {
+	c := columnLayout{label: nodeColumn(s)}
 	room := w - fixedWidth(s)
 
 	usual := min(labelNarrow+(w-80)*(labelUsual-labelNarrow)/(usualWidth-80), labelUsual)

@@ -106,10 +106,10 @@ func entryLines(v replay.View, op replay.MachineView, disk *latency.DiskOperatio
 }
 
 // diskCaption returns the caption of a machine in the lists.
-func (t *Tree) diskCaption(s *pane.Scene, l *diskLine) caption {
+func (t *Tree) diskCaption(s *pane.Scene, l *diskLine) lineCaption {
 	m := t.v.Of(l.machine)
 	label := t.labels.of(s, m)
-	c := caption{name: label.What, state: stateOf(t.v, m), isFound: !s.Found.Empty() && s.Found.Machine(m)}
+	c := lineCaption{name: label.What, state: stateOf(t.v, m), isFound: !s.Found.Empty() && s.Found.Machine(m)}
 
 	why := l.text
 	switch {
@@ -119,18 +119,18 @@ func (t *Tree) diskCaption(s *pane.Scene, l *diskLine) caption {
 			why = "committed without it"
 		}
 	case l.wait == nil:
-		c.remark = remark{long: label.Detail, mayBeCut: true}
-	case facts.Is(m, catalog.Append), facts.Is(m, catalog.Meta): // their names are all the same
+		c.remark = captionRemark{long: label.Detail, mayBeCut: true}
+	case facts.IsKind(m, catalog.Append), facts.IsKind(m, catalog.Meta): // their names are all the same
 		c.name = strings.TrimSpace(c.name + " " + label.Detail)
 	}
 	if why != "" {
-		c.remark = remark{long: " " + why, brief: " " + why, matters: true, mayBeCut: true}
+		c.remark = captionRemark{long: " " + why, brief: " " + why, matters: true, mayBeCut: true}
 	}
 	return c
 }
 
 // drawDiskLine draws a line of the lists. A wait has its own time, and not that of the whole machine.
-func (t *Tree) drawDiskLine(c grid.Canvas, s *pane.Scene, cols columns, y int, l *diskLine) {
+func (t *Tree) drawDiskLine(c grid.Canvas, s *pane.Scene, cols columnLayout, y int, l *diskLine) {
 	switch {
 	case l.folded > 0:
 		c.Line(cols.label, y, theme.Soft, string(grid.Ellipsis)+" "+human.Thousands(l.folded)+" more")
@@ -151,7 +151,7 @@ func (t *Tree) drawDiskLine(c grid.Canvas, s *pane.Scene, cols columns, y int, l
 		b := newBar(c, cols, &t.axis, y)
 		b.piece(w.From, w.To, latency.Waiting)
 		if w.To > w.From {
-			c.Right(cols.took, y, theme.Ink, t.axis.took(w.To-w.From))
+			c.Right(cols.took, y, theme.Ink, t.axis.formatDuration(w.To-w.From))
 		}
 	}
 }
@@ -160,7 +160,7 @@ func (t *Tree) drawDiskLine(c grid.Canvas, s *pane.Scene, cols columns, y int, l
 func (t *Tree) IsOnFold() bool { return t.foldAt(t.list.At) != "" }
 
 // foldAt returns the name of the list whose folded rows a line stands for, or "".
-func (g *grower) foldAt(line int) string {
+func (g *rowBuilder) foldAt(line int) string {
 	if l := g.diskLineAt(line); l != nil && l.folded > 0 {
 		return l.text
 	}
@@ -170,4 +170,4 @@ func (g *grower) foldAt(line int) string {
 	return ""
 }
 
-var diskGroup = slices.IndexFunc(groups[:], func(g group) bool { return g.name == "disk" })
+var diskGroup = slices.IndexFunc(groups[:], func(g listCategory) bool { return g.name == "disk" })

@@ -72,7 +72,7 @@ func (t *Tree) drawLines(c grid.Canvas, s *pane.Scene, height, top int, focused 
 }
 
 // drawHead draws the headings of the columns.
-func (t *Tree) drawHead(c grid.Canvas, cols columns, height, top int) {
+func (t *Tree) drawHead(c grid.Canvas, cols columnLayout, height, top int) {
 	if axisRows(height) == 0 {
 		return
 	}
@@ -169,11 +169,11 @@ func (t *Tree) nodeAt(at int) string {
 }
 
 // drawLine draws a line of the body, except for its node.
-func (t *Tree) drawLine(c grid.Canvas, s *pane.Scene, cols columns, y, at int) {
+func (t *Tree) drawLine(c grid.Canvas, s *pane.Scene, cols columnLayout, y, at int) {
 	words := c.Sub(grid.Rect{X: cols.label, Y: y, W: cols.labelW, H: 1})
 	drawGuides(words, t.captions[at].depth, t.guides[at])
 	fold := t.captions[at].draw(words)
-	t.foldSigns[at] = span{cols.label + fold.from, cols.label + fold.to}
+	t.foldSigns[at] = columnSpan{cols.label + fold.from, cols.label + fold.to}
 
 	switch l := &t.body[at]; l.kind {
 	case blankLine:
@@ -207,7 +207,7 @@ func drawGuides(c grid.Canvas, depth int, later uint16) {
 }
 
 // drawTime draws the bar of a row, and how long its machine took.
-func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int) {
+func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columnLayout, y, line int) {
 	m, a := t.body[line].machine, &t.axis
 	motion, took := latency.BarMotion(t.v, m)
 	end := m.Born() + took
@@ -254,14 +254,14 @@ func (t *Tree) drawTime(c grid.Canvas, s *pane.Scene, cols columns, y, line int)
 	switch {
 	case motion == replay.NeverMoved || took == 0 || isAged(m, a.from):
 	case !m.Open() || hasOwnClock:
-		c.Right(cols.took, y, theme.Ink, a.took(took))
+		c.Right(cols.took, y, theme.Ink, a.formatDuration(took))
 	case facts.UsesDisk(m) || facts.IsMessage(m):
-		c.Right(cols.took, y, theme.Soft, a.took(took))
+		c.Right(cols.took, y, theme.Soft, a.formatDuration(took))
 	}
 }
 
 // pathAt returns the critical path that a line draws, if any. The axis and the bar both need it.
-func (t *Tree) pathAt(s *pane.Scene, at int) []latency.Stretch {
+func (t *Tree) pathAt(s *pane.Scene, at int) []latency.PathStretch {
 	switch l := &t.body[at]; {
 	case t.linePaths[at] != nil:
 	case l.kind == callLine:
@@ -273,13 +273,13 @@ func (t *Tree) pathAt(s *pane.Scene, at int) []latency.Stretch {
 }
 
 // pathOf returns the critical path of a write. The scene only remembers two, and a tree can have many.
-func (t *Tree) pathOf(s *pane.Scene, m replay.MachineView) []latency.Stretch {
+func (t *Tree) pathOf(s *pane.Scene, m replay.MachineView) []latency.PathStretch {
 	if !pane.IsWrite(m) || m.Open() || m.ID() == s.Subject {
 		return s.Path(m).Stretches
 	}
 
 	if t.paths == nil || len(t.paths) > rowsMax {
-		t.paths = map[*replay.Machine][]latency.Stretch{}
+		t.paths = map[*replay.Machine][]latency.PathStretch{}
 	}
 	if t.paths[m.Machine] == nil {
 		t.paths[m.Machine] = latency.Path(t.v, m.Machine)
@@ -288,18 +288,18 @@ func (t *Tree) pathOf(s *pane.Scene, m replay.MachineView) []latency.Stretch {
 }
 
 // drawCall draws the time of a request from its first attempt to its last.
-func (t *Tree) drawCall(c grid.Canvas, cols columns, y int, path []latency.Stretch, ending latency.Ending) {
+func (t *Tree) drawCall(c grid.Canvas, cols columnLayout, y int, path []latency.PathStretch, ending latency.BarEnding) {
 	q := &t.request
 	b := newBar(c, cols, &t.axis, y)
 	b.path(t.v, path)
 	if !q.Pending {
 		endSign(q.Last(), ending).draw(b.c, t.axis.column(q.Last().Since()), 0)
 	}
-	c.Right(cols.took, y, theme.Ink, t.axis.took(q.Took))
+	c.Right(cols.took, y, theme.Ink, t.axis.formatDuration(q.Took))
 }
 
 // drawFault draws how long a fault has lasted.
-func (t *Tree) drawFault(c grid.Canvas, cols columns, y int, f *injected.Fault) {
+func (t *Tree) drawFault(c grid.Canvas, cols columnLayout, y int, f *injected.Fault) {
 	end := min(f.To, t.v.Now())
 	b := newBar(c, cols, &t.axis, y)
 	b.piece(f.From, end, latency.Waiting)
@@ -310,13 +310,13 @@ func (t *Tree) drawFault(c grid.Canvas, cols columns, y int, f *injected.Fault) 
 	if t.axis.has(f.From) {
 		b.c.Rune(t.axis.column(f.From), 0, theme.Spike, theme.Fault)
 	}
-	if text := t.axis.took(end - f.From); end > f.From && grid.Fits(text, tookWidth) {
+	if text := t.axis.formatDuration(end - f.From); end > f.From && grid.Fits(text, tookWidth) {
 		c.Right(cols.took, y, theme.Ink, text)
 	}
 }
 
 // classNow returns what a running machine is doing. path is that of a write, or else empty.
-func classNow(m replay.MachineView, path []latency.Stretch) latency.Class {
+func classNow(m replay.MachineView, path []latency.PathStretch) latency.ResourceClass {
 	if len(path) > 0 {
 		return path[len(path)-1].OwnClass()
 	}
@@ -324,18 +324,18 @@ func classNow(m replay.MachineView, path []latency.Stretch) latency.Class {
 }
 
 // drawWait draws the times of a wait, and their sum.
-func (t *Tree) drawWait(c grid.Canvas, cols columns, y int, w *latency.WaitRow) {
+func (t *Tree) drawWait(c grid.Canvas, cols columnLayout, y int, w *latency.WaitRow) {
 	b := newBar(c, cols, &t.axis, y)
 	for _, span := range w.Spans {
 		b.c.Rune(t.axis.column(span.From), 0, theme.Line, theme.Waiting) // even if it is shorter than a column
 		b.piece(span.From, span.To, latency.Waiting)
 	}
-	c.Right(cols.took, y, theme.Ink, t.axis.took(w.Took))
+	c.Right(cols.took, y, theme.Ink, t.axis.formatDuration(w.Took))
 }
 
 // next returns when a machine continues, 0 if that is unknown. A request continues after what it waits for
 // now, in the last of its parts.
-func (t *Tree) next(r replay.MachineView, parts []latency.Stretch) (due sm.Time) {
+func (t *Tree) next(r replay.MachineView, parts []latency.PathStretch) (due sm.Time) {
 	if !r.Open() {
 		return 0
 	}
@@ -350,7 +350,7 @@ func (t *Tree) next(r replay.MachineView, parts []latency.Stretch) (due sm.Time)
 		return p.Due
 	}
 	rows := t.whole.rows
-	at := slices.IndexFunc(rows, func(r row) bool { return r.Machine == current })
+	at := slices.IndexFunc(rows, func(r machineRow) bool { return r.Machine == current })
 	if at < 0 {
 		return 0
 	}

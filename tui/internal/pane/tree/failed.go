@@ -13,19 +13,19 @@ import (
 
 // failedList lists the failed writes by fate, and then the newest first.
 type failedList struct {
-	pane.Failures
+	pane.FailedWrites
 	percent int // of the run that is read
 	err     error
 
-	scan pane.Scan[pane.Failures]
+	scan pane.Scan[pane.FailedWrites]
 }
 
 func (l *failedList) read(s *pane.Scene) {
-	var sum *pane.Failures
+	var sum *pane.FailedWrites
 	sum, l.percent, l.err = l.scan.Covered(s)
-	l.Failures = pane.Failures{}
+	l.FailedWrites = pane.FailedWrites{}
 	if sum != nil {
-		l.Failures = *sum
+		l.FailedWrites = *sum
 	}
 }
 
@@ -36,7 +36,7 @@ func (t *Tree) Inherit(from *Tree, run *window.Run) {
 	t.roots.failed.scan = from.roots.failed.scan.In(run)
 }
 
-func (l *failedList) headline(within pane.Range) (h narrate.Headline) {
+func (l *failedList) headline(within pane.TimeRange) (h narrate.Headline) {
 	n := l.Len()
 	switch {
 	case l.percent < 100:
@@ -64,7 +64,7 @@ func drawFailedHeader(c grid.Canvas, cols rootColumns, y int) {
 const toldHeading = "client was told"
 
 // drawFailed draws the write at a place of the list.
-func (r *roots) drawFailed(c grid.Canvas, s *pane.Scene, cols rootColumns, y, place int) {
+func (r *subjectList) drawFailed(c grid.Canvas, s *pane.Scene, cols rootColumns, y, place int) {
 	w, _ := c.Size()
 	m, fate := r.failed.At(place)
 	told := cols.began + 2 + fateWidth

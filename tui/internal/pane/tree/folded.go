@@ -17,28 +17,28 @@ import (
 //
 //	AppendEntries to n4 disk writing [+3]   → delivered   ───▶▆▆▁▁
 
-// step is the newest step at a moment.
-type step struct {
+// newestStep is the newest step at a moment.
+type newestStep struct {
 	before, after replay.View
 	hasPowerCuts  bool
 }
 
 // stepAt returns a step without events if time has passed since the last one.
-func stepAt(v replay.View) step {
+func stepAt(v replay.View) newestStep {
 	t := v.Timeline()
-	s := step{before: t.AtTime(v.Now() - 1), after: v, hasPowerCuts: len(v.PowerCuts()) > 0}
+	s := newestStep{before: t.AtTime(v.Now() - 1), after: v, hasPowerCuts: len(v.PowerCuts()) > 0}
 	if s.before.Events() >= v.Events() {
 		return s
 	}
 
-	if began, _ := narrate.Bounds(t, v.Events()-1); began < s.before.Events() { // on a real clock, it has many times
+	if began, _ := narrate.StepBounds(t, v.Events()-1); began < s.before.Events() { // on a real clock, it has many times
 		s.before = t.At(began)
 	}
 	return s
 }
 
 // changes reports whether the step has begun a machine, or given it another state. That may be the zero view.
-func (s *step) changes(m replay.MachineView) bool {
+func (s *newestStep) changes(m replay.MachineView) bool {
 	if !m.Known() {
 		return false
 	}
@@ -56,13 +56,13 @@ func (s *step) changes(m replay.MachineView) bool {
 // wholeTrees are the trees of the root and of its story, without folds.
 type wholeTrees struct {
 	walk    replay.TreeWalk
-	rows    []row                    // one tree after the other
+	rows    []machineRow             // one tree after the other
 	own     int                      // how many of them the root has
 	hasNews map[*replay.Machine]bool // the step has changed it, or something below it
 }
 
 // read walks the trees of some roots, and then those of the story.
-func (w *wholeTrees) read(s *step, roots, story []replay.MachineView) {
+func (w *wholeTrees) read(s *newestStep, roots, story []replay.MachineView) {
 	if w.hasNews == nil {
 		w.hasNews = map[*replay.Machine]bool{}
 	}
@@ -111,7 +111,7 @@ func (w *wholeTrees) place(at int, m replay.MachineView, newer int) replay.Place
 }
 
 // isNews reports whether the step has changed what a line stands for, or something below that.
-func (g *grower) isNews(l *line) bool {
+func (g *rowBuilder) isNews(l *bodyLine) bool {
 	if l.kind == faultLine {
 		f := &l.faults[0]
 		return f.From == g.v.Now() || f.To == g.v.Now()
@@ -121,8 +121,8 @@ func (g *grower) isNews(l *line) bool {
 }
 
 // adopt gives each machine without a line to its owner. Another try goes to the line of its peer.
-func (g *grower) adopt() {
-	lines := make(map[*replay.Machine]*line, len(g.body))
+func (g *rowBuilder) adopt() {
+	lines := make(map[*replay.Machine]*bodyLine, len(g.body))
 	for at := range g.body {
 		l := &g.body[at]
 		lines[l.machine.Machine] = l
@@ -132,7 +132,7 @@ func (g *grower) adopt() {
 	}
 
 	all := g.whole.rows
-	owners := make([]*line, len(all))
+	owners := make([]*bodyLine, len(all))
 	isOfTry := make([]bool, len(all))
 	for i := range all {
 		r := &all[i]
@@ -161,7 +161,7 @@ func (g *grower) adopt() {
 }
 
 // lineOfPeer returns the line of another message with the same cause, kind and receiver, or nil.
-func (g *grower) lineOfPeer(r *row, lines map[*replay.Machine]*line) *line {
+func (g *rowBuilder) lineOfPeer(r *machineRow, lines map[*replay.Machine]*bodyLine) *bodyLine {
 	if !facts.IsMessage(r.MachineView) {
 		return nil
 	}
@@ -182,7 +182,7 @@ func (g *grower) lineOfPeer(r *row, lines map[*replay.Machine]*line) *line {
 
 // hiddenFollowers returns the nodes to which the root's entry was sent, and whose messages are all folded into the leader's lines.
 func (t *Tree) hiddenFollowers() (hidden []string) {
-	if !t.request.exists() && !facts.Is(t.rows[0].MachineView, catalog.Entry) {
+	if !t.request.exists() && !facts.IsKind(t.rows[0].MachineView, catalog.Entry) {
 		return nil
 	}
 
@@ -192,7 +192,7 @@ func (t *Tree) hiddenFollowers() (hidden []string) {
 			continue
 		}
 		for _, m := range l.inside {
-			isOwnMessage := facts.Is(m, catalog.AppendRPC) && m.Node() == l.machine.Node() // and not that of a later leader
+			isOwnMessage := facts.IsKind(m, catalog.AppendRPC) && m.Node() == l.machine.Node() // and not that of a later leader
 			if isOwnMessage && !slices.Contains(hidden, peerOf(m)) {
 				hidden = append(hidden, peerOf(m))
 			}
@@ -203,11 +203,11 @@ func (t *Tree) hiddenFollowers() (hidden []string) {
 
 // hasMessageTo reports whether a message to a node has a row.
 func (t *Tree) hasMessageTo(node string) bool {
-	return slices.ContainsFunc(t.rows, func(r row) bool { return facts.IsMessage(r.MachineView) && peerOf(r.MachineView) == node })
+	return slices.ContainsFunc(t.rows, func(r machineRow) bool { return facts.IsMessage(r.MachineView) && peerOf(r.MachineView) == node })
 }
 
 // addInside adds to a caption what the machines in its line are doing.
-func (t *Tree) addInside(l *line, c *caption) {
+func (t *Tree) addInside(l *bodyLine, c *lineCaption) {
 	c.hasMoved = c.hasMoved || slices.ContainsFunc(l.alike, t.step.changes)
 	c.hasNewsInside = l.hasNewsInside
 	if c.folded > 0 {
@@ -221,18 +221,18 @@ func (t *Tree) addInside(l *line, c *caption) {
 		switch {
 		case m.Machine == t.request.Progress.Decider:
 			c.isDeciding = true
-			c.remark = remark{long: safeRemark, isMinor: true}
+			c.remark = captionRemark{long: safeRemark, isMinor: true}
 		case c.hasMoved || !t.step.changes(m):
 		case facts.IsDisk(m):
-			c.remark = remark{long: "disk " + stateOf(t.v, m), isMinor: true}
-		case facts.Is(m, catalog.Entry):
-			c.remark = remark{long: "entry " + stateOf(t.v, m), isMinor: true}
+			c.remark = captionRemark{long: "disk " + stateOf(t.v, m), isMinor: true}
+		case facts.IsKind(m, catalog.Entry):
+			c.remark = captionRemark{long: "entry " + stateOf(t.v, m), isMinor: true}
 		}
 	}
 }
 
 // drawInside draws the work of the machines in a line, wherever its own bar only waits.
-func (t *Tree) drawInside(b *bar, l *line) {
+func (t *Tree) drawInside(b *barPainter, l *bodyLine) {
 	setbacks := &t.request.setbacks
 	for _, m := range l.tries {
 		x := b.a.column(m.Since())
@@ -245,14 +245,14 @@ func (t *Tree) drawInside(b *bar, l *line) {
 
 	for _, m := range l.inside {
 		// An entry only names its states, and its own disk write says more.
-		isOwn := facts.Is(l.machine, catalog.Entry) && m.Node() == l.machine.Node() && facts.Is(m, catalog.Append)
+		isOwn := facts.IsKind(l.machine, catalog.Entry) && m.Node() == l.machine.Node() && facts.IsKind(m, catalog.Append)
 		if facts.IsDisk(m) && b.a.has(m.Born()) && (isOwn || facts.IsMessage(l.machine)) {
 			t.drawFoldedDisk(b, m, isOwn)
 		}
 	}
 }
 
-func (t *Tree) drawFoldedDisk(b *bar, m replay.MachineView, covers bool) {
+func (t *Tree) drawFoldedDisk(b *barPainter, m replay.MachineView, covers bool) {
 	_, took := latency.BarMotion(t.v, m)
 	latency.BarSpans(m, m.Born()+took, nil, func(s latency.BarSpan) {
 		if s.Class != latency.Disk || s.To == s.From {

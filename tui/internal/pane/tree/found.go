@@ -10,21 +10,21 @@ import (
 	"raftscope/tui/internal/search"
 )
 
-// foundList takes the place of a list while there is a filter or a range, and in a recording. It covers the whole run or that range, whatever is loaded,
+// filteredList takes the place of a list while there is a filter or a range, and in a recording. It covers the whole run or that range, whatever is loaded,
 // and fills in from the newest operation on.
-type foundList struct {
+type filteredList struct {
 	sieve *search.Sieve[rootRow]
 	err   error
 
-	rows    []*search.Listed[rootRow]
+	rows    []*search.ListedOperation[rootRow]
 	at      replay.View // that the rows are for
 	isFresh bool
 }
 
 // read keeps the rows up to date.
-func (l *foundList) read(s *pane.Scene, q search.Selection) {
+func (l *filteredList) read(s *pane.Scene, q search.Selection) {
 	if !l.sieve.IsFor(q) {
-		*l = foundList{sieve: search.NewSieve(q, rootRowOf)}
+		*l = filteredList{sieve: search.NewSieve(q, rootRowOf)}
 	}
 	if l.isFresh && l.at == s.View {
 		return
@@ -36,14 +36,14 @@ func (l *foundList) read(s *pane.Scene, q search.Selection) {
 }
 
 // step returns the step that finds more rows.
-func (l *foundList) step(s *pane.Scene) pane.Step {
+func (l *filteredList) step(s *pane.Scene) pane.ScanStep {
 	sieve := l.sieve
 	next := sieve.Plan(s.End, s.View.Timeline())
 	if next == nil || l.err != nil {
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
 
-	return pane.Step{Of: sieve, Loads: !sieve.IsComplete(), Run: func(ctx context.Context) func() error {
+	return pane.ScanStep{Of: sieve, Loads: !sieve.IsComplete(), Run: func(ctx context.Context) func() error {
 		err := next.Run(ctx)
 		return func() error {
 			if l.sieve != sieve {
@@ -59,10 +59,10 @@ func (l *foundList) step(s *pane.Scene) pane.Step {
 	}}
 }
 
-func (l *foundList) isSearching() bool { return l.err == nil && !l.sieve.IsComplete() }
+func (l *filteredList) isSearching() bool { return l.err == nil && !l.sieve.IsComplete() }
 
 // scope says what the list covers.
-func (l *foundList) scope(s *pane.Scene) string {
+func (l *filteredList) scope(s *pane.Scene) string {
 	switch {
 	case l.err != nil:
 		return "Some of the run cannot be read."

@@ -24,14 +24,14 @@ import (
 //
 // If that is too high with all followers folded, more lines give way by their worth. What the user has unfolded scrolls instead.
 
-// worth orders the lines that give way. The least goes first.
-type worth uint8
+// linePriority orders the lines that give way. The least goes first.
+type linePriority uint8
 
 const (
-	worthSpare    worth = iota // it only gets a row that is left over
-	worthRival                 // the election above it has its work, and no row moves for it
-	worthNeighbor              // another write
-	worthInner                 // a proposal, or an entry that the logs show too
+	worthSpare    linePriority = iota // it only gets a row that is left over
+	worthRival                        // the election above it has its work, and no row moves for it
+	worthNeighbor                     // another write
+	worthInner                        // a proposal, or an entry that the logs show too
 	worthWait
 	worthDisk // a disk write that is done
 	worthLost // a message that gets no answer
@@ -46,17 +46,17 @@ const (
 // storyReserve is how many rows the followers leave to a story: a blank one, and one for its newest message.
 const storyReserve = 2
 
-// fitting is the choice of the lines for a height.
-type fitting struct {
-	*grower
-	worths []worth // by line
+// heightFitter is the choice of the lines for a height.
+type heightFitter struct {
+	*rowBuilder
+	worths []linePriority // by line
 	isOut  []bool
 	spare  int // rows; negative while it is too high
 }
 
 // fit removes the lines that have no room.
-func (g *grower) fit(height int) {
-	f := fitting{grower: g, worths: make([]worth, len(g.body)), isOut: make([]bool, len(g.body)), spare: height - g.lines()}
+func (g *rowBuilder) fit(height int) {
+	f := heightFitter{rowBuilder: g, worths: make([]linePriority, len(g.body)), isOut: make([]bool, len(g.body)), spare: height - g.lines()}
 	isWanted, unfolded := g.wantedRows()
 	for at := range g.body {
 		f.worths[at] = g.worthOf(&g.body[at], isWanted)
@@ -71,21 +71,21 @@ func (g *grower) fit(height int) {
 	g.keepLines(f.isOut)
 }
 
-func (f *fitting) leaveOut(at int) {
+func (f *heightFitter) leaveOut(at int) {
 	if !f.isOut[at] {
 		f.isOut[at] = true
 		f.spare++
 	}
 }
 
-func (f *fitting) bringBack(at int) {
+func (f *heightFitter) bringBack(at int) {
 	f.isOut[at] = false
 	f.spare--
 }
 
 // wantedRows reports for each row whether it is pinned, or the user has asked for it. Unfolding a row brings back all that its
 // sign counts. That ends at a message, which has a sign of its own. unfolded counts those rows.
-func (g *grower) wantedRows() (isWanted []bool, unfolded int) {
+func (g *rowBuilder) wantedRows() (isWanted []bool, unfolded int) {
 	isWanted = make([]bool, len(g.rows))
 	for i := 1; i < len(g.rows); i++ {
 		parent := g.rows[i].Parent
@@ -103,15 +103,15 @@ func (g *grower) wantedRows() (isWanted []bool, unfolded int) {
 	return isWanted, unfolded
 }
 
-// follower is a message with the lines that fold into it.
-type follower struct {
+// followerLines is a message with the lines that fold into it.
+type followerLines struct {
 	row, line int
 	inner     []int
 }
 
 // foldFollowers folds all messages, and unfolds those that fit in the order of their arrival. So a later one folds no earlier one.
-func (f *fitting) foldFollowers(isWanted []bool) {
-	var all []follower
+func (f *heightFitter) foldFollowers(isWanted []bool) {
+	var all []followerLines
 	for at := range f.body {
 		l := &f.body[at]
 		if l.kind != rowLine || isWanted[l.row] {
@@ -122,10 +122,10 @@ func (f *fitting) foldFollowers(isWanted []bool) {
 			continue
 		}
 
-		i := slices.IndexFunc(all, func(x follower) bool { return x.row == message })
+		i := slices.IndexFunc(all, func(x followerLines) bool { return x.row == message })
 		if i < 0 {
 			i = len(all)
-			all = append(all, follower{row: message, line: f.lineOf(message)})
+			all = append(all, followerLines{row: message, line: f.lineOf(message)})
 		}
 		all[i].inner = append(all[i].inner, at)
 		f.leaveOut(at)
@@ -135,8 +135,8 @@ func (f *fitting) foldFollowers(isWanted []bool) {
 	if !f.request.story.IsEmpty() {
 		reserve = storyReserve
 	}
-	arrival := func(x follower) int { return f.body[x.inner[0]].machine.BornEvent() }
-	slices.SortFunc(all, func(a, b follower) int { return cmp.Compare(arrival(a), arrival(b)) })
+	arrival := func(x followerLines) int { return f.body[x.inner[0]].machine.BornEvent() }
+	slices.SortFunc(all, func(a, b followerLines) int { return cmp.Compare(arrival(a), arrival(b)) })
 	for _, x := range all {
 		if f.isOut[x.line] || f.spare-len(x.inner) < reserve {
 			continue
@@ -148,7 +148,7 @@ func (f *fitting) foldFollowers(isWanted []bool) {
 }
 
 // messageAbove returns the row of the nearest message that has caused a row. It is 0 if there is none below the root.
-func (g *grower) messageAbove(row int) int {
+func (g *rowBuilder) messageAbove(row int) int {
 	for row > 0 {
 		row = g.rows[row].Parent
 		if facts.IsMessage(g.rows[row].MachineView) {
@@ -158,7 +158,7 @@ func (g *grower) messageAbove(row int) int {
 	return row
 }
 
-func (g *grower) worthOf(l *line, isWanted []bool) worth {
+func (g *rowBuilder) worthOf(l *bodyLine, isWanted []bool) linePriority {
 	switch {
 	case l.kind == callLine, l.kind == rowLine && isWanted[l.row], l.kind != rowLine && g.pins.has(l.machine):
 		return worthKept
@@ -183,14 +183,14 @@ func (g *grower) worthOf(l *line, isWanted []bool) worth {
 }
 
 // worthOfRow only lets rows of the write path give way. A tree of other rows scrolls.
-func (g *grower) worthOfRow(l *line) worth {
+func (g *rowBuilder) worthOfRow(l *bodyLine) linePriority {
 	r := &g.rows[l.row]
 	parent := &g.rows[r.Parent]
 	m := l.machine
 
 	isEntry := r.Kind().Ordinary() == catalog.Entry
-	isBroadcast := facts.IsMessage(m) && (parent.Entry != nil || facts.Is(parent.MachineView, catalog.Election))
-	isOwnWork := facts.IsDisk(m) && (parent.Entry != nil || facts.Is(parent.MachineView, catalog.Election))
+	isBroadcast := facts.IsMessage(m) && (parent.Entry != nil || facts.IsKind(parent.MachineView, catalog.Election))
+	isOwnWork := facts.IsDisk(m) && (parent.Entry != nil || facts.IsKind(parent.MachineView, catalog.Election))
 	switch {
 	case r.Kind().Ordinary() == catalog.Apply && r.Shown > 0 && !r.InferredLink:
 		return worthInner
@@ -213,7 +213,7 @@ func (g *grower) worthOfRow(l *line) worth {
 }
 
 // squeeze removes lines until only some rows scroll. Among equals, the line that has rested longest goes first.
-func (f *fitting) squeeze(scrolling int) {
+func (f *heightFitter) squeeze(scrolling int) {
 	if f.spare+scrolling >= 0 {
 		return
 	}
@@ -246,7 +246,7 @@ func (f *fitting) squeeze(scrolling int) {
 }
 
 // isLastOfStory reports whether all other lines below the heading have given way.
-func (f *fitting) isLastOfStory(at int) bool {
+func (f *heightFitter) isLastOfStory(at int) bool {
 	for other := range f.body {
 		if other != at && f.body[other].isOfStory() && !f.isOut[other] {
 			return false
@@ -256,19 +256,19 @@ func (f *fitting) isLastOfStory(at int) bool {
 }
 
 // lineOfKind returns the first line of a kind, or -1.
-func (g *grower) lineOfKind(kind lineKind) int {
-	return slices.IndexFunc(g.body, func(l line) bool { return l.kind == kind })
+func (g *rowBuilder) lineOfKind(kind lineKind) int {
+	return slices.IndexFunc(g.body, func(l bodyLine) bool { return l.kind == kind })
 }
 
 // spendSpare gives the rows that are left over to the news of the story, then to the blank line, and then to the others.
-func (f *fitting) spendSpare() {
+func (f *heightFitter) spendSpare() {
 	blank := f.lineOfKind(blankLine)
 	isStoryCut := false
 	for at, w := range f.worths {
 		isStoryCut = isStoryCut || f.isOut[at] && blank >= 0 && at > blank && w > worthSpare
 	}
 
-	spend := func(isNext func(*line) bool) {
+	spend := func(isNext func(*bodyLine) bool) {
 		for at := range f.body {
 			l := &f.body[at]
 			hasPlace := l.kind == neighborLine || !isStoryCut
@@ -280,12 +280,12 @@ func (f *fitting) spendSpare() {
 	if blank >= 0 && f.spare >= storyReserve && !isStoryCut { // it would come and go with each message
 		f.bringBack(blank)
 	}
-	spend(func(l *line) bool { return l.kind == storyLine && f.isNews(l) })
-	spend(func(*line) bool { return true })
+	spend(func(l *bodyLine) bool { return l.kind == storyLine && f.isNews(l) })
+	spend(func(*bodyLine) bool { return true })
 }
 
 // keepLines removes some lines, and their rows. The effects of such a row move up, and its cause counts it as folded.
-func (g *grower) keepLines(isOut []bool) {
+func (g *rowBuilder) keepLines(isOut []bool) {
 	if !slices.Contains(isOut, true) {
 		return
 	}
@@ -326,7 +326,7 @@ func (g *grower) keepLines(isOut []bool) {
 }
 
 // keepRows returns where each row is now, or else its nearest cause.
-func (g *grower) keepRows(isGone []bool) (moved []int) {
+func (g *rowBuilder) keepRows(isGone []bool) (moved []int) {
 	all := slices.Clone(g.rows)
 	moved = make([]int, len(all))
 	g.rows = g.rows[:1]

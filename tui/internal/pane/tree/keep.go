@@ -9,7 +9,7 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// allAttempts stands for grower.apart among the unfolded parts of a place.
+// allAttempts stands for rowBuilder.apart among the unfolded parts of a place.
 const allAttempts = "attempts"
 
 // partName returns the name of an unfolded list. It has the words of the heading, without its numbers.
@@ -17,7 +17,7 @@ func partName(heading string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(heading), func(r rune) bool { return r < 'a' || r > 'z' }), "-")
 }
 
-// Keep implements pane.Keeper.
+// Keep implements pane.PlaceKeeper.
 func (t *Tree) Keep(s *pane.Scene, p *grammar.Place) {
 	if s.Subject == 0 {
 		if l := t.Listing(); l != MainList() {
@@ -45,10 +45,10 @@ func (t *Tree) Keep(s *pane.Scene, p *grammar.Place) {
 	}
 }
 
-// Resume implements pane.Keeper.
+// Resume implements pane.PlaceKeeper.
 func (t *Tree) Resume(s *pane.Scene, p grammar.Place) {
 	if s.Subject == 0 {
-		t.List(Listing{max(0, slices.IndexFunc(groups[:], func(g group) bool { return g.name == p.List })), p.Of})
+		t.List(ListChoice{max(0, slices.IndexFunc(groups[:], func(g listCategory) bool { return g.name == p.List })), p.Of})
 		t.roots.keptTop = &p.Top
 		return
 	}

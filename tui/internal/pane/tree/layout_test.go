@@ -77,22 +77,22 @@ func (d drawing) text(y, from, to int) string {
 }
 
 // span returns the time of a cell of the axis. Rounding may move its ends by a nanosecond.
-func (d drawing) span(cell int) latency.Span {
+func (d drawing) span(cell int) latency.TimeSpan {
 	at := func(cell int) sm.Time { return d.From + (d.To-d.From)*sm.Time(cell)/sm.Time(d.W-1) }
 	if d.Folded { // checkTicks compares this mapping with the labels
 		at = func(cell int) sm.Time {
 			return d.From + sm.Time(sort.Search(int(d.To-d.From)+1, func(since int) bool { return d.Column(d.From+sm.Time(since)) >= cell }))
 		}
 	}
-	return latency.Span{From: at(cell) - 1, To: at(cell+1) + 1}
+	return latency.TimeSpan{From: at(cell) - 1, To: at(cell+1) + 1}
 }
 
 // work returns when a machine did a class of work, according to its moves or to its critical path.
-func work(v replay.View, m replay.MachineView, class latency.Class) (all []latency.Span) {
+func work(v replay.View, m replay.MachineView, class latency.ResourceClass) (all []latency.TimeSpan) {
 	if pane.IsWrite(m) {
 		for _, s := range latency.Path(v, m.Machine) {
 			if s.Own && s.Class() == class {
-				all = append(all, latency.Span{From: s.From, To: s.From + s.Took})
+				all = append(all, latency.TimeSpan{From: s.From, To: s.From + s.Took})
 			}
 		}
 		return all
@@ -100,7 +100,7 @@ func work(v replay.View, m replay.MachineView, class latency.Class) (all []laten
 	_, took := v.Motion(m)
 	moves := m.Moves()
 	for i, move := range moves {
-		s := latency.Span{From: move.At, To: m.Born() + took}
+		s := latency.TimeSpan{From: move.At, To: m.Born() + took}
 		if i+1 < len(moves) {
 			s.To = min(s.To, moves[i+1].At)
 		}
@@ -111,7 +111,7 @@ func work(v replay.View, m replay.MachineView, class latency.Class) (all []laten
 	return all
 }
 
-var classOfBar = map[rune]latency.Class{
+var classOfBar = map[rune]latency.ResourceClass{
 	theme.DiskBar: latency.Disk, theme.CPUBar: latency.Computing, theme.Shaft: latency.Network, theme.Head: latency.Network,
 }
 
@@ -124,12 +124,12 @@ func (d drawing) checkRow(y int, m replay.MachineView) string {
 
 	_, took := v.Motion(m)
 	end := m.Born() + took
-	works := map[latency.Class][]latency.Span{}
+	works := map[latency.ResourceClass][]latency.TimeSpan{}
 	for _, class := range classOfBar {
 		works[class] = work(v, m, class)
 	}
 	for _, inner := range d.Inside[y] {
-		if facts.Is(m, catalog.Entry) && facts.Is(inner, catalog.Append) && inner.Node() == m.Node() {
+		if facts.IsKind(m, catalog.Entry) && facts.IsKind(inner, catalog.Append) && inner.Node() == m.Node() {
 			works[latency.Disk] = append(works[latency.Disk], work(v, inner, latency.Disk)...)
 		}
 	}
@@ -138,16 +138,16 @@ func (d drawing) checkRow(y int, m replay.MachineView) string {
 	for cell := range d.W {
 		r, _ := d.cells.At(d.X+cell, y)
 		span := d.span(cell)
-		touches := func(s latency.Span) bool { return s.From <= span.To && span.From <= s.To }
-		covers := func(s latency.Span) bool { return s.From <= span.From && span.To <= min(s.To, d.To) }
+		touches := func(s latency.TimeSpan) bool { return s.From <= span.To && span.From <= s.To }
+		covers := func(s latency.TimeSpan) bool { return s.From <= span.From && span.To <= min(s.To, d.To) }
 		class, isWork := classOfBar[r]
 
 		var isTrue bool
 		switch r {
 		case ' ':
-			isTrue = !covers(latency.Span{From: m.Born(), To: end})
+			isTrue = !covers(latency.TimeSpan{From: m.Born(), To: end})
 		case theme.Waiting:
-			isTrue = touches(latency.Span{From: m.Born(), To: end})
+			isTrue = touches(latency.TimeSpan{From: m.Born(), To: end})
 		case grid.Ellipsis:
 			isTrue = cell == d.W-1 && end > d.To || stateWord.MatchString(d.text(y, d.X+cell-1, d.X+cell))
 		case theme.Move:
@@ -155,11 +155,11 @@ func (d drawing) checkRow(y int, m replay.MachineView) string {
 		case theme.Moves: // the sign for the end takes the cell of its moves
 			isTrue = d.movesIn(m, cell) > 1 || d.movesIn(m, cell+1) > 1 && d.Column(end) == cell+1
 		case theme.Edge:
-			isTrue = touches(latency.Span{From: v.Now(), To: v.Now()})
+			isTrue = touches(latency.TimeSpan{From: v.Now(), To: v.Now()})
 		case theme.NextBar:
 			isTrue = m.Open() && span.To > v.Now()
 		case theme.Done, theme.Failed, theme.Refused, theme.Removed, theme.Unknown:
-			isTrue = !m.Open() && touches(latency.Span{From: end, To: end})
+			isTrue = !m.Open() && touches(latency.TimeSpan{From: end, To: end})
 			hasEnd = true
 		default:
 			isTrue = isWork && slices.ContainsFunc(works[class], touches) || stateWord.MatchString(string(r))
@@ -199,7 +199,7 @@ func (d drawing) checkWords(y int, m replay.MachineView) string {
 	for _, found := range stateWord.FindAllStringIndex(bar, -1) {
 		word, isCut := strings.CutSuffix(bar[found[0]:found[1]], "…")
 		for _, cell := range []int{grid.Width(bar[:found[0]]), grid.Width(bar[:found[1]]) - 1} {
-			then := facts.At(d.s.View, d.span(cell).To-3).Of(m.Machine)
+			then := facts.ViewAt(d.s.View, d.span(cell).To-3).Of(m.Machine)
 			name := strings.ToLower(then.StateName())
 			if then.IsHeld() {
 				name = "held"
@@ -274,7 +274,7 @@ func TestRowsHaveNamesAndStates(t *testing.T) {
 					before = strings.ToLower(m.Kind().StateName(move.State))
 				}
 			}
-			if isOnDisk := facts.Is(m, catalog.Entry) && want != catalog.Created; m.Abandoned() && !m.Kind().Is(m.State(), sm.Final) && !isOnDisk {
+			if isOnDisk := facts.IsKind(m, catalog.Entry) && want != catalog.Created; m.Abandoned() && !m.Kind().Is(m.State(), sm.Final) && !isOnDisk {
 				want = "abandoned"
 				if facts.EndOf(s.View, m.Machine) < s.View.Now() {
 					before = want

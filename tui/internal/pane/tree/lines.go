@@ -16,8 +16,8 @@ import (
 // The cursor moves over lines: the body, a transaction, the table of lost writes, and the lists of a disk operation. It skips
 // headings, faults and blank lines.
 
-// line is a line of the body.
-type line struct {
+// bodyLine is a line of the body.
+type bodyLine struct {
 	kind    lineKind
 	depth   int
 	machine replay.MachineView // whose state and bar it has; may be the zero view
@@ -35,7 +35,7 @@ type line struct {
 }
 
 // has reports whether a line stands for a machine.
-func (l *line) has(m *replay.Machine) bool {
+func (l *bodyLine) has(m *replay.Machine) bool {
 	return l.machine.Machine == m || slices.ContainsFunc(l.alike, func(other replay.MachineView) bool { return other.Machine == m })
 }
 
@@ -53,13 +53,13 @@ const (
 )
 
 // listRows makes a line of each row. Rows that failed alike share one.
-func (g *grower) listRows() {
+func (g *rowBuilder) listRows() {
 	g.body = g.body[:0]
 	for i := range g.rows {
 		r := &g.rows[i]
 		shared := g.lineToShare(r)
 		if shared == nil {
-			g.body = append(g.body, line{depth: r.Depth, machine: r.MachineView, row: i})
+			g.body = append(g.body, bodyLine{depth: r.Depth, machine: r.MachineView, row: i})
 			continue
 		}
 
@@ -80,7 +80,7 @@ func (g *grower) listRows() {
 const together = sm.Time(time.Millisecond)
 
 // lineToShare returns the line of an earlier row that has failed like this one, or nil.
-func (g *grower) lineToShare(r *row) *line {
+func (g *rowBuilder) lineToShare(r *machineRow) *bodyLine {
 	if g.apart || g.hasNames || r.Shown > 0 || r.Machine == g.pins.selection {
 		return nil
 	}
@@ -98,7 +98,7 @@ func (g *grower) lineToShare(r *row) *line {
 }
 
 // failedAlike reports whether two effects of one row have failed in the same way.
-func (g *grower) failedAlike(a, b *row) bool {
+func (g *rowBuilder) failedAlike(a, b *machineRow) bool {
 	isRetry := a.Failed() && b.Failed() && failureOf(g.v, a.MachineView) == failureOf(g.v, b.MachineView)
 	switch {
 	case g.isRemoval(a):
@@ -106,7 +106,7 @@ func (g *grower) failedAlike(a, b *row) bool {
 	case !g.request.exists():
 		return false
 	case pane.IsWrite(a.MachineView):
-		return isRetry && hidden(a)+hidden(b) == 0
+		return isRetry && hiddenEffects(a)+hiddenEffects(b) == 0
 	}
 
 	tries := g.request.setbacks.tries
@@ -116,10 +116,10 @@ func (g *grower) failedAlike(a, b *row) bool {
 }
 
 // treeLines returns the number of lines of the body.
-func (g *grower) treeLines() int { return len(g.body) }
+func (g *rowBuilder) treeLines() int { return len(g.body) }
 
 // lineAt returns a line of the body, or nil for other lines.
-func (g *grower) lineAt(at int) *line {
+func (g *rowBuilder) lineAt(at int) *bodyLine {
 	if at < 0 || at >= len(g.body) {
 		return nil
 	}
@@ -127,23 +127,23 @@ func (g *grower) lineAt(at int) *line {
 }
 
 // tableLines returns the number of lines of the table, with its heading and the blank line above it.
-func (g *grower) tableLines() int {
+func (g *rowBuilder) tableLines() int {
 	if len(g.lost.writes) == 0 {
 		return 0
 	}
 	return g.tableGap + 1 + len(g.lost.writes)
 }
 
-func (g *grower) lines() int { return g.tableEnd() + len(g.disk.lines) }
+func (g *rowBuilder) lines() int { return g.tableEnd() + len(g.disk.lines) }
 
 // tableStart returns the line after the transaction.
-func (g *grower) tableStart() int { return g.treeLines() + g.transaction.lines() }
+func (g *rowBuilder) tableStart() int { return g.treeLines() + g.transaction.lines() }
 
 // tableEnd returns the line after the table.
-func (g *grower) tableEnd() int { return g.tableStart() + g.tableLines() }
+func (g *rowBuilder) tableEnd() int { return g.tableStart() + g.tableLines() }
 
 // diskLineAt returns a line of a disk operation's lists, or nil for other lines.
-func (g *grower) diskLineAt(line int) *diskLine {
+func (g *rowBuilder) diskLineAt(line int) *diskLine {
 	if line < g.tableEnd() || line >= g.lines() {
 		return nil
 	}
@@ -151,10 +151,10 @@ func (g *grower) diskLineAt(line int) *diskLine {
 }
 
 // firstLost returns the line of the first lost write.
-func (g *grower) firstLost() int { return g.tableEnd() - len(g.lost.writes) }
+func (g *rowBuilder) firstLost() int { return g.tableEnd() - len(g.lost.writes) }
 
 // isHeading reports whether a line is a heading or blank.
-func (g *grower) isHeading(line int) bool {
+func (g *rowBuilder) isHeading(line int) bool {
 	if l := g.diskLineAt(line); l != nil {
 		return !l.canSelect()
 	}
@@ -168,7 +168,7 @@ func (g *grower) isHeading(line int) bool {
 }
 
 // isTitle reports whether a line only names the lines below it.
-func (g *grower) isTitle(line int) bool {
+func (g *rowBuilder) isTitle(line int) bool {
 	if l := g.lineAt(line); l != nil {
 		return l.kind == headingLine
 	}
@@ -176,7 +176,7 @@ func (g *grower) isTitle(line int) bool {
 }
 
 // skipHeadings returns the first line from one on at which the cursor stops. It looks down if dir is 1, and up if it is -1.
-func (g *grower) skipHeadings(line, dir int) int {
+func (g *rowBuilder) skipHeadings(line, dir int) int {
 	for g.isHeading(line) {
 		if line == g.lines()-1 {
 			dir = -1
@@ -187,7 +187,7 @@ func (g *grower) skipHeadings(line, dir int) int {
 }
 
 // rowAt returns the row in a line. For other lines, it is the root.
-func (g *grower) rowAt(line int) int {
+func (g *rowBuilder) rowAt(line int) int {
 	if l := g.lineAt(line); l != nil {
 		return l.row
 	}
@@ -195,13 +195,13 @@ func (g *grower) rowAt(line int) int {
 }
 
 // isRow reports whether a line has a row of its own.
-func (g *grower) isRow(line int) bool {
+func (g *rowBuilder) isRow(line int) bool {
 	l := g.lineAt(line)
 	return l != nil && l.kind == rowLine
 }
 
 // lineOf returns the line of a row.
-func (g *grower) lineOf(row int) (at int) {
+func (g *rowBuilder) lineOf(row int) (at int) {
 	for i := range g.body {
 		if l := &g.body[i]; l.kind <= callLine && l.row <= row {
 			at = i
@@ -211,7 +211,7 @@ func (g *grower) lineOf(row int) (at int) {
 }
 
 // machineAt returns what a line stands for. A wait stands for the operation that blocks the root, if there is one.
-func (g *grower) machineAt(line int) *replay.Machine {
+func (g *rowBuilder) machineAt(line int) *replay.Machine {
 	switch l := g.lineAt(line); {
 	case l == nil:
 	case l.kind == waitLine:
@@ -229,8 +229,8 @@ func (g *grower) machineAt(line int) *replay.Machine {
 }
 
 // findLine returns the line of a machine, or -1. Its own row comes before a wait for it. A shared line stands for its first row.
-func (g *grower) findLine(m *replay.Machine) int {
-	if at := slices.IndexFunc(g.body, func(l line) bool { return l.kind <= callLine && g.rows[l.row].Machine == m }); at >= 0 {
+func (g *rowBuilder) findLine(m *replay.Machine) int {
+	if at := slices.IndexFunc(g.body, func(l bodyLine) bool { return l.kind <= callLine && g.rows[l.row].Machine == m }); at >= 0 {
 		return at
 	}
 	for line := range g.lines() {
@@ -241,12 +241,12 @@ func (g *grower) findLine(m *replay.Machine) int {
 	return -1
 }
 
-// guides are the lines that join the rows of a tree. Bit d of a line's value says that a later line hangs on the same
+// guideLines are the lines that join the rows of a tree. Bit d of a line's value says that a later line hangs on the same
 // branch at depth d.
-type guides []uint16
+type guideLines []uint16
 
 // of finds the guides of some captions, and reuses its own memory.
-func (all guides) of(captions []caption) guides {
+func (all guideLines) of(captions []lineCaption) guideLines {
 	all = slices.Grow(all[:0], len(captions))[:len(captions)]
 	var below uint16
 	for line := len(captions) - 1; line >= 0; line-- {

@@ -30,8 +30,8 @@ const (
 	lostCellMax = 30 // only the last column is wider
 )
 
-// word sets the heading and the widths for the writes.
-func (t *lostTable) word(s *pane.Scene) {
+// setHeading sets the heading and the widths for the writes.
+func (t *lostTable) setHeading(s *pane.Scene) {
 	t.head = lostRow{"lost write", "entry", "was on", "its client was told"}
 	t.rows = t.rows[:0]
 	for i, w := range t.writes {
@@ -58,7 +58,7 @@ func lostRowOf(s *pane.Scene, w facts.RemovedWrite) lostRow {
 		s.Shown(narrate.LabelOf(s.View, w.Write.Machine).What),
 		strconv.FormatUint(index, 10) + " (t" + strconv.FormatUint(term, 10) + ")",
 		s.Shown(holdersOf(s.View, w.Entry)),
-		s.Shown(narrate.Told(s.View, w.Write)),
+		s.Shown(narrate.ClientStatus(s.View, w.Write)),
 	}
 }
 

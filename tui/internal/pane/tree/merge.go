@@ -7,12 +7,12 @@ import (
 	"raftscope/sm"
 )
 
-// merged is a list of machines of several kinds, the newest first. It is never built: a place in it
+// mergedMachines is a list of machines of several kinds, the newest first. It is never built: a place in it
 // follows from how many machines are newer. So a run of a million machines costs the same as a short
 // one.
-type merged [][]*replay.Machine // each in order of birth
+type mergedMachines [][]*replay.Machine // each in order of birth
 
-func (l merged) size() (n int) {
+func (l mergedMachines) size() (n int) {
 	for _, kind := range l {
 		n += len(kind)
 	}
@@ -20,7 +20,7 @@ func (l merged) size() (n int) {
 }
 
 // newer returns how many machines were born after a machine with that ID.
-func (l merged) newer(id sm.ID) (n int) {
+func (l mergedMachines) newer(id sm.ID) (n int) {
 	for _, kind := range l {
 		n += len(kind) - upTo(kind, id)
 	}
@@ -28,7 +28,7 @@ func (l merged) newer(id sm.ID) (n int) {
 }
 
 // find returns the place of a machine, or -1.
-func (l merged) find(m *replay.Machine) int {
+func (l mergedMachines) find(m *replay.Machine) int {
 	for _, kind := range l {
 		if i := upTo(kind, m.ID()) - 1; i >= 0 && kind[i] == m {
 			return l.newer(m.ID())
@@ -38,7 +38,7 @@ func (l merged) find(m *replay.Machine) int {
 }
 
 // slice appends up to n machines, from place k on.
-func (l merged) slice(dst []*replay.Machine, k, n int) []*replay.Machine {
+func (l mergedMachines) slice(dst []*replay.Machine, k, n int) []*replay.Machine {
 	top := sm.ID(0)
 	for _, kind := range l {
 		if len(kind) > 0 {

@@ -29,32 +29,33 @@ var work = slices.Concat(
 
 var disks = catalog.WithAliases(catalog.DiskKinds()...)
 
-// showsNode reports whether the root is the life of a node.
-func (g *grower) showsNode() bool {
+// showsNode reports whether the root stands for a node, from one start to its crash or shutdown.
+func (g *rowBuilder) showsNode() bool {
 	return len(g.rows) > 0 && g.rows[0].Kind().Model() == catalog.Node && !g.rows[0].IsRecovery()
 }
 
-// ofLife returns the machines of some kinds in the root's life. It reuses the memory of the last call.
-func (g *grower) ofLife(kinds []*sm.Kind) merged {
+// machinesSinceStart returns the machines of the given kinds that began on the root's node, between the start that the root stands for
+// and the node's next start. The result is only valid until the next call, which overwrites it.
+func (g *rowBuilder) machinesSinceStart(kinds []*sm.Kind) mergedMachines {
 	root := g.rows[0]
 	byLife := func(m *replay.Machine, life uint32) int { return int(m.Life()) - int(life) }
-	g.lately = g.lately[:0]
+	g.nodeMachines = g.nodeMachines[:0]
 	for _, k := range kinds {
 		all := g.v.ByKindOn(k, root.Node())
 		from, _ := slices.BinarySearchFunc(all, root.Life(), byLife)
 		to, _ := slices.BinarySearchFunc(all, root.Life()+1, byLife)
-		g.lately = append(g.lately, all[from:max(from, to)])
+		g.nodeMachines = append(g.nodeMachines, all[from:max(from, to)])
 	}
-	return g.lately
+	return g.nodeMachines
 }
 
 // addWork adds a row for the newest work of the root, as far as it fits into a height.
-func (g *grower) addWork(height int) {
+func (g *rowBuilder) addWork(height int) {
 	n, asked := g.folds[g.rows[0].Machine]
 	if !asked {
 		n = max(1, height-2) // the root and the lane take a row each
 	}
-	all := g.ofLife(work)
+	all := g.machinesSinceStart(work)
 	g.newest = all.slice(g.newest[:0], 0, n)
 	for _, m := range slices.Backward(g.pins.all) {
 		if all.find(m.Machine) >= n && (n > 0 || m.Machine == g.pins.selection) {
@@ -65,13 +66,13 @@ func (g *grower) addWork(height int) {
 	clear(g.skips)
 	g.rows = g.rows[:1]
 	for _, m := range slices.Backward(g.newest) {
-		g.rows = append(g.rows, row{MachineView: g.v.Of(m), Depth: 1})
+		g.rows = append(g.rows, machineRow{MachineView: g.v.Of(m), Depth: 1})
 	}
 
 	omitted := all.size() - len(g.newest)
 	if !asked { // what has ended before the axis begins would have no bar
 		from, before := workAxis(g.v, g.rows).from, len(g.rows)
-		g.rows = slices.DeleteFunc(g.rows, func(r row) bool {
+		g.rows = slices.DeleteFunc(g.rows, func(r machineRow) bool {
 			return r.Depth > 0 && !g.pins.has(r.MachineView) && facts.EndOf(g.v, r.Machine) < from
 		})
 		omitted += before - len(g.rows)
@@ -84,7 +85,7 @@ func (g *grower) addWork(height int) {
 const pause = sm.Time(50e6)
 
 // workAxis returns an axis for the work since the last pause. On a longer one, no disk write would be visible.
-func workAxis(v replay.View, rows []row) axis {
+func workAxis(v replay.View, rows []machineRow) timeAxis {
 	if len(rows) == 1 {
 		return newAxis(v, rows)
 	}
@@ -106,10 +107,10 @@ func workAxis(v replay.View, rows []row) axis {
 const laneMax = 200
 
 // drawLane draws when the root's disk was at work, and for how long in all.
-func (g *grower) drawLane(c grid.Canvas, cols columns, a *axis, y int) {
+func (g *rowBuilder) drawLane(c grid.Canvas, cols columnLayout, a *timeAxis, y int) {
 	c.Cut(cols.label, y, cols.labelW, theme.Ink, "its disk")
 	busy, until := sm.Time(0), a.from
-	g.newest = g.ofLife(disks).slice(g.newest[:0], 0, laneMax)
+	g.newest = g.machinesSinceStart(disks).slice(g.newest[:0], 0, laneMax)
 	for _, m := range slices.Backward(g.newest) {
 		op := g.v.Of(m)
 		_, took := g.v.Motion(op)
@@ -123,5 +124,5 @@ func (g *grower) drawLane(c grid.Canvas, cols columns, a *axis, y int) {
 			}
 		})
 	}
-	c.Right(cols.took, y, theme.Ink, a.took(busy))
+	c.Right(cols.took, y, theme.Ink, a.formatDuration(busy))
 }

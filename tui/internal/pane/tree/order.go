@@ -23,7 +23,7 @@ func byPeer(roster []string) func(a, b replay.MachineView) int {
 
 // sortFollowers puts the messages below each row into the order of the nodes. A leader sends them in any order. The other rows
 // keep their places.
-func (g *grower) sortFollowers() {
+func (g *rowBuilder) sortFollowers() {
 	all := slices.Clone(g.rows)
 	compare := byPeer(g.v.Roster())
 	isMessage := func(i int) bool { return facts.IsMessage(all[i].MachineView) }

@@ -19,8 +19,8 @@ import (
 //	        └ entry 3
 //	          └ removes entry 3
 
-// pins are those machines.
-type pins struct {
+// pinnedMachines are the machines that keep a row, however low the pane is.
+type pinnedMachines struct {
 	all       []replay.MachineView
 	selection *replay.Machine                     // nil if it has a line anyway
 	entries   []*replay.Machine                   // that the tree is about
@@ -33,22 +33,22 @@ const (
 	causesMax = 256 // causes that are checked for each
 )
 
-func (p *pins) add(m replay.MachineView) {
+func (p *pinnedMachines) add(m replay.MachineView) {
 	if m.Known() && !slices.Contains(p.all, m) {
 		p.all = append(p.all, m)
 	}
 }
 
-func (p *pins) has(m replay.MachineView) bool { return slices.Contains(p.all, m) }
+func (p *pinnedMachines) has(m replay.MachineView) bool { return slices.Contains(p.all, m) }
 
 // addAccount pins what has happened to the copies of an entry.
-func (p *pins) addAccount(v replay.View, entry *replay.Machine, account facts.Account) {
+func (p *pinnedMachines) addAccount(v replay.View, entry *replay.Machine, account facts.EntryAccount) {
 	p.entries = append(p.entries, entry)
 
 	for i := range account {
 		c := &account[i]
 		for _, op := range c.Removals {
-			p.addRemoval(op, facts.Before(v, op).CopyOn(c.Node, entry).Machine)
+			p.addRemoval(op, facts.ViewBefore(v, op).CopyOn(c.Node, entry).Machine)
 			p.addReplacement(v, op)
 		}
 		if c.Removed.Reached { // a compaction can truncate too
@@ -74,7 +74,7 @@ func (p *pins) addAccount(v replay.View, entry *replay.Machine, account facts.Ac
 }
 
 // addRemoval pins a truncation, which may be the zero view.
-func (p *pins) addRemoval(op replay.MachineView, entry *replay.Machine) {
+func (p *pinnedMachines) addRemoval(op replay.MachineView, entry *replay.Machine) {
 	if !op.Known() {
 		return
 	}
@@ -87,7 +87,7 @@ func (p *pins) addRemoval(op replay.MachineView, entry *replay.Machine) {
 
 // addReplacement pins what stores the new entries after a truncation that is held or ends in a crash. Until raft has asked for that
 // disk write, it is the request. After a failure, the next attempt has a row anyway.
-func (p *pins) addReplacement(v replay.View, removal replay.MachineView) {
+func (p *pinnedMachines) addReplacement(v replay.View, removal replay.MachineView) {
 	isInterrupted := len(removal.Holds()) > 0 || removal.Abandoned()
 	request := facts.CauseAs(v, removal, catalog.TruncatesBy)
 	if !isInterrupted || !request.Known() {
@@ -106,7 +106,7 @@ func (p *pins) addReplacement(v replay.View, removal replay.MachineView) {
 }
 
 // addHeld pins the oldest held operations that may belong to a root. An account lacks votes and snapshots.
-func (p *pins) addHeld(v replay.View, root replay.MachineView) {
+func (p *pinnedMachines) addHeld(v replay.View, root replay.MachineView) {
 	left := heldMax
 	for _, held := range v.Held() {
 		if op := v.Of(held.Machine); left > 0 && op.ID() > root.ID() && op.Open() && isHeldByUser(op) {
@@ -122,13 +122,13 @@ func isHeldByUser(op replay.MachineView) bool {
 }
 
 // isOtherEntry reports whether a machine is the entry of another write. It can share messages and truncations with the root's.
-func (p *pins) isOtherEntry(m replay.MachineView) bool {
+func (p *pinnedMachines) isOtherEntry(m replay.MachineView) bool {
 	isSame := func(entry *replay.Machine) bool { return entry == m.Machine || replay.SameEntry(entry, m.Machine) }
-	return len(p.entries) > 0 && facts.Is(m, catalog.Entry) && !slices.ContainsFunc(p.entries, isSame)
+	return len(p.entries) > 0 && facts.IsKind(m, catalog.Entry) && !slices.ContainsFunc(p.entries, isSame)
 }
 
 // addPinned adds the rows that the walk has not reached.
-func (g *grower) addPinned() {
+func (g *rowBuilder) addPinned() {
 	clear(g.skips)
 	for i := 1; i < len(g.rows); i++ { // only the walk finds the truncations of dqlite, and those below other kinds of roots
 		r := &g.rows[i]
@@ -143,7 +143,7 @@ func (g *grower) addPinned() {
 }
 
 // hang gives a machine a row below its nearest cause. Only the selection overrules the user's folds.
-func (g *grower) hang(m replay.MachineView) {
+func (g *rowBuilder) hang(m replay.MachineView) {
 	if !m.Known() || g.find(m.Machine) >= 0 {
 		return
 	}
@@ -154,8 +154,8 @@ func (g *grower) hang(m replay.MachineView) {
 
 	above := &g.rows[parent]
 	above.Shown++
-	added := row{MachineView: m, Depth: above.Depth + 1, Parent: parent, Entry: above.Entry}
-	if facts.Is(m, catalog.Entry) {
+	added := machineRow{MachineView: m, Depth: above.Depth + 1, Parent: parent, Entry: above.Entry}
+	if facts.IsKind(m, catalog.Entry) {
 		added.Entry = m.Machine
 	}
 	g.skips[m.Machine] = !isDirect
@@ -170,7 +170,7 @@ func (g *grower) hang(m replay.MachineView) {
 }
 
 // placeBelow returns where a new effect of a row belongs: before the first younger one.
-func (g *grower) placeBelow(parent int, m replay.MachineView) int {
+func (g *rowBuilder) placeBelow(parent int, m replay.MachineView) int {
 	for at := parent + 1; at < len(g.rows); at++ {
 		if r := &g.rows[at]; r.Parent < parent || r.Parent == parent && r.ID() > m.ID() {
 			return at
@@ -180,7 +180,7 @@ func (g *grower) placeBelow(parent int, m replay.MachineView) int {
 }
 
 // nearestCause returns the row of the nearest cause of a machine, or -1 if the machine is not part of the root's story.
-func (g *grower) nearestCause(m replay.MachineView) (at int, isDirect bool) {
+func (g *rowBuilder) nearestCause(m replay.MachineView) (at int, isDirect bool) {
 	if removal, isReplacement := g.pins.follows[m.Machine]; isReplacement {
 		return g.find(removal), true
 	}
@@ -192,7 +192,7 @@ func (g *grower) nearestCause(m replay.MachineView) (at int, isDirect bool) {
 		if isOther && queue[i].Machine != g.pins.selection {
 			continue
 		}
-		if !isOther && len(g.pins.entries) > 0 && facts.Is(queue[i], catalog.Entry) {
+		if !isOther && len(g.pins.entries) > 0 && facts.IsKind(queue[i], catalog.Entry) {
 			isOfCopy = true
 		}
 
@@ -220,10 +220,10 @@ func (g *grower) nearestCause(m replay.MachineView) (at int, isDirect bool) {
 }
 
 // isOnlyActedOn reports whether a row has a past of its own, like an entry that the root has removed.
-func (g *grower) isOnlyActedOn(r *row) bool { return r.Older && len(g.pins.entries) == 0 }
+func (g *rowBuilder) isOnlyActedOn(r *machineRow) bool { return r.Older && len(g.pins.entries) == 0 }
 
 // causesOf returns the links that lead up from a machine. A truncation hangs below the copy that it removes.
-func (g *grower) causesOf(m replay.MachineView) []replay.Link {
+func (g *rowBuilder) causesOf(m replay.MachineView) []replay.Link {
 	if entry, isRemoval := g.pins.removes[m.Machine]; isRemoval {
 		return []replay.Link{{Machine: entry}}
 	}
@@ -234,7 +234,7 @@ func (g *grower) causesOf(m replay.MachineView) []replay.Link {
 }
 
 // isRemoval reports whether a row is a truncation that hangs below its entry.
-func (g *grower) isRemoval(r *row) bool {
+func (g *rowBuilder) isRemoval(r *machineRow) bool {
 	_, removes := g.pins.removes[r.Machine]
 	return removes && r.Parent >= 0
 }

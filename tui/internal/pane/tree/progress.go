@@ -19,11 +19,11 @@ import (
 // progressLine has the check marks of a write:
 //
 //	✓ n2's disk ── ✓ sent ── ✓ 2 copies ── ✓ safe ── ○ committed ── ○ applied ── ○ client told
-type progressLine []stop
+type progressLine []progressMilestone
 
-// stop is a place on that line.
-type stop struct {
-	sign      sign
+// progressMilestone is one check mark of a progressLine.
+type progressMilestone struct {
+	sign      styledSign
 	who, name string
 	at        sm.Time // when it was reached; 0 if that is unknown
 }
@@ -36,11 +36,11 @@ const (
 )
 
 var (
-	reached = sign{theme.Done, theme.Good}
-	cached  = sign{theme.Cached, theme.Spike}
-	notYet  = sign{theme.NotYet, theme.Soft}
-	failed  = sign{theme.Failed, theme.Bad}
-	removed = sign{theme.Removed, theme.Bad}
+	reached = styledSign{theme.Done, theme.Good}
+	cached  = styledSign{theme.Cached, theme.Spike}
+	notYet  = styledSign{theme.NotYet, theme.Soft}
+	failed  = styledSign{theme.Failed, theme.Bad}
+	removed = styledSign{theme.Removed, theme.Bad}
 )
 
 // DrawMarks draws the check marks of the root on a canvas of one row. It reports false if it has none, or they have no room.
@@ -62,10 +62,10 @@ func (t *Tree) DrawMarks(c grid.Canvas, s *pane.Scene) bool {
 	return line.draw(c, s.View.Now())
 }
 
-func progressLineOf(s *pane.Scene, p *facts.Progress) progressLine {
+func progressLineOf(s *pane.Scene, p *facts.WriteProgress) progressLine {
 	line := make(progressLine, 0, 8)
-	add := func(name string, m facts.Milestone) *stop {
-		line = append(line, stop{sign: notYet, name: name, at: m.At})
+	add := func(name string, m facts.Milestone) *progressMilestone {
+		line = append(line, progressMilestone{sign: notYet, name: name, at: m.At})
 		added := &line[len(line)-1]
 		if m.Reached {
 			added.sign = reached
@@ -136,12 +136,12 @@ func copiesName(voters int) string {
 }
 
 // withSafe adds the point of no return to a line that ends with the copies. It adds nothing if the risk is unknown.
-func (line progressLine) withSafe(p *facts.Progress) progressLine {
+func (line progressLine) withSafe(p *facts.WriteProgress) progressLine {
 	if p.Risk == facts.UnknownRisk {
 		return line
 	}
 
-	safe := stop{sign: notYet, name: "safe", at: p.Safe.At}
+	safe := progressMilestone{sign: notYet, name: "safe", at: p.Safe.At}
 	if p.Safe.Reached {
 		safe.sign = reached
 	}
@@ -166,7 +166,7 @@ func link(level int) string {
 	return "  "
 }
 
-func (s stop) title(level int) string {
+func (s progressMilestone) title(level int) string {
 	if level >= withClient {
 		return s.who + s.name
 	}

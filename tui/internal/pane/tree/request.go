@@ -11,14 +11,14 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// request is what the tree of a write or a change of members shows besides its own effects:
+// requestContext is what the tree of a write or a change of members shows besides its own effects:
 //
 //	set x 1                  other writes, in the order of the log
 //	set x 2                  the request
 //	├ attempt 1              only if there are several
 //	└ attempt 2
 //	meanwhile                the faults and elections that have decided its course
-type request struct {
+type requestContext struct {
 	pane.Verdict // without attempts if the root is no request
 
 	waits     []latency.WaitRow
@@ -27,10 +27,10 @@ type request struct {
 	crowded   bool // more writes overlap than those
 	isLoaded  bool // they come and go, so they stand below the request, and only get spare rows
 
-	setbacks setbacks
+	setbacks setbackRows
 	renewed  sm.Time // when the last node stored its entry again, after a power cut
 
-	joined []row // memory for the rows of all attempts
+	joined []machineRow // memory for the rows of all attempts
 }
 
 // Limits of what a request shows.
@@ -40,18 +40,18 @@ const (
 	accountsMax  = 16  // the newest attempts with an entry
 )
 
-func (q *request) exists() bool    { return len(q.Attempts) > 0 }
-func (q *request) isRetried() bool { return len(q.Attempts) > 1 }
+func (q *requestContext) exists() bool    { return len(q.Attempts) > 0 }
+func (q *requestContext) isRetried() bool { return len(q.Attempts) > 1 }
 
 // read gathers the facts about a root, and pins what has happened to its entries.
-func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
-	*q = request{Verdict: *s.Verdict(), joined: q.joined}
+func (q *requestContext) read(s *pane.Scene, root replay.MachineView, pinned *pinnedMachines) {
+	*q = requestContext{Verdict: *s.Verdict(), joined: q.joined}
 	if !q.exists() {
 		return
 	}
 
 	v := s.View
-	q.story = meanwhile.Of(v, q.Call, &s.Reason().Reason)
+	q.story = meanwhile.Of(v, q.ClientCall, &s.Reason().Reason)
 	q.readAccounts(s, pinned)
 	if !q.isRetried() && pane.IsWrite(root) {
 		q.waits = s.Path(root).Waits
@@ -60,7 +60,7 @@ func (q *request) read(s *pane.Scene, root replay.MachineView, pinned *pins) {
 	}
 }
 
-func (q *request) readAccounts(s *pane.Scene, pinned *pins) {
+func (q *requestContext) readAccounts(s *pane.Scene, pinned *pinnedMachines) {
 	v := s.View
 	left := accountsMax
 	for _, attempt := range slices.Backward(q.Attempts) {
@@ -83,14 +83,14 @@ func (q *request) readAccounts(s *pane.Scene, pinned *pins) {
 }
 
 // walkAttempts sets the rows. If there are several attempts, the first row stands for all, and each has its tree below that.
-func (g *grower) walkAttempts(root replay.MachineView) {
+func (g *rowBuilder) walkAttempts(root replay.MachineView) {
 	q := &g.request
 	if !q.isRetried() {
 		g.walkFrom(root)
 		return
 	}
 
-	q.joined = append(q.joined[:0], row{MachineView: root, Parent: -1})
+	q.joined = append(q.joined[:0], machineRow{MachineView: root, Parent: -1})
 	for i, attempt := range q.Attempts {
 		hasEntry := g.v.Outcome(attempt.Machine).Entry != nil
 		_, asked := g.folds[attempt.Machine]
@@ -98,7 +98,7 @@ func (g *grower) walkAttempts(root replay.MachineView) {
 		case !hasEntry && len(q.Attempts)-i > attemptsMax:
 			q.joined[0].Omitted++
 		case !hasEntry && !asked && !attempt.Open() && !g.hasNames: // its error says it all
-			q.joined = append(q.joined, row{MachineView: attempt, Depth: 1})
+			q.joined = append(q.joined, machineRow{MachineView: attempt, Depth: 1})
 		default:
 			g.walkFrom(attempt)
 			q.graft(g.rows)
@@ -108,7 +108,7 @@ func (g *grower) walkAttempts(root replay.MachineView) {
 }
 
 // graft hangs the tree of an attempt below the first row.
-func (q *request) graft(tree []row) {
+func (q *requestContext) graft(tree []machineRow) {
 	base := len(q.joined)
 	for _, r := range tree {
 		r.Depth++
@@ -119,17 +119,17 @@ func (q *request) graft(tree []row) {
 }
 
 // listRequest adds the lines that have no rows: the waits, the other writes and the story.
-func (g *grower) listRequest() {
+func (g *rowBuilder) listRequest() {
 	q := &g.request
 	for i, wait := range slices.Backward(q.waits) {
 		if !g.isFolded(g.rows[0].Machine) && !g.explains(&wait) {
-			g.body = slices.Insert(g.body, 1, line{kind: waitLine, depth: 1, wait: &q.waits[i]})
+			g.body = slices.Insert(g.body, 1, bodyLine{kind: waitLine, depth: 1, wait: &q.waits[i]})
 		}
 	}
 
 	above := 0
 	for i, n := range q.neighbors {
-		l := line{kind: neighborLine, machine: n.Write, neighbor: &q.neighbors[i]}
+		l := bodyLine{kind: neighborLine, machine: n.Write, neighbor: &q.neighbors[i]}
 		if n.Earlier && !q.isLoaded {
 			g.body = slices.Insert(g.body, above, l)
 			above++
@@ -141,7 +141,7 @@ func (g *grower) listRequest() {
 }
 
 // explains reports whether other lines show what a write has waited for. Otherwise only a line of its own leads there.
-func (g *grower) explains(wait *latency.WaitRow) bool {
+func (g *rowBuilder) explains(wait *latency.WaitRow) bool {
 	if op := wait.Operation(); op != nil && !facts.IsMessage(g.v.Of(op)) {
 		return g.find(op) >= 0
 	}

@@ -16,8 +16,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// group is a choice of what to list.
-type group struct {
+// listCategory is a choice of what to list.
+type listCategory struct {
 	name  string
 	what  string     // for the headline; empty: it says how the cluster is
 	kinds []*sm.Kind // nil: all
@@ -29,7 +29,7 @@ var mainKinds = append(catalog.UserRequestKinds(), catalog.Election, catalog.Tru
 // groups are the choices.
 //
 //raftscope:covers messageKind
-var groups = [...]group{
+var groups = [...]listCategory{
 	{"main", "", catalog.WithAliases(mainKinds...)},
 	{"requests", "All requests", catalog.UserRequestKinds()},
 	{"entries", "All entries on all nodes", []*sm.Kind{catalog.Entry}},
@@ -49,17 +49,17 @@ const failedGroup = len(groups) - 1
 // raftOfDqlite are what people ask about in a trace of dqlite without any statement: it is from a test of its raft.
 var raftOfDqlite = catalog.WithAliases(catalog.AppendFollower, catalog.Append, catalog.Truncate)
 
-// roots is the list of everything that can be the subject.
-type roots struct {
+// subjectList is the list of everything that can be the subject.
+type subjectList struct {
 	group   int
 	diskOf  string // the only node whose disk operations are listed, or empty
-	list    pane.List
+	list    pane.ListCursor
 	height  int  // of the pane, when last drawn
 	keptTop *int // of a note's place, until the list has rows and a height; else nil
 	fresh   bool // nothing has been written, and the user has not asked for another list
-	kinds   merged
+	kinds   mergedMachines
 	failed  failedList
-	found   foundList
+	found   filteredList
 	sifts   bool // found takes the place of kinds
 	window  []*replay.Machine
 
@@ -67,7 +67,7 @@ type roots struct {
 }
 
 // sync makes the list for the scene, and moves the cursor to the selected machine.
-func (r *roots) sync(s *pane.Scene) {
+func (r *subjectList) sync(s *pane.Scene) {
 	if r.group != diskGroup {
 		r.diskOf = ""
 	}
@@ -98,7 +98,7 @@ func (r *roots) sync(s *pane.Scene) {
 }
 
 // scan returns the step that the list needs next.
-func (r *roots) scan(s *pane.Scene) pane.Step {
+func (r *subjectList) scan(s *pane.Scene) pane.ScanStep {
 	r.sync(s)
 	switch {
 	case r.group == failedGroup:
@@ -106,10 +106,10 @@ func (r *roots) scan(s *pane.Scene) pane.Step {
 	case r.sifts:
 		return r.found.step(s)
 	}
-	return pane.Step{}
+	return pane.ScanStep{}
 }
 
-func (r *roots) size() int {
+func (r *subjectList) size() int {
 	switch {
 	case r.group == failedGroup:
 		return r.failed.Listed()
@@ -122,14 +122,14 @@ func (r *roots) size() int {
 func isTrace(v replay.View) bool { return !v.Records().Raft }
 
 // kindsAt returns the kinds of the group, or nil for all.
-func (r *roots) kindsAt(v replay.View) []*sm.Kind {
+func (r *subjectList) kindsAt(v replay.View) []*sm.Kind {
 	if r.group == 0 && isTrace(v) && !v.LastExec().Known() {
 		return raftOfDqlite
 	}
 	return groups[r.group].kinds
 }
 
-func (r *roots) readKinds(v replay.View) {
+func (r *subjectList) readKinds(v replay.View) {
 	r.kinds = r.kinds[:0]
 	kinds := r.kindsAt(v)
 	if kinds == nil {
@@ -141,16 +141,16 @@ func (r *roots) readKinds(v replay.View) {
 }
 
 // head returns the number of rows above the list. In a new cluster, there are no other lists to choose.
-func (r *roots) head() int {
+func (r *subjectList) head() int {
 	if r.fresh {
 		return 1
 	}
 	return 2
 }
 
-func (r *roots) rows() int { return max(1, r.height-r.head()) }
+func (r *subjectList) rows() int { return max(1, r.height-r.head()) }
 
-func (r *roots) headline(s *pane.Scene) narrate.Headline {
+func (r *subjectList) headline(s *pane.Scene) narrate.Headline {
 	r.sync(s)
 	if r.group == failedGroup {
 		return r.failed.headline(s.Range)
@@ -186,7 +186,7 @@ func loadedScope(v replay.View) string {
 }
 
 // selected selects the machine at the cursor.
-func (r *roots) selected() pane.Action {
+func (r *subjectList) selected() pane.Action {
 	if r.group == failedGroup {
 		if w, _ := r.failed.At(r.list.At); w.Machine != 0 {
 			return pane.Select{Machine: w.Machine}
@@ -205,12 +205,12 @@ func (r *roots) selected() pane.Action {
 	return nil
 }
 
-func (r *roots) enter(s *pane.Scene) pane.Action {
+func (r *subjectList) enter(s *pane.Scene) pane.Action {
 	r.sync(s)
 	return r.selected()
 }
 
-func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
+func (r *subjectList) do(v keys.Verb, s *pane.Scene) pane.Action {
 	r.sync(s)
 	switch v {
 	case pane.Unfold:
@@ -225,27 +225,27 @@ func (r *roots) do(v keys.Verb, s *pane.Scene) pane.Action {
 }
 
 // open returns what enter does. An operation that has not begun yet can only be opened at a later moment.
-func (r *roots) open(s *pane.Scene) pane.Action {
+func (r *subjectList) open(s *pane.Scene) pane.Action {
 	at, ok := r.selected().(pane.Select)
 	switch {
 	case !ok:
 		return nil
 	case r.group == failedGroup:
 		w, _ := r.failed.At(r.list.At)
-		return w.Visit
+		return w.VisitSubject
 	case r.sifts && !s.View.Machine(at.Machine).Known():
-		return pane.Visit{Machine: at.Machine, Event: r.found.rows[r.list.At].Row.lastMove}
+		return pane.VisitSubject{Machine: at.Machine, Event: r.found.rows[r.list.At].Row.lastMove}
 	}
-	return pane.Subject{Machine: at.Machine}
+	return pane.OpenSubject{Machine: at.Machine}
 }
 
 // turn changes the group.
-func (r *roots) turn(by int, s *pane.Scene) pane.Action {
+func (r *subjectList) turn(by int, s *pane.Scene) pane.Action {
 	r.group = (r.group + by) % len(groups)
 	return r.enter(s)
 }
 
-func (r *roots) click(x, y int, s *pane.Scene) (pane.Action, bool) {
+func (r *subjectList) click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	r.sync(s)
 	if tab := slices.IndexFunc(r.tabs[:], func(at grid.Rect) bool { return at.Contains(x, y) }); tab >= 0 {
 		r.group = tab
@@ -260,14 +260,14 @@ func (r *roots) click(x, y int, s *pane.Scene) (pane.Action, bool) {
 	return r.selected(), isOnRow
 }
 
-func (r *roots) wheel(lines int, s *pane.Scene) pane.Action {
+func (r *subjectList) wheel(lines int, s *pane.Scene) pane.Action {
 	r.sync(s)
 	r.list.Wheel(lines, r.size(), r.rows())
 	return r.selected()
 }
 
 // copy returns the visible part of the list as text.
-func (r *roots) copy(s *pane.Scene) string {
+func (r *subjectList) copy(s *pane.Scene) string {
 	g := grid.New(copyWidth, r.height)
 	onScreen := r.tabs
 	r.draw(g.All(), s, false)
@@ -278,7 +278,7 @@ func (r *roots) copy(s *pane.Scene) string {
 // rootColumns are the first columns after the numbers, and of the outcome.
 type rootColumns struct{ label, began, took, ended int }
 
-func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
+func (r *subjectList) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 	w, h := c.Size()
 	r.height = h
 	r.sync(s)
@@ -334,7 +334,7 @@ func (r *roots) draw(c grid.Canvas, s *pane.Scene, focused bool) {
 }
 
 // drawAbove says how many rows have scrolled out at the top, if there is room after the column headings.
-func (r *roots) drawAbove(c grid.Canvas, cols rootColumns) {
+func (r *subjectList) drawAbove(c grid.Canvas, cols rootColumns) {
 	end := cols.took
 	if r.group == failedGroup {
 		end = cols.began + 2 + fateWidth + len(toldHeading)
@@ -377,7 +377,7 @@ func drawOffers(c grid.Canvas, y int, s *pane.Scene, leader string) {
 }
 
 // drawGroups draws the choices. The current one is always visible.
-func (r *roots) drawGroups(c grid.Canvas) {
+func (r *subjectList) drawGroups(c grid.Canvas) {
 	w, _ := c.Size()
 	first, used := r.group, 0
 	for ; first >= 0; first-- {

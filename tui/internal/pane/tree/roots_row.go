@@ -20,13 +20,13 @@ import (
 // rootRow is what a list shows of an operation. It has no timeline, and its texts are not clean yet.
 type rootRow struct {
 	node         string
-	words, names narrate.Label
+	words, names narrate.MachineLabel
 	born, took   sm.Time
 	hasMoved     bool
 	lastMove     int // the position of that event
 
 	hasSign bool
-	sign    sign
+	sign    styledSign
 	state   string // or how it has ended
 }
 
@@ -47,7 +47,7 @@ func rootRowOf(v replay.View, m replay.MachineView) rootRow {
 	r.sign = endSign(m, ending)
 	switch ending {
 	case latency.BarHeld:
-		r.sign = sign{theme.Fault, theme.Strong}
+		r.sign = styledSign{theme.Fault, theme.Strong}
 		why = catalog.AttrHeld
 	case latency.BarRemoved:
 		why, _ = pane.ToldOfEntry(v, m)

@@ -18,21 +18,21 @@ const (
 	depthMax    = 256 // of rows that the user unfolds
 )
 
-// row is a machine in the tree.
-type row = replay.TreeRow
+// machineRow is a machine in the tree.
+type machineRow = replay.TreeRow
 
-// hidden returns how many effects of a row are folded away.
-func hidden(r *row) int { return r.Omitted + r.Outside + r.Reloaded }
+// hiddenEffects returns how many effects of a row are folded away.
+func hiddenEffects(r *machineRow) int { return r.Omitted + r.Outside + r.Reloaded }
 
-// grower makes the rows of a tree.
-type grower struct {
+// rowBuilder makes the rows of a tree.
+type rowBuilder struct {
 	walk    replay.TreeWalk
-	rows    []row
-	body    []line                   // the lines above the table
+	rows    []machineRow
+	body    []bodyLine               // the lines above the table
 	skips   map[*replay.Machine]bool // the rows whose direct cause has none
-	pins    pins
+	pins    pinnedMachines
 	whole   wholeTrees
-	step    step
+	step    newestStep
 	isDrawn bool // so the height is known
 
 	v        replay.View
@@ -40,19 +40,19 @@ type grower struct {
 	apart    bool                    // the user wants a line for each of the rows that failed alike
 	hasNames bool                    // of machines, which commands can use
 
-	request  request   // if the root is one
-	lost     lostTable // if the root has truncated a log
-	tableGap int       // blank lines above that table
+	request  requestContext // if the root is one
+	lost     lostTable      // if the root has truncated a log
+	tableGap int            // blank lines above that table
 	disk     diskLists
 
-	transaction transaction // if the root is a store call
+	transaction transactionTable // if the root is a store call
 
-	lately merged            // memory for the tree of a node
-	newest []*replay.Machine // the same
+	nodeMachines mergedMachines    // memory for the tree of a node
+	newest       []*replay.Machine // the same
 }
 
-// grow makes the rows for the scene's subject, with as much detail as fits into the height of the pane.
-func (g *grower) grow(s *pane.Scene, height int) {
+// build makes the rows for the scene's subject, with as much detail as fits into the height of the pane.
+func (g *rowBuilder) build(s *pane.Scene, height int) {
 	g.v = s.View
 	root := g.v.Machine(s.Subject)
 	g.read(s, root)
@@ -77,8 +77,8 @@ func (g *grower) grow(s *pane.Scene, height int) {
 
 // withSelection returns the machines that need a line if one is selected. In the tree of an entry, a copy and its disk write only
 // come together.
-func (g *grower) withSelection(root, selected replay.MachineView) []replay.MachineView {
-	if facts.Is(root, catalog.Entry) {
+func (g *rowBuilder) withSelection(root, selected replay.MachineView) []replay.MachineView {
+	if facts.IsKind(root, catalog.Entry) {
 		entry := selected
 		if !replay.SameEntry(root.Machine, selected.Machine) {
 			entry = g.v.CopyOn(selected.Node(), root.Machine)
@@ -93,8 +93,8 @@ func (g *grower) withSelection(root, selected replay.MachineView) []replay.Machi
 }
 
 // read gathers the facts that do not depend on the height.
-func (g *grower) read(s *pane.Scene, root replay.MachineView) {
-	g.pins = pins{all: g.pins.all[:0], entries: g.pins.entries[:0]}
+func (g *rowBuilder) read(s *pane.Scene, root replay.MachineView) {
+	g.pins = pinnedMachines{all: g.pins.all[:0], entries: g.pins.entries[:0]}
 	g.request.read(s, root, &g.pins)
 	g.hasNames = s.Names
 	g.step = stepAt(g.v)
@@ -105,16 +105,16 @@ func (g *grower) read(s *pane.Scene, root replay.MachineView) {
 		return
 	}
 
-	if facts.Is(root, catalog.Entry) {
+	if facts.IsKind(root, catalog.Entry) {
 		g.pins.addAccount(g.v, root.Machine, facts.AccountOf(g.v, root.Machine))
 	}
 	g.pins.addHeld(g.v, root)
 }
 
 // roots returns the machines whose trees can have folded rows. A node causes nothing.
-func (g *grower) roots(root replay.MachineView) []replay.MachineView {
+func (g *rowBuilder) roots(root replay.MachineView) []replay.MachineView {
 	switch attempts := g.request.Attempts; {
-	case !root.Known() || facts.Is(root, catalog.Node):
+	case !root.Known() || facts.IsKind(root, catalog.Node):
 		return nil
 	case len(attempts) > 1:
 		return attempts[max(0, len(attempts)-accountsMax):]
@@ -123,13 +123,13 @@ func (g *grower) roots(root replay.MachineView) []replay.MachineView {
 }
 
 // fill makes the lines for a height.
-func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
+func (g *rowBuilder) fill(s *pane.Scene, root replay.MachineView, height int) {
 	g.disk.lines = g.disk.lines[:0]
 	g.tableGap = 0
 	wantsPages := slices.Contains(g.disk.unfolded, allPages)
 	g.transaction = transactionOf(s, root, height-1, wantsPages)
 	if s.FoldsPages && !wantsPages && pages.IsStoreCall(root) {
-		g.transaction = transaction{}
+		g.transaction = transactionTable{}
 	}
 	g.growInto(height, root)
 
@@ -153,12 +153,12 @@ func (g *grower) fill(s *pane.Scene, root replay.MachineView, height int) {
 }
 
 // holdsUpQueue reports whether the root is a held disk operation for which several writes wait. They then matter more than its pages.
-func (g *grower) holdsUpQueue(s *pane.Scene, root replay.MachineView) bool {
+func (g *rowBuilder) holdsUpQueue(s *pane.Scene, root replay.MachineView) bool {
 	return g.disk.isDisk && root.IsHeld() && len(s.Disk(root).Writes) > 1
 }
 
 // growInto makes the lines of the root that fit into a height.
-func (g *grower) growInto(height int, root replay.MachineView) {
+func (g *rowBuilder) growInto(height int, root replay.MachineView) {
 	g.walkAttempts(root)
 	if g.showsNode() {
 		g.addWork(height)
@@ -179,25 +179,25 @@ func (g *grower) growInto(height int, root replay.MachineView) {
 }
 
 // walkFrom sets the rows to the tree of a machine.
-func (g *grower) walkFrom(root replay.MachineView) {
+func (g *rowBuilder) walkFrom(root replay.MachineView) {
 	g.walk.Walk(root)
 	g.rows = g.walk.Rows
 }
 
-// asked reports whether the user has folded or unfolded a row. Unfolding also shows what is outside the story.
-func (g *grower) asked(at int) bool {
+// isFoldedByUser reports whether the user has folded or unfolded a row. Unfolding also shows what is outside the story.
+func (g *rowBuilder) isFoldedByUser(at int) bool {
 	_, asked := g.folds[g.walk.Rows[at].Machine]
 	return asked
 }
 
 // isFolded reports whether the user has folded a machine.
-func (g *grower) isFolded(m *replay.Machine) bool {
+func (g *rowBuilder) isFolded(m *replay.Machine) bool {
 	limit, asked := g.folds[m]
 	return asked && limit == 0
 }
 
 // place decides on an effect of a row. The newest ones matter most.
-func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement {
+func (g *rowBuilder) place(at int, m replay.MachineView, newer int) replay.Placement {
 	r := &g.walk.Rows[at]
 	limit, asked := g.folds[r.Machine]
 	switch {
@@ -223,6 +223,6 @@ func (g *grower) place(at int, m replay.MachineView, newer int) replay.Placement
 }
 
 // find returns the row of a machine, or -1.
-func (g *grower) find(m *replay.Machine) int {
-	return slices.IndexFunc(g.rows, func(r row) bool { return r.Machine == m })
+func (g *rowBuilder) find(m *replay.Machine) int {
+	return slices.IndexFunc(g.rows, func(r machineRow) bool { return r.Machine == m })
 }

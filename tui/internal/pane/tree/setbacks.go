@@ -9,15 +9,15 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// setbacks is what the accounts of a request mean for its rows. A node's tries to send an entry to a peer share a row if they have
+// setbackRows groups the rows of a request's failed operations. A node's tries to send an entry to a peer share a row if they have
 // failed in the same words. It is that of the try that got furthest. Unfolding the entry brings the others back.
-type setbacks struct {
+type setbackRows struct {
 	tries   map[*replay.Machine]int               // how many tries the row of a request stands for; 0 if another row stands for it
 	sharers map[*replay.Machine]*replay.Machine   // the request whose row stands for a try
 	applies map[*replay.Machine]facts.SetbackKind // the spoiled ones
 }
 
-func (s *setbacks) add(v replay.View, c *facts.Copy) {
+func (s *setbackRows) add(v replay.View, c *facts.EntryCopy) {
 	s.addTries(v, c.Tries)
 	for _, setback := range c.Setbacks {
 		if !setback.SpoilsData() {
@@ -31,14 +31,14 @@ func (s *setbacks) add(v replay.View, c *facts.Copy) {
 	}
 }
 
-// failure is what the row of a failed operation says. Only operations with the same one may share a row.
-type failure struct {
+// failureText is what the row of a failed operation says. Only operations with the same one may share a row.
+type failureText struct {
 	node, state, why string
 	isMarked         bool // as the work of a fault
 }
 
-func failureOf(v replay.View, m replay.MachineView) failure {
-	f := failure{node: m.Node(), state: stateOf(v, m), isMarked: hasFaultMark(m)}
+func failureOf(v replay.View, m replay.MachineView) failureText {
+	f := failureText{node: m.Node(), state: stateOf(v, m), isMarked: hasFaultMark(m)}
 	_, f.why = latency.EndingOf(v, m)
 	if !facts.IsMessage(m) {
 		return f
@@ -51,7 +51,7 @@ func failureOf(v replay.View, m replay.MachineView) failure {
 }
 
 // addTries chooses the rows for the failed requests to one peer: one for each failure in each life of a sender. They come the newest first.
-func (s *setbacks) addTries(v replay.View, tries []replay.MachineView) {
+func (s *setbackRows) addTries(v replay.View, tries []replay.MachineView) {
 	if len(tries) < 2 {
 		return
 	}
@@ -61,7 +61,7 @@ func (s *setbacks) addTries(v replay.View, tries []replay.MachineView) {
 	}
 
 	type key struct {
-		failure
+		failureText
 		life uint32
 	}
 	groups := map[key][]replay.MachineView{}
@@ -75,7 +75,7 @@ func (s *setbacks) addTries(v replay.View, tries []replay.MachineView) {
 }
 
 // share gives some tries one row.
-func (s *setbacks) share(v replay.View, alike []replay.MachineView) {
+func (s *setbackRows) share(v replay.View, alike []replay.MachineView) {
 	furthest := alike[0]
 	for _, try := range alike {
 		if s.reach(v, try) >= s.reach(v, furthest) && !isHeldByUser(furthest) { // that one is pinned
@@ -91,7 +91,7 @@ func (s *setbacks) share(v replay.View, alike []replay.MachineView) {
 }
 
 // reach ranks a failed request by how much its row has to show.
-func (s *setbacks) reach(v replay.View, request replay.MachineView) int {
+func (s *setbackRows) reach(v replay.View, request replay.MachineView) int {
 	handler := facts.EffectAs(v, request, catalog.ArrivesAs)
 	write := facts.EffectAs(v, handler, catalog.StoresBy)
 	switch {
@@ -106,13 +106,13 @@ func (s *setbacks) reach(v replay.View, request replay.MachineView) int {
 }
 
 // isRepeat reports whether another row stands for a request.
-func (s *setbacks) isRepeat(m *replay.Machine) bool {
+func (s *setbackRows) isRepeat(m *replay.Machine) bool {
 	n, isTry := s.tries[m]
 	return isTry && n == 0
 }
 
 // countTries says for how many requests to each peer a line stands, unless each has its own.
-func (t *Tree) countTries(l *line, c *caption) {
+func (t *Tree) countTries(l *bodyLine, c *lineCaption) {
 	r := &t.rows[l.row]
 	n := t.request.setbacks.tries[r.Machine]
 	if n < 2 || t.hasNames {
@@ -125,12 +125,12 @@ func (t *Tree) countTries(l *line, c *caption) {
 }
 
 // applyRemark says what has gone wrong with the apply of an entry. Its state is that of any applied entry.
-func (t *Tree) applyRemark(r *row) remark {
+func (t *Tree) applyRemark(r *machineRow) captionRemark {
 	switch t.request.setbacks.applies[r.Machine] {
 	case facts.FailedApply:
-		return remark{long: "failed to apply", brief: "apply failed", matters: true, mayBeCut: true}
+		return captionRemark{long: "failed to apply", brief: "apply failed", matters: true, mayBeCut: true}
 	case facts.WrongApply:
-		return remark{long: "wrong result", brief: "wrong result", matters: true, mayBeCut: true}
+		return captionRemark{long: "wrong result", brief: "wrong result", matters: true, mayBeCut: true}
 	}
-	return remark{}
+	return captionRemark{}
 }

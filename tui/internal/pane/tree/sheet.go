@@ -7,47 +7,47 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// sheet is everything about a tree that does not depend on its width.
-type sheet struct {
-	of sheetOf
+// preparedTree is everything about a tree that does not depend on its width.
+type preparedTree struct {
+	of preparedTreeKey
 
-	axis      axis
-	captions  []caption // by line, without the table
-	guides    guides
-	need      widths
-	foldSigns []span                                // by line, as they were drawn
-	paths     map[*replay.Machine][]latency.Stretch // of the other writes that have ended
-	linePaths [][]latency.Stretch                   // see pathAt
+	axis      timeAxis
+	captions  []lineCaption // by line, without the table
+	guides    guideLines
+	need      captionWidths
+	foldSigns []columnSpan                              // by line, as they were drawn
+	paths     map[*replay.Machine][]latency.PathStretch // of the other writes that have ended
+	linePaths [][]latency.PathStretch                   // see pathAt
 }
 
-// sheetOf is what a sheet depends on.
-type sheetOf struct {
+// preparedTreeKey is what a preparedTree depends on.
+type preparedTreeKey struct {
 	scene   pane.SceneKey
 	version uint64 // of the pane
 	height  int
 }
 
-// prepare makes the rows and the sheet for a scene, unless it has them.
+// prepare makes the rows and the preparedTree for a scene, unless it has them.
 func (t *Tree) prepare(s *pane.Scene) {
-	if t.of == (sheetOf{s.Key(), t.Version(), t.size.H}) {
+	if t.of == (preparedTreeKey{s.Key(), t.Version(), t.size.H}) {
 		return
 	}
 	t.sync(s)
-	t.of = sheetOf{s.Key(), t.Version(), t.size.H} // sync can find another Request
-	t.need = widths{}
+	t.of = preparedTreeKey{s.Key(), t.Version(), t.size.H} // sync can find another Request
+	t.need = captionWidths{}
 	t.captions = t.captions[:0]
 	if len(t.rows) == 0 {
 		return
 	}
 
-	t.linePaths = append(t.linePaths[:0], make([][]latency.Stretch, len(t.body))...)
+	t.linePaths = append(t.linePaths[:0], make([][]latency.PathStretch, len(t.body))...)
 	if t.showsNode() {
 		t.axis = workAxis(t.v, t.rows)
 	} else {
 		t.axis = t.storyAxis(s)
 		t.axis.zero = min(t.axis.from, s.Zero(t.rows[0].MachineView).Born())
 	}
-	t.lost.word(s)
+	t.lost.setHeading(s)
 
 	t.need.isRequest = t.request.exists()
 	for i := range t.body {
@@ -65,5 +65,5 @@ func (t *Tree) prepare(s *pane.Scene) {
 		}
 	}
 	t.guides = t.guides.of(t.captions)
-	t.foldSigns = append(t.foldSigns[:0], make([]span, len(t.body))...)
+	t.foldSigns = append(t.foldSigns[:0], make([]columnSpan, len(t.body))...)
 }

@@ -21,30 +21,30 @@ import (
 
 const storyHeading = "meanwhile"
 
-func (l *line) isOfStory() bool { return l.kind == faultLine || l.kind == storyLine }
+func (l *bodyLine) isOfStory() bool { return l.kind == faultLine || l.kind == storyLine }
 
 // beginsStory reports whether a line is the first one of a story that has no room for its heading.
-func (g *grower) beginsStory(at int) bool {
+func (g *rowBuilder) beginsStory(at int) bool {
 	return g.body[at].isOfStory() && !g.body[at-1].isOfStory() && g.body[at-1].kind != headingLine
 }
 
 // linesOfStory returns the heading, the faults and the elections, or nil.
-func linesOfStory(story *meanwhile.Interference, roster []string) []line {
+func linesOfStory(story *meanwhile.Interference, roster []string) []bodyLine {
 	if story.IsEmpty() {
 		return nil
 	}
 
-	lines := []line{{kind: headingLine}}
+	lines := []bodyLine{{kind: headingLine}}
 	for _, f := range story.Faults {
-		at := slices.IndexFunc(lines, func(l line) bool { return l.kind == faultLine && mayJoin(l.faults, f, roster) })
+		at := slices.IndexFunc(lines, func(l bodyLine) bool { return l.kind == faultLine && mayJoin(l.faults, f, roster) })
 		if at < 0 {
 			at = len(lines)
-			lines = append(lines, line{kind: faultLine})
+			lines = append(lines, bodyLine{kind: faultLine})
 		}
 		lines[at].faults = append(lines[at].faults, f)
 	}
 	for _, election := range story.Elections {
-		lines = append(lines, line{kind: storyLine, machine: election})
+		lines = append(lines, bodyLine{kind: storyLine, machine: election})
 	}
 	return lines
 }
@@ -88,7 +88,7 @@ func faultsName(alike injected.List) (name string, differences int) {
 }
 
 // storyRoots returns the machines of the story that have trees.
-func (q *request) storyRoots() []replay.MachineView {
+func (q *requestContext) storyRoots() []replay.MachineView {
 	if !q.story.Rival.Known() {
 		return q.story.Elections
 	}
@@ -96,12 +96,12 @@ func (q *request) storyRoots() []replay.MachineView {
 }
 
 // listStory adds the story, with a line for each peer of its newest election or rival entry.
-func (g *grower) listStory() {
+func (g *rowBuilder) listStory() {
 	story := &g.request.story
 	if story.IsEmpty() {
 		return
 	}
-	g.body = append(g.body, line{kind: blankLine})
+	g.body = append(g.body, bodyLine{kind: blankLine})
 	g.body = append(g.body, linesOfStory(story, g.v.Roster())...)
 	if len(story.Elections) == 0 {
 		return
@@ -111,18 +111,18 @@ func (g *grower) listStory() {
 	isOver := !sender.Open()
 	depth := 1
 	if story.Rival.Known() {
-		g.body = append(g.body, line{kind: storyLine, depth: depth, machine: story.Rival})
+		g.body = append(g.body, bodyLine{kind: storyLine, depth: depth, machine: story.Rival})
 		sender = story.Rival
 		isOver = g.request.Progress.Fate != replay.FateUndecided
 		depth++
 	}
 	for _, m := range g.messagesOf(sender, isOver) {
-		g.body = append(g.body, line{kind: storyLine, depth: depth, machine: m})
+		g.body = append(g.body, bodyLine{kind: storyLine, depth: depth, machine: m})
 	}
 }
 
 // messagesOf returns one message of a machine to each peer. Once it has done its part, it leaves out those that no longer matter.
-func (g *grower) messagesOf(sender replay.MachineView, isOver bool) (all []replay.MachineView) {
+func (g *rowBuilder) messagesOf(sender replay.MachineView, isOver bool) (all []replay.MachineView) {
 	rank := func(m replay.MachineView) int {
 		switch {
 		case g.pins.has(m): // the story moves on at each step, but not from under the cursor

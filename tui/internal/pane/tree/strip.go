@@ -18,14 +18,14 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// strip lists the states that a machine has been in, and then the usual way onward:
+// stateStrip lists the states that a machine has been in, and then the usual way onward:
 //
 //	disk write on n2  start ─▶ pending ─▶ writing ● 1.20 ms ─▷ done
 //
 // An entry's states are milestones, and a bare duration after "stored" reads as a moment. So its strip has the moments:
 //
 //	entry 3 on n2  created ─▶ stored ● at 3.88 ms ─▷ committed ─▷ applying ─▷ applied
-type strip struct {
+type stateStrip struct {
 	machine replay.MachineView
 	title   string
 	fields  string // after the states
@@ -63,13 +63,13 @@ func (t *Tree) DrawStates(c grid.Canvas, s *pane.Scene) bool {
 		return false
 	}
 
-	st := strip{machine: m, title: strings.TrimSpace(t.labels.of(s, m).What), onward: states.Onward(m), hasNode: true, hasShafts: true}
+	st := stateStrip{machine: m, title: strings.TrimSpace(t.labels.of(s, m).What), onward: states.Onward(m), hasNode: true, hasShafts: true}
 	_, st.isForgotten = facts.ForgottenAt(t.v, m)
 	st.zero = t.axis.zero
 	if t.size.W >= fieldsWidth {
 		st.fields = fieldsOf(m)
 	}
-	st.hasMoments = facts.Is(m, catalog.Entry) && s.Zero(m).Born() == st.zero || t.showsTracedRemoval(m)
+	st.hasMoments = facts.IsKind(m, catalog.Entry) && s.Zero(m).Born() == st.zero || t.showsTracedRemoval(m)
 	for visit := range states.Visits(t.v, m) {
 		if facts.InLesson(t.v) && isPassedBarrier(m, visit) {
 			continue
@@ -100,7 +100,7 @@ func isPassedBarrier(m replay.MachineView, visit states.Visit) bool {
 // fieldsOf returns what a follower checks in an AppendEntries, as far as that is recorded. It is empty for other machines.
 func fieldsOf(m replay.MachineView) string {
 	term := m.Number(catalog.AttrTerm)
-	if !facts.Is(m, catalog.AppendRPC) || term == 0 {
+	if !facts.IsKind(m, catalog.AppendRPC) || term == 0 {
 		return ""
 	}
 
@@ -117,13 +117,13 @@ func fieldsOf(m replay.MachineView) string {
 	return fields
 }
 
-func (st *strip) skipFirst() {
+func (st *stateStrip) skipFirst() {
 	st.visits = slices.Delete(st.visits, 0, 1)
 	st.skipped = true
 }
 
 // shorten leaves out what matters least. It returns false if only the present state is left.
-func (st *strip) shorten() bool {
+func (st *stateStrip) shorten() bool {
 	switch {
 	case st.hasNode:
 		st.hasNode = false
@@ -144,7 +144,7 @@ func (st *strip) shorten() bool {
 }
 
 // span returns how much time the number of a visit accounts for. Without room, the numbers of the shortest spans go first.
-func (st *strip) span(i int) sm.Time {
+func (st *stateStrip) span(i int) sm.Time {
 	if st.hasMoments {
 		return st.visits[i].From - st.visits[max(0, i-1)].From
 	}
@@ -152,7 +152,7 @@ func (st *strip) span(i int) sm.Time {
 }
 
 // shortestTimed returns the shortest span that has a number, or 0.
-func (st *strip) shortestTimed() (least sm.Time) {
+func (st *stateStrip) shortestTimed() (least sm.Time) {
 	for i := range st.visits {
 		if span := st.span(i); span > st.untimed {
 			least = min(cmp.Or(least, span), span)
@@ -161,13 +161,13 @@ func (st *strip) shortestTimed() (least sm.Time) {
 	return least
 }
 
-func (st *strip) width(s *pane.Scene) (w int) {
+func (st *stateStrip) width(s *pane.Scene) (w int) {
 	st.each(s, func(_ grid.Style, text string) { w += grid.Width(text) })
 	return w
 }
 
 // each calls put with the pieces of the strip, from left to right.
-func (st *strip) each(s *pane.Scene, put func(grid.Style, string)) {
+func (st *stateStrip) each(s *pane.Scene, put func(grid.Style, string)) {
 	m := st.machine
 	arrow := func(style grid.Style, head string) {
 		put(style, " ")
@@ -179,7 +179,7 @@ func (st *strip) each(s *pane.Scene, put func(grid.Style, string)) {
 
 	if st.title != "" {
 		put(theme.Soft, st.title)
-		if st.hasNode && m.Node() != "" && !catalog.IsMessage(m.Kind().Ordinary()) && !facts.Is(m, catalog.Node) {
+		if st.hasNode && m.Node() != "" && !catalog.IsMessage(m.Kind().Ordinary()) && !facts.IsKind(m, catalog.Node) {
 			put(theme.Soft, " on "+s.NodeName(m.Node(), nameMax))
 		}
 		put(theme.Soft, "  ")
@@ -220,7 +220,7 @@ func (st *strip) each(s *pane.Scene, put func(grid.Style, string)) {
 	}
 }
 
-func (st *strip) putVisit(visit states.Visit, put func(grid.Style, string)) {
+func (st *stateStrip) putVisit(visit states.Visit, put func(grid.Style, string)) {
 	m := st.machine
 	name := stateName(m, visit.State)
 	switch {
@@ -233,11 +233,11 @@ func (st *strip) putVisit(visit states.Visit, put func(grid.Style, string)) {
 	}
 }
 
-func (st *strip) timeOf(visit states.Visit) string {
+func (st *stateStrip) timeOf(visit states.Visit) string {
 	switch {
 	case st.hasMoments:
 		return " at " + human.Duration(visit.From-st.zero)
-	case facts.Is(st.machine, catalog.Entry):
+	case facts.IsKind(st.machine, catalog.Entry):
 		return " for " + human.Duration(visit.Took())
 	}
 	return " " + human.Duration(visit.Took())

@@ -13,7 +13,7 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// transaction stands below the tree of a store call. Its steps have an order but no times, so they get no bars:
+// transactionTable stands below the tree of a store call. Its steps have an order but no times, so they get no bars:
 //
 //	in raft.db  For these 11 B, bbolt writes 12 KiB and syncs twice.
 //	transaction 10, repeated on a scratch file               a power cut here leaves
@@ -22,7 +22,7 @@ import (
 //	├ fdatasync     the pages, not yet in use                entries 1–2
 //	├ write page 0  meta: the root is page 4        4 KiB    entries 1–2 or 1–3
 //	└ fdatasync     durable from here on                     entries 1–3
-type transaction struct {
+type transactionTable struct {
 	pages.Section
 	gap     int  // blank lines above it
 	isTight bool // the summary and the headings share a line
@@ -37,20 +37,20 @@ const stepsMax = 14
 const allPages = "pages"
 
 // transactionOf returns the transaction of a machine in its lowest form. height is that of the lines below the machine's row.
-func transactionOf(s *pane.Scene, op replay.MachineView, height int, unfolded bool) transaction {
-	if facts.Is(op, catalog.Snapshot) {
-		return transaction{Section: pages.SnapshotSection(s.View, op), isTight: true}
+func transactionOf(s *pane.Scene, op replay.MachineView, height int, unfolded bool) transactionTable {
+	if facts.IsKind(op, catalog.Snapshot) {
+		return transactionTable{Section: pages.SnapshotSection(s.View, op), isTight: true}
 	}
 	if s.Pages == nil || !pages.IsStoreCall(op) {
-		return transaction{}
+		return transactionTable{}
 	}
 
 	result := s.Pages.Known(s.View, op)
 	if result.Obstacle != 0 && facts.InLesson(s.View) { // nobody has asked why there are no pages
-		return transaction{}
+		return transactionTable{}
 	}
 
-	x := transaction{Section: pages.SectionOf(s.View, op, result, !unfolded), isTight: true}
+	x := transactionTable{Section: pages.SectionOf(s.View, op, result, !unfolded), isTight: true}
 	steps := 0
 	for _, r := range x.Rows {
 		steps += max(1, r.Merged)
@@ -62,14 +62,14 @@ func transactionOf(s *pane.Scene, op replay.MachineView, height int, unfolded bo
 }
 
 // fold leaves only the summary.
-func (x *transaction) fold() {
+func (x *transactionTable) fold() {
 	x.folded = len(x.Rows)
 	x.Rows = nil
 	x.Notes = nil
 }
 
 // widen uses some spare lines. The summary matters more than the lists below it, which need some lines, but a blank line does not.
-func (x *transaction) widen(spare, below int) {
+func (x *transactionTable) widen(spare, below int) {
 	if len(x.Rows) > 0 && spare+len(x.Notes) > 0 {
 		x.isTight = false
 		spare--
@@ -79,7 +79,7 @@ func (x *transaction) widen(spare, below int) {
 	}
 }
 
-func (x *transaction) firstRow() int {
+func (x *transactionTable) firstRow() int {
 	switch {
 	case x.Title == "":
 		return 0
@@ -89,10 +89,10 @@ func (x *transaction) firstRow() int {
 	return x.gap + 2
 }
 
-func (x *transaction) lines() int { return x.firstRow() + len(x.Rows) + len(x.Notes) }
+func (x *transactionTable) lines() int { return x.firstRow() + len(x.Rows) + len(x.Notes) }
 
 // isFold reports whether a line stands for several steps.
-func (x *transaction) isFold(line int) bool {
+func (x *transactionTable) isFold(line int) bool {
 	if x.folded > 0 {
 		return line == x.gap
 	}
@@ -100,7 +100,7 @@ func (x *transaction) isFold(line int) bool {
 	return 0 <= i && i < len(x.Rows) && x.Rows[i].Merged > 0
 }
 
-func (x *transaction) canSelect(line int) bool {
+func (x *transactionTable) canSelect(line int) bool {
 	return x.isFold(line) || x.scrolls && line >= x.firstRow()
 }
 
@@ -112,7 +112,7 @@ type stepColumns struct {
 }
 
 // columns lays the rows out. In a narrow pane, the calls get short words before the contents are cut.
-func (x *transaction) columns(width int) stepColumns {
+func (x *transactionTable) columns(width int) stepColumns {
 	cols, fits := x.columnsOf(width, false)
 	if !fits {
 		cols, _ = x.columnsOf(width, true)
@@ -120,14 +120,14 @@ func (x *transaction) columns(width int) stepColumns {
 	return cols
 }
 
-func (cols stepColumns) callOf(r *pages.Row) string {
+func (cols stepColumns) callOf(r *pages.SyscallRow) string {
 	if cols.isNarrow && r.Pages != "" {
 		return r.Pages
 	}
 	return r.Call()
 }
 
-func (x *transaction) columnsOf(width int, isNarrow bool) (cols stepColumns, fits bool) {
+func (x *transactionTable) columnsOf(width int, isNarrow bool) (cols stepColumns, fits bool) {
 	const between, whatMin = 2, 12
 	cols = stepColumns{call: 1 + indent, isNarrow: isNarrow}
 	var callW, whatW, sizeW int
@@ -136,7 +136,7 @@ func (x *transaction) columnsOf(width int, isNarrow bool) (cols stepColumns, fit
 		callW = max(callW, grid.Width(cols.callOf(&r)))
 		whatW = max(whatW, grid.Width(r.What))
 		sizeW = max(sizeW, len(r.Size))
-		if r.Step.Leaves != pages.Either {
+		if r.SyscallStep.Leaves != pages.Either {
 			leavesW = max(leavesW, grid.Width(r.Leaves))
 		}
 	}
@@ -152,7 +152,7 @@ func (x *transaction) columnsOf(width int, isNarrow bool) (cols stepColumns, fit
 }
 
 // draw draws one of its lines in row y.
-func (x *transaction) draw(c grid.Canvas, s *pane.Scene, cols stepColumns, y, line int) {
+func (x *transactionTable) draw(c grid.Canvas, s *pane.Scene, cols stepColumns, y, line int) {
 	switch i := line - x.firstRow(); {
 	case line < x.gap:
 	case i >= len(x.Rows):
@@ -177,7 +177,7 @@ func (x *transaction) draw(c grid.Canvas, s *pane.Scene, cols stepColumns, y, li
 	}
 }
 
-func (x *transaction) drawHeadings(c grid.Canvas, cols stepColumns, y int) {
+func (x *transactionTable) drawHeadings(c grid.Canvas, cols stepColumns, y int) {
 	if x.isTight {
 		at := c.Text(1, y, theme.Strong, x.Title) + 2
 		c.Cut(at, y, cols.leaves-at-1, theme.Ink, x.Brief)
@@ -187,7 +187,7 @@ func (x *transaction) drawHeadings(c grid.Canvas, cols stepColumns, y int) {
 	c.Line(cols.leaves, y, theme.Soft, pages.CutHeading)
 }
 
-func (x *transaction) drawStep(c grid.Canvas, s *pane.Scene, cols stepColumns, y, i int) {
+func (x *transactionTable) drawStep(c grid.Canvas, s *pane.Scene, cols stepColumns, y, i int) {
 	r := &x.Rows[i]
 	guide := theme.Sibling
 	if i == len(x.Rows)-1 {
@@ -202,7 +202,7 @@ func (x *transaction) drawStep(c grid.Canvas, s *pane.Scene, cols stepColumns, y
 	}
 
 	leaves := s.Shown(r.Leaves)
-	if width, _ := c.Size(); r.Step.Leaves == pages.Either && !grid.Fits(leaves, width-1-cols.leaves) {
+	if width, _ := c.Size(); r.SyscallStep.Leaves == pages.Either && !grid.Fits(leaves, width-1-cols.leaves) {
 		leaves = pages.OldOrNew
 	}
 

@@ -19,7 +19,7 @@ import (
 // withPages returns the tree of a store call, once the work in the background is done.
 func withPages(t *testing.T, v replay.View, op replay.MachineView) (*tree.Tree, *pane.Scene) {
 	view, s := tree.New(), scene(v, op.Machine)
-	s.Pages = new(pane.Pages)
+	s.Pages = new(pane.TransactionFinder)
 	t.Cleanup(s.Pages.Close)
 	if first := draw(view, s, 80, 12); !strings.Contains(first, "store calls on a scratch file: 0%") {
 		t.Errorf("the first frame has no progress:\n%s", first)

@@ -22,15 +22,15 @@ import (
 // Tree is the view of the scene's subject. Without a subject, it lists everything that can be one.
 type Tree struct {
 	pane.Base
-	grower
-	sheet
+	rowBuilder
+	preparedTree
 	root   *replay.Machine // that folds belong to
-	list   pane.List
+	list   pane.ListCursor
 	onLine bool      // the user has moved the cursor to its line, although an earlier one may have the same machine
 	below  int       // how many lines the cursor has yet to move down; see resumeLine
 	size   grid.Rect // when last drawn
-	labels labels
-	roots  roots
+	labels labelCache
+	roots  subjectList
 
 	restored Arrangement // see Restore
 }
@@ -42,21 +42,21 @@ func New() *Tree {
 	return t
 }
 
-// Move implements pane.Mover.
+// Move implements pane.TimelineMover.
 func (t *Tree) Move(to *replay.Timeline) {
 	folds := map[*replay.Machine]int{}
 	for m, shown := range t.folds {
 		folds[pane.Same(m, to)] = shown
 	}
 	unfolded, apart := t.disk.unfolded, t.apart
-	t.grower, t.root = grower{skips: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
+	t.rowBuilder, t.root = rowBuilder{skips: map[*replay.Machine]bool{}, folds: folds}, pane.Same(t.root, to)
 	t.disk.unfolded = unfolded
 	t.apart = apart
-	t.walk.Place, t.walk.All = t.place, t.asked
+	t.walk.Place, t.walk.All = t.place, t.isFoldedByUser
 	r := &t.roots
-	t.sheet = sheet{}
-	t.labels = labels{}
-	*r = roots{group: r.group, diskOf: r.diskOf, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}, found: foundList{sieve: r.found.sieve}}
+	t.preparedTree = preparedTree{}
+	t.labels = labelCache{}
+	*r = subjectList{group: r.group, diskOf: r.diskOf, list: r.list, height: r.height, failed: failedList{scan: r.failed.scan}, found: filteredList{sieve: r.found.sieve}}
 }
 
 // Headline implements pane.View.
@@ -77,12 +77,12 @@ func (t *Tree) Headline(s *pane.Scene) narrate.Headline {
 }
 
 // Scan implements pane.Scanner.
-func (t *Tree) Scan(s *pane.Scene) pane.Step {
+func (t *Tree) Scan(s *pane.Scene) pane.ScanStep {
 	if s.Subject == 0 {
 		return t.roots.scan(s)
 	}
 	if !s.ShowsPages() {
-		return pane.Step{}
+		return pane.ScanStep{}
 	}
 	return s.Pages.Toward(s.View, s.View.Machine(s.Subject))
 }
@@ -104,8 +104,8 @@ func (t *Tree) sync(s *pane.Scene) {
 		s.Origin() // keys can follow each other without a frame
 		t.arrange(s, root)
 	}
-	t.of = sheetOf{}
-	t.grow(s, t.size.H)
+	t.of = preparedTreeKey{}
+	t.build(s, t.size.H)
 	selected := s.View.Timeline().Machine(s.Selected)
 	if selected == nil || len(t.rows) == 0 {
 		t.list.At = t.lineOf(0)
@@ -171,7 +171,7 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	r, isRow := &t.rows[t.rowAt(at)], t.isRow(at)
 	switch v {
 	case pane.Open:
-		return pane.Subject{Machine: t.machineAt(at).ID()}
+		return pane.OpenSubject{Machine: t.machineAt(at).ID()}
 	case pane.Unfold:
 		if t.canUnfold(at) {
 			t.unfold(s, at)
@@ -193,7 +193,7 @@ func (t *Tree) Do(v keys.Verb, s *pane.Scene) pane.Action {
 		case r.Parent >= 0:
 			t.list.At = t.lineOf(r.Parent)
 		default:
-			return t.cause(s)
+			return t.openCause(s)
 		}
 	default:
 		t.list.Do(v, t.lines(), t.window())
@@ -213,14 +213,14 @@ func (t *Tree) IsOnOwnEntry(s *pane.Scene) bool {
 	return root.Known() && root.ID() == s.Subject
 }
 
-// cause makes the cause of the root the subject.
-func (t *Tree) cause(s *pane.Scene) pane.Action {
+// openCause makes the cause of the root the subject.
+func (t *Tree) openCause(s *pane.Scene) pane.Action {
 	if chain := s.Origin(); len(chain) > 1 {
-		return pane.Subject{Machine: chain[len(chain)-2].ID()}
+		return pane.OpenSubject{Machine: chain[len(chain)-2].ID()}
 	}
 	for _, l := range t.rows[0].Causes() { // such as an earlier attempt
 		if l.Machine != nil {
-			return pane.Subject{Machine: l.Machine.ID()}
+			return pane.OpenSubject{Machine: l.Machine.ID()}
 		}
 	}
 	return nil

@@ -37,7 +37,7 @@ func press(t *tree.Tree, s *pane.Scene, verbs ...keys.Verb) {
 		switch a := t.Do(v, s).(type) {
 		case pane.Select:
 			s.Selected = a.Machine
-		case pane.Subject:
+		case pane.OpenSubject:
 			s.Subject, s.Selected = a.Machine, a.Machine
 		}
 	}

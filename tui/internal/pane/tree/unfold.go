@@ -4,7 +4,7 @@ import "raftscope/tui/internal/pane"
 
 // canUnfold reports whether a line stands for several rows, or has rows folded into it.
 func (t *Tree) canUnfold(at int) bool {
-	return t.isRow(at) && (len(t.body[at].alike) > 0 || hidden(&t.rows[t.rowAt(at)]) > 0)
+	return t.isRow(at) && (len(t.body[at].alike) > 0 || hiddenEffects(&t.rows[t.rowAt(at)]) > 0)
 }
 
 // unfold unfolds a line, and shows what has come out of it. The cursor stays on its row.
@@ -15,7 +15,7 @@ func (t *Tree) unfold(s *pane.Scene, at int) {
 	} else {
 		t.folds[r.Machine] = r.Shown + childrenAdd
 	}
-	t.grow(s, t.size.H)
+	t.build(s, t.size.H)
 
 	t.list.At = max(0, t.findLine(r.Machine))
 	last := t.lastBelow(t.list.At)
@@ -30,7 +30,7 @@ func (t *Tree) unfoldList(s *pane.Scene, at int) {
 	after, firstStep := t.lines()-at, t.transaction.firstRow()
 	isStep := t.transaction.folded == 0 && at < t.tableStart()
 	t.disk.unfolded = append(t.disk.unfolded, partName(t.foldAt(at)))
-	t.grow(s, t.size.H)
+	t.build(s, t.size.H)
 
 	if isStep { // a longer transaction has a tighter heading
 		t.list.At += t.transaction.firstRow() - firstStep

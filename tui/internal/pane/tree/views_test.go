@@ -79,7 +79,7 @@ run until answered`).View()
 
 	var text, asJSON strings.Builder
 	printed := v.Tree(root, replay.Options{Waits: latency.TreeWaits(v, root)})
-	if err := errors.Join(printed.Text(&text, replay.Style{}), printed.JSON(&asJSON, replay.Style{})); err != nil {
+	if err := errors.Join(printed.Text(&text, replay.TreeStyle{}), printed.JSON(&asJSON, replay.TreeStyle{})); err != nil {
 		t.Fatal(err)
 	}
 	p, s := tree.New(), scene(v, root)
@@ -120,7 +120,7 @@ const firstName = `(?m)^.*?([a-z-]+#\d+)`
 
 func inText(t *testing.T, v replay.View, root *replay.Machine, waits []replay.TreeWait) []string {
 	var b strings.Builder
-	if err := v.Tree(root, replay.Options{Story: true, Waits: waits}).Text(&b, replay.Style{}); err != nil {
+	if err := v.Tree(root, replay.Options{Story: true, Waits: waits}).Text(&b, replay.TreeStyle{}); err != nil {
 		t.Fatal(err)
 	}
 	return machines(firstName, regexp.MustCompile(`.*\(above\)`).ReplaceAllString(b.String(), ""))

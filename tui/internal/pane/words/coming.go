@@ -19,7 +19,7 @@ const (
 )
 
 // coming returns up to n things that come after a moment. The first one is the next step: as it is recorded, or else as it is expected.
-func (p *Pane) coming(s *pane.Scene, v replay.View, w, n int) []narrate.Next {
+func (p *Pane) coming(s *pane.Scene, v replay.View, w, n int) []narrate.ForecastItem {
 	if n <= 0 {
 		return nil
 	}
@@ -34,40 +34,40 @@ func (p *Pane) coming(s *pane.Scene, v replay.View, w, n int) []narrate.Next {
 		return expected
 	}
 
-	later := slices.DeleteFunc(expected, func(next narrate.Next) bool { return next.At <= stop.At && !isHeld(v, next) })
+	later := slices.DeleteFunc(expected, func(next narrate.ForecastItem) bool { return next.At <= stop.At && !isHeld(v, next) })
 	return slices.Insert(later[:min(len(later), n-1)], 0, p.announce(s, v, stop, w))
 }
 
 // expected returns what comes next, as far as the events up to a moment tell. It leaves out what the steps skip.
-func (p *Pane) expected(v replay.View, n int) []narrate.Next {
+func (p *Pane) expected(v replay.View, n int) []narrate.ForecastItem {
 	if write := p.stops.Followed(v); write.Known() {
-		return []narrate.Next{narrate.NextFor(v, write.Machine, p.stops.TreeAt(v).Watches)}
+		return []narrate.ForecastItem{narrate.NextFor(v, write.Machine, p.stops.TreeAt(v).Watches)}
 	}
 
 	in, ok := p.stops.Truncations.OnCourse(v)
 	if !ok {
-		return narrate.Coming(v, n)
+		return narrate.Forecast(v, n)
 	}
 
 	if next, ok := narrate.FirstDue(v, in.Watches); ok {
-		return []narrate.Next{next}
+		return []narrate.ForecastItem{next}
 	}
 	if clause := in.Progress(v).NextStep(v); clause != "" {
-		return []narrate.Next{{Text: narrate.Sentence(v, clause)}}
+		return []narrate.ForecastItem{{Text: narrate.Sentence(v, clause)}}
 	}
-	return slices.DeleteFunc(narrate.Coming(v, n), func(next narrate.Next) bool { return !isHeld(v, next) })
+	return slices.DeleteFunc(narrate.Forecast(v, n), func(next narrate.ForecastItem) bool { return !isHeld(v, next) })
 }
 
 // announce returns the beginning of what the band will say at a stop.
-func (p *Pane) announce(s *pane.Scene, v replay.View, stop stops.Stop, w int) narrate.Next {
-	next := narrate.Next{At: stop.At, Text: nothingNew}
+func (p *Pane) announce(s *pane.Scene, v replay.View, stop stops.Stop, w int) narrate.ForecastItem {
+	next := narrate.ForecastItem{At: stop.At, Text: nothingNew}
 	narrator := narrate.TellInstant
 	if write := p.stops.Followed(v); write.Known() {
 		narrator = p.tellOfWrite
 		next.Text = narrate.Waiting(v, write.Machine)
 	}
 
-	if lines := tell(s, stop.From, stop.To, nil, narrator); len(lines) > 0 {
+	if lines := sentencesOfInstant(s, stop.From, stop.To, nil, narrator); len(lines) > 0 {
 		next.Text = fit(lines[0].text, w, 1)[0]
 		if s.View.Of(lines[0].machine).Known() {
 			next.Machine = lines[0].machine
@@ -76,6 +76,6 @@ func (p *Pane) announce(s *pane.Scene, v replay.View, stop stops.Stop, w int) na
 	return next
 }
 
-func isHeld(v replay.View, next narrate.Next) bool {
+func isHeld(v replay.View, next narrate.ForecastItem) bool {
 	return next.Machine != nil && v.Of(next.Machine).IsHeld()
 }

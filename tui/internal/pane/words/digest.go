@@ -14,18 +14,18 @@ import (
 	"raftscope/tui/internal/pane"
 )
 
-// digest has the events that a person can follow at any speed: the user's commands, and what changes the cluster. It reads a run
+// notableEvents has the events that a person can follow at any speed: the user's commands, and what changes the cluster. It reads a run
 // once.
-type digest struct {
+type notableEvents struct {
 	run    *replay.Timeline
 	next   int   // the event to continue at
 	events []int // their positions
 }
 
-func (d *digest) read(v replay.View) {
+func (d *notableEvents) read(v replay.View) {
 	t := v.Timeline()
 	if d.run != t {
-		*d = digest{run: t}
+		*d = notableEvents{run: t}
 	}
 	old := len(d.events)
 	for i := t.NextNotable(d.next-1, 1); i >= 0 && i < v.Events(); i = t.NextNotable(i, 1) {
@@ -64,14 +64,14 @@ func repeats(t *replay.Timeline, e *sm.Event) bool {
 }
 
 // lines returns the n newest lines of a view, the oldest first. It takes their texts from the old lines if it can.
-func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
+func (d *notableEvents) lines(s *pane.Scene, v replay.View, n int, old []sentenceLine) []sentenceLine {
 	d.read(v)
-	t, lines := v.Timeline(), make([]line, 0, n)
+	t, lines := v.Timeline(), make([]sentenceLine, 0, n)
 	end, _ := slices.BinarySearch(d.events, v.Events())
 	for _, i := range slices.Backward(d.events[max(0, end-instantsBack):end]) {
 		e := t.Event(i)
-		l := line{part: narrate.InstantPart{From: i, To: t.EndOfInstant(i)}, at: e.At, machine: t.Machine(e.Machine)}
-		switch known := slices.IndexFunc(old, func(o line) bool { return o.part.From == i && o.when != nowLabel }); {
+		l := sentenceLine{part: narrate.InstantPart{From: i, To: t.EndOfInstant(i)}, at: e.At, machine: t.Machine(e.Machine)}
+		switch known := slices.IndexFunc(old, func(o sentenceLine) bool { return o.part.From == i && o.when != nowLabel }); {
 		case known >= 0:
 			l.text = old[known].text
 		case e.Type != sm.Command:
@@ -92,14 +92,14 @@ func (d *digest) lines(s *pane.Scene, v replay.View, n int, old []line) []line {
 }
 
 // withStep ends up to n lines of a digest with what the last step has done, unless time passes or the digest has told it.
-func withStep(s *pane.Scene, lines []line, n int) []line {
+func withStep(s *pane.Scene, lines []sentenceLine, n int) []sentenceLine {
 	now := s.View.Now()
 	isTold := len(lines) > 0 && lines[len(lines)-1].at == now
 	if s.Runs || isTold {
 		return lines
 	}
 
-	step := past(s, 1, nil)
+	step := recentSentences(s, 1, nil)
 	if len(step) == 0 || step[0].at < now {
 		return lines
 	}

@@ -8,7 +8,7 @@ import (
 
 func TestDigestHasOneLineForAThaw(t *testing.T) {
 	run := scenariotest.Lines(t, "cluster leader=n1\nrun until leader; advance 100ms; freeze n2; advance 10ms; thaw n2; advance 10ms")
-	var d digest
+	var d notableEvents
 	d.read(run.View())
 
 	thawed := run.View().Now() - 10e6

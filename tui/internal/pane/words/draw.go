@@ -16,8 +16,8 @@ const (
 	textMax = 140 // the present wraps here, since longer lines are hard to read
 )
 
-// shown is everything that the lines depend on.
-type shown struct {
+// linesKey is everything that the lines depend on.
+type linesKey struct {
 	timeline *replay.Timeline
 	alias    *pane.Aliases
 	events   int
@@ -103,7 +103,7 @@ func (p *Pane) update(s *pane.Scene, w, h int, focused bool) {
 	if s.Hurried && !s.Runs {
 		paused = s.View
 	}
-	from := shown{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.EarlierRows, s.Hurried, focused, s.Stepped(), paused}
+	from := linesKey{v.Timeline(), s.Alias, v.Events(), v.Events() == s.Last.Events() && !s.Hurried, len(s.Refused), v.Now(), w, h, s.EarlierRows, s.Hurried, focused, s.Stepped(), paused}
 	if p.shown == from {
 		return
 	}

@@ -15,15 +15,15 @@ func (p *Pane) followed(v replay.View) replay.MachineView {
 	}
 
 	t := v.Timeline()
-	from, _ := narrate.Bounds(t, v.Events()-1)
+	from, _ := narrate.StepBounds(t, v.Events()-1)
 	if hasTimePassed := v.Now() > t.At(v.Events()).Now(); hasTimePassed {
 		return replay.MachineView{}
 	}
 	return p.stops.Followed(t.At(from))
 }
 
-// pastOfWrite is past for the steps of the followed write.
-func (p *Pane) pastOfWrite(s *pane.Scene, n int) (lines []line) {
+// pastOfWrite is recentSentences for the steps of the followed write.
+func (p *Pane) pastOfWrite(s *pane.Scene, n int) (lines []sentenceLine) {
 	t := s.View.Timeline()
 	end := wholeInstant(s.View)
 	earlier := p.stops.Earlier(t.At(end))
@@ -33,8 +33,8 @@ func (p *Pane) pastOfWrite(s *pane.Scene, n int) (lines []line) {
 		if position >= told || len(lines) >= n {
 			continue
 		}
-		from, to := narrate.Bounds(t, position)
-		lines = append(lines, tell(s, from, min(to, end), nil, p.tellOfWrite)...)
+		from, to := narrate.StepBounds(t, position)
+		lines = append(lines, sentencesOfInstant(s, from, min(to, end), nil, p.tellOfWrite)...)
 		told = from
 	}
 	return lines[:min(n, len(lines))]
@@ -64,7 +64,7 @@ func failsNow(v replay.View, write replay.MachineView) bool {
 	if !write.Known() {
 		return false
 	}
-	began, _ := narrate.Bounds(v.Timeline(), v.Events()-1)
+	began, _ := narrate.StepBounds(v.Timeline(), v.Events()-1)
 	last := facts.LastAttempt(v, write.Machine)
 	return last.Failed() && facts.LastMove(last) >= began
 }

@@ -14,8 +14,8 @@ import (
 	"raftscope/tui/internal/theme"
 )
 
-// line is one sentence of the band.
-type line struct {
+// sentenceLine is one sentence of the band.
+type sentenceLine struct {
 	when     string   // relative to the present: "−2.50 ms"; empty if that is not known
 	text     string   // clean
 	rows     []string // text, as it is drawn
@@ -40,13 +40,13 @@ const (
 	nothingNew  = "Nothing new."
 )
 
-// past returns the newest sentences, at most n, the newest first. It takes those that are among the old
+// recentSentences returns the newest sentences, at most n, the newest first. It takes those that are among the old
 // lines from there.
-func past(s *pane.Scene, n int, old []line) (lines []line) {
+func recentSentences(s *pane.Scene, n int, old []sentenceLine) (lines []sentenceLine) {
 	v, t := s.View, s.View.Timeline()
 	for to, tries := wholeInstant(v), 0; to > t.FirstEvent() && tries < instantsBack && len(lines) < n; tries++ {
-		from, _ := narrate.Bounds(t, to-1)
-		lines = append(lines, tell(s, from, to, old, narrate.ShowInstant)...)
+		from, _ := narrate.StepBounds(t, to-1)
+		lines = append(lines, sentencesOfInstant(s, from, to, old, narrate.ShowInstant)...)
 		to = from
 	}
 	return lines[:min(n, len(lines))]
@@ -55,14 +55,14 @@ func past(s *pane.Scene, n int, old []line) (lines []line) {
 // narrator returns the sentence for some events between two commands.
 type narrator func(t *replay.Timeline, from, to int) string
 
-// tell is past for some events of one instant. A fault that ends by itself joins the sentence before it, which may be its cause.
-func tell(s *pane.Scene, from, to int, old []line, narrator narrator) (lines []line) {
+// sentencesOfInstant is recentSentences for some events of one instant. A fault that ends by itself joins the sentence before it, which may be its cause.
+func sentencesOfInstant(s *pane.Scene, from, to int, old []sentenceLine, narrator narrator) (lines []sentenceLine) {
 	t := s.View.Timeline()
 	told := false  // a command needs no line if its effects have one
 	joins := false // the last line so far is about the end of a fault
 	for _, part := range slices.Backward(slices.Collect(narrate.InstantParts(t, max(from, to-eventsBack), to))) {
-		l := line{part: part, at: t.At(part.To).Now()}
-		known := slices.IndexFunc(old, func(l line) bool { return l.part == part })
+		l := sentenceLine{part: part, at: t.At(part.To).Now()}
+		known := slices.IndexFunc(old, func(l sentenceLine) bool { return l.part == part })
 		switch {
 		case part.Command && (told || slices.Contains(s.Refused, part.From)):
 		case known >= 0:
@@ -134,21 +134,21 @@ func needsLine(c grammar.RecordedCommand) bool {
 const nowRows = 2
 
 // story returns the lines for a number of rows, and which one is the present. That is always in the same row.
-func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
+func (p *Pane) story(s *pane.Scene, w, h int) (_ []sentenceLine, now int) {
 	v := s.View
 	above := min(s.EarlierRows, h-1)
 	h -= above
 
 	write := p.followed(v)
 	p.isFiltered = write.Known()
-	var earlier []line
+	var earlier []sentenceLine
 	if write.Known() {
 		earlier = p.pastOfWrite(s, above+1)
 	} else {
-		earlier = past(s, above+1, p.lines)
+		earlier = recentSentences(s, above+1, p.lines)
 	}
 
-	present := line{when: nowLabel, text: nothingNew, at: v.Now()}
+	present := sentenceLine{when: nowLabel, text: nothingNew, at: v.Now()}
 	switch {
 	case v.Events() == 0:
 		present.text = "Nothing has happened yet."
@@ -169,7 +169,7 @@ func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 	}
 	present.place = above
 
-	lines := make([]line, 0, above+h)
+	lines := make([]sentenceLine, 0, above+h)
 	earlier = earlier[:min(len(earlier), above)]
 	for i, l := range slices.Backward(earlier) {
 		if l.when = "just now"; l.at < v.Now() {
@@ -189,7 +189,7 @@ func (p *Pane) story(s *pane.Scene, w, h int) (_ []line, now int) {
 			continue
 		}
 
-		l := line{text: text, rows: []string{text}, place: above + used, machine: n.Machine, at: n.At}
+		l := sentenceLine{text: text, rows: []string{text}, place: above + used, machine: n.Machine, at: n.At}
 		timed := withDelay(text, n.At-v.Now())
 		isStillHeld := n.At == 0 && isHeld(after, n) // that is part of the present, but a recorded release comes next
 		switch isFirst := len(lines) == len(earlier)+1; {

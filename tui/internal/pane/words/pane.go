@@ -16,10 +16,10 @@ import (
 // cursor is on the present until you move it. The zero value is ready.
 type Pane struct {
 	pane.Base
-	shown  shown
-	digest digest
+	shown  linesKey
+	digest notableEvents
 	stops  stops.Finder
-	lines  []line
+	lines  []sentenceLine
 	now    int // the line of the present; in a hurry, the newest one
 	cursor int // relative to the present
 	top    int // the first visible row
@@ -27,9 +27,9 @@ type Pane struct {
 	isFiltered bool // the lines leave out other writes, so another moment cannot reuse them
 }
 
-// Move implements pane.Mover.
+// Move implements pane.TimelineMover.
 func (p *Pane) Move(to *replay.Timeline) {
-	p.shown.timeline, p.digest = nil, digest{}
+	p.shown.timeline, p.digest = nil, notableEvents{}
 	p.stops = stops.Finder{}
 	p.lines = slices.Clone(p.lines)
 	for i := range p.lines {
@@ -38,7 +38,7 @@ func (p *Pane) Move(to *replay.Timeline) {
 }
 
 // selected returns the line under the cursor. It is nil before the first drawing.
-func (p *Pane) selected() *line {
+func (p *Pane) selected() *sentenceLine {
 	if i := p.now + p.cursor; i >= 0 && i < len(p.lines) {
 		return &p.lines[i]
 	}
@@ -64,7 +64,7 @@ func (p *Pane) Do(v keys.Verb, s *pane.Scene) pane.Action {
 	case p.cursor < 0, p.shown.hurried:
 		return pane.GoTo{Events: on.part.To}
 	case on.machine != nil:
-		return pane.Subject{Machine: on.machine.ID()}
+		return pane.OpenSubject{Machine: on.machine.ID()}
 	}
 	return nil
 }

@@ -111,7 +111,7 @@ func TestCursor(t *testing.T) {
 		t.Errorf("the cursor begins on %q", present)
 	}
 	coming, _ := p.Do(pane.Down, s).(pane.Select)
-	if got := draw(); !strings.HasPrefix(got, "next  ") || p.Do(pane.Open, s) != (pane.Subject{Machine: coming.Machine}) {
+	if got := draw(); !strings.HasPrefix(got, "next  ") || p.Do(pane.Open, s) != (pane.OpenSubject{Machine: coming.Machine}) {
 		t.Errorf("below is %q with the machine %d", got, coming.Machine)
 	}
 	p.Do(pane.Up, s)

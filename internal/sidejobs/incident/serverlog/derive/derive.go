@@ -17,7 +17,7 @@ import (
 // Timeline returns the run that a story shows. It needs about as much memory as the story. It only fails with replay.ErrFull.
 func Timeline(story *serverlog.Story) (*replay.Timeline, error) {
 	steps := stepsOf(story)
-	b := &builder{run: replay.NewTimeline(), servers: map[string]*server{}, files: shortNames(steps)}
+	b := &runBuilder{run: replay.NewTimeline(), servers: map[string]*serverState{}, files: shortNames(steps)}
 	if err := b.run.AddKinds(catalog.DerivedSpecs()); err != nil {
 		return nil, err
 	}
@@ -30,33 +30,33 @@ func Timeline(story *serverlog.Story) (*replay.Timeline, error) {
 	return b.run, b.close()
 }
 
-// builder turns the steps of a story into events.
-type builder struct {
-	writer
+// runBuilder turns the steps of a story into events.
+type runBuilder struct {
+	eventWriter
 	start    time.Time
 	files    map[string]string // the short name of each path
-	servers  map[string]*server
-	order    []*server // by name
-	findings []finding
-	silences []*silence // those that last
+	servers  map[string]*serverState
+	order    []*serverState // by name
+	findings []findingMachine
+	silences []*unreachedPeer // those that last
 }
 
 // serversMax is how many servers a run can have. The story itself takes the place of one.
 const serversMax = replay.NodesMax - 1
 
 // begin writes the first instant: the story, its servers, and the findings without lines.
-func (b *builder) begin(story *serverlog.Story, steps []step) {
+func (b *runBuilder) begin(story *serverlog.Story, steps []storyStep) {
 	if len(steps) > 0 {
 		b.start = steps[0].At
 	}
-	root := b.born(catalog.LoggedStory, "", 0, "", "")
+	root := b.create(catalog.LoggedStory, "", 0, "", "")
 	b.text(root, catalog.AttrStart, b.start.In(cmp.Or(story.Zone, time.UTC)).Format(time.RFC3339Nano))
 	if story.NoDate {
 		b.number(root, catalog.AttrNoYear, 2) // see replay.Timeline.Calendar
 	} else {
 		b.flag(root, catalog.AttrNoYear, story.NoYear)
 	}
-	b.flag(root, catalog.AttrSeconds, !slices.ContainsFunc(steps, func(s step) bool { return s.At.Nanosecond() != 0 }))
+	b.flag(root, catalog.AttrSeconds, !slices.ContainsFunc(steps, func(s storyStep) bool { return s.At.Nanosecond() != 0 }))
 	if page := story.Page(); page != nil {
 		for _, a := range page.Attrs() {
 			b.text(root, a.Key, a.Text)
@@ -82,7 +82,7 @@ func (b *builder) begin(story *serverlog.Story, steps []step) {
 const timeMax = 1 << 62
 
 // since returns a time of the story as a time of the run.
-func (b *builder) since(t time.Time) sm.Time { return sm.Time(max(0, min(t.Sub(b.start), timeMax))) }
+func (b *runBuilder) since(t time.Time) sm.Time { return sm.Time(max(0, min(t.Sub(b.start), timeMax))) }
 
 // gapWords says why a server's role is unknown.
 var gapWords = map[serverlog.GapCause]string{
@@ -96,7 +96,7 @@ var gapWords = map[serverlog.GapCause]string{
 }
 
 // step writes the instant of a line, or of the beginning of a gap.
-func (b *builder) step(s *server, st *step) {
+func (b *runBuilder) step(s *serverState, st *storyStep) {
 	if st.gap != nil {
 		if st.gap.Why == leadEnds && s.machine.state != catalog.ServerLeader {
 			return
@@ -104,7 +104,7 @@ func (b *builder) step(s *server, st *step) {
 		if st.gap.To.After(s.blindUntil) {
 			s.blindUntil = st.gap.To
 		}
-		b.lose(s, st.At, gapWords[st.gap.Why])
+		b.forgetRole(s, st.At, gapWords[st.gap.Why])
 		return
 	}
 	line := b.line(s, st)
@@ -116,10 +116,10 @@ func (b *builder) step(s *server, st *step) {
 }
 
 // line begins the instant of a line.
-func (b *builder) line(s *server, st *step) machine {
+func (b *runBuilder) line(s *serverState, st *storyStep) machineRef {
 	b.advance(b.since(st.At))
 	s.source = b.files[st.Line.File] + ":" + strconv.Itoa(st.Line.Number)
-	m := b.born(catalog.LoggedLine, s.Name, b.weight(s, st.Event), s.source, catalog.Line{Server: s.Name, Sentence: st.Sentence()}.String())
+	m := b.create(catalog.LoggedLine, s.Name, b.weight(s, st.Event), s.source, catalog.Line{Server: s.Name, Sentence: st.Sentence()}.String())
 	b.add(sm.Event{Type: sm.Log, Node: s.Name, Key: st.Line.Level, Text: st.Line.Text})
 	if st.Count > 1 {
 		b.number(m, catalog.AttrRepeats, int64(st.Count))
@@ -129,7 +129,7 @@ func (b *builder) line(s *server, st *step) machine {
 }
 
 // weight returns how much a line matters, as a state of catalog.LoggedLine.
-func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
+func (b *runBuilder) weight(s *serverState, e *serverlog.Event) sm.State {
 	switch e.Kind {
 	case serverlog.Panicked, serverlog.Died, serverlog.StartFailed, serverlog.DiskFailed, serverlog.SnapshotFailed, serverlog.Truncated:
 		return catalog.LineProblem
@@ -151,7 +151,7 @@ func (b *builder) weight(s *server, e *serverlog.Event) sm.State {
 }
 
 // shortNames returns the shortest end of each path that tells all files apart: "consul.log", or "server-1/consul.log".
-func shortNames(steps []step) map[string]string {
+func shortNames(steps []storyStep) map[string]string {
 	names := map[string]string{}
 	for _, st := range steps {
 		names[st.Line.File] = st.Line.File

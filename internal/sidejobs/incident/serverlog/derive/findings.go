@@ -7,18 +7,18 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// finding is a finding of the story. Its machine lasts from its first line to its last one.
-type finding struct {
+// findingMachine is a finding of the story. Its machine lasts from its first line to its last one.
+type findingMachine struct {
 	*serverlog.Finding
 	rank    int
 	lines   int // that are not written yet
-	machine machine
+	machine machineRef
 }
 
 // addFindings writes the findings without lines, and prepares the others.
-func (b *builder) addFindings(all []serverlog.Finding, steps []step) {
+func (b *runBuilder) addFindings(all []serverlog.Finding, steps []storyStep) {
 	for i := range all {
-		b.findings = append(b.findings, finding{Finding: &all[i], rank: i + 1})
+		b.findings = append(b.findings, findingMachine{Finding: &all[i], rank: i + 1})
 	}
 	for _, st := range steps {
 		for _, i := range st.findings {
@@ -36,7 +36,7 @@ func (b *builder) addFindings(all []serverlog.Finding, steps []step) {
 }
 
 // show says that a line shows a finding.
-func (b *builder) show(f *finding, line machine) {
+func (b *runBuilder) show(f *findingMachine, line machineRef) {
 	if f.machine.id == 0 {
 		b.beginFinding(f)
 	}
@@ -46,14 +46,14 @@ func (b *builder) show(f *finding, line machine) {
 	}
 }
 
-func (b *builder) beginFinding(f *finding) {
-	f.machine = b.born(catalog.LoggedFinding, "", catalog.FindingShown, string(f.Topic), f.Headline)
+func (b *runBuilder) beginFinding(f *findingMachine) {
+	f.machine = b.create(catalog.LoggedFinding, "", catalog.FindingShown, string(f.Topic), f.Headline)
 	b.number(f.machine, catalog.AttrRank, int64(f.rank))
 	b.number(f.machine, catalog.AttrMoment, int64(cmp.Or(b.since(f.At), b.now)))
 	b.text(f.machine, catalog.AttrDetail, f.Detail)
 }
 
-func (b *builder) endFinding(f *finding) {
+func (b *runBuilder) endFinding(f *findingMachine) {
 	if f.Severity == serverlog.Problem {
 		b.move(&f.machine, catalog.FindingProblem)
 	} else {

@@ -10,19 +10,19 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// server is a server of the story, as far as its lines are written.
-type server struct {
+// serverState is a server of the story, as far as its lines are written.
+type serverState struct {
 	*serverlog.Server
-	machine  machine
-	election machine // zero unless it is a candidate
+	machine  machineRef
+	election machineRef // zero unless it is a candidate
 	term     uint64
 	source   string // of its newest line
 
 	blindUntil time.Time // the end of its newest gap
 }
 
-func (b *builder) addServer(of *serverlog.Server) {
-	s := &server{Server: of, machine: b.born(catalog.LoggedServer, of.Name, catalog.ServerUnknown, "", "")}
+func (b *runBuilder) addServer(of *serverlog.Server) {
+	s := &serverState{Server: of, machine: b.create(catalog.LoggedServer, of.Name, catalog.ServerUnknown, "", "")}
 	b.servers[of.Name], b.order = s, append(b.order, s)
 	b.text(s.machine, catalog.AttrID, of.ID)
 	b.text(s.machine, catalog.AttrAddress, of.Address)
@@ -51,7 +51,7 @@ func stateOf(r serverlog.Role) sm.State {
 }
 
 // followRole gives a server the role that it has after a line.
-func (b *builder) followRole(s *server, st *step, line machine) {
+func (b *runBuilder) followRole(s *serverState, st *storyStep, line machineRef) {
 	role := stateOf(st.Role)
 	if !s.knowsRole(st.Event) {
 		role = catalog.ServerUnknown
@@ -68,7 +68,7 @@ func (b *builder) followRole(s *server, st *step, line machine) {
 }
 
 // knowsRole reports whether the role after a line holds. The story's Leadership decides who leads, as far back as it reaches.
-func (s *server) knowsRole(e *serverlog.Event) bool {
+func (s *serverState) knowsRole(e *serverlog.Event) bool {
 	switch {
 	case e.At.Before(s.blindUntil), e.IsUndated():
 		return false
@@ -81,7 +81,7 @@ func (s *server) knowsRole(e *serverlog.Event) bool {
 	return wouldShowChange || e.ProvesRole() || stateOf(e.Role) == s.machine.state
 }
 
-func (b *builder) become(s *server, role sm.State, term uint64) {
+func (b *runBuilder) become(s *serverState, role sm.State, term uint64) {
 	if role != s.machine.state {
 		b.move(&s.machine, role)
 	}
@@ -91,8 +91,8 @@ func (b *builder) become(s *server, role sm.State, term uint64) {
 	}
 }
 
-// lose makes a server's role unknown, in an instant of its own.
-func (b *builder) lose(s *server, at time.Time, why string) {
+// forgetRole makes a server's role unknown, in an instant of its own.
+func (b *runBuilder) forgetRole(s *serverState, at time.Time, why string) {
 	if s.machine.state != catalog.ServerUnknown && s.machine.state != catalog.ServerStopped {
 		b.advance(b.since(at))
 		b.unknown(s, why)
@@ -101,14 +101,14 @@ func (b *builder) lose(s *server, at time.Time, why string) {
 }
 
 // unknown makes a server's role unknown, and says after which line.
-func (b *builder) unknown(s *server, why string) {
-	gap := b.born(catalog.LoggedLine, s.Name, catalog.LineGap, s.source, catalog.Line{Server: s.Name, Sentence: why}.String())
+func (b *runBuilder) unknown(s *serverState, why string) {
+	gap := b.create(catalog.LoggedLine, s.Name, catalog.LineGap, s.source, catalog.Line{Server: s.Name, Sentence: why}.String())
 	b.followElection(s, &serverlog.Event{}, catalog.ServerUnknown, gap)
 	b.become(s, catalog.ServerUnknown, 0)
 }
 
 // followElection begins or ends an election of a server, which has a role after a line.
-func (b *builder) followElection(s *server, e *serverlog.Event, role sm.State, line machine) {
+func (b *runBuilder) followElection(s *serverState, e *serverlog.Event, role sm.State, line machineRef) {
 	begins := e.Kind == serverlog.BecameCandidate && role == catalog.ServerCandidate
 	if s.election.id != 0 {
 		end := catalog.CampaignUnknown
@@ -127,7 +127,7 @@ func (b *builder) followElection(s *server, e *serverlog.Event, role sm.State, l
 		}
 		if end != catalog.CampaignRunning {
 			b.move(&s.election, end)
-			s.election = machine{}
+			s.election = machineRef{}
 		}
 	}
 	if begins {
@@ -135,7 +135,7 @@ func (b *builder) followElection(s *server, e *serverlog.Event, role sm.State, l
 		if e.Term > 0 {
 			label += fmt.Sprint(" for term ", e.Term)
 		}
-		s.election = b.born(catalog.LoggedElection, s.Name, catalog.CampaignRunning, "", label)
+		s.election = b.create(catalog.LoggedElection, s.Name, catalog.CampaignRunning, "", label)
 		b.link(s.election, line)
 	}
 }

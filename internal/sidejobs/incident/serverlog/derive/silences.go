@@ -7,16 +7,16 @@ import (
 	"raftscope/sm/catalog"
 )
 
-// silence is a time in which a server fails to reach a peer.
-type silence struct {
-	machine machine
+// unreachedPeer is a time in which a server fails to reach a peer.
+type unreachedPeer struct {
+	machine machineRef
 	peer    string
 	until   time.Time // of its latest failure so far
 	ending  bool      // no more failures follow
 }
 
 // failsUntil returns how long a failure lasts: until its last repeat, unless the repeats are not one silence.
-func failsUntil(st *step) time.Time {
+func failsUntil(st *storyStep) time.Time {
 	if st.Count > 1 && !st.interrupted && st.Until.Sub(st.At)/time.Duration(st.Count-1) <= retryMax {
 		return st.Until
 	}
@@ -24,7 +24,7 @@ func failsUntil(st *step) time.Time {
 }
 
 // silenceOf returns the silence between a server and a peer, or nil.
-func (b *builder) silenceOf(s *server, peer string) *silence {
+func (b *runBuilder) silenceOf(s *serverState, peer string) *unreachedPeer {
 	for _, q := range b.silences {
 		if q.machine.node == s.Name && q.peer == peer {
 			return q
@@ -37,7 +37,7 @@ func (b *builder) silenceOf(s *server, peer string) *silence {
 const silencesMax = 256
 
 // followSilences begins, continues and ends silences at a line.
-func (b *builder) followSilences(s *server, st *step, line machine) {
+func (b *runBuilder) followSilences(s *serverState, st *storyStep, line machineRef) {
 	b.endSilences(st.At)
 	if !st.IsFailure() {
 		return
@@ -47,7 +47,7 @@ func (b *builder) followSilences(s *server, st *step, line machine) {
 		if len(b.silences) == silencesMax {
 			return
 		}
-		q = &silence{peer: st.Peer, machine: b.born(catalog.LoggedSilence, s.Name, catalog.SilenceLasts, st.Peer, s.Name+" fails to reach "+st.Peer)}
+		q = &unreachedPeer{peer: st.Peer, machine: b.create(catalog.LoggedSilence, s.Name, catalog.SilenceLasts, st.Peer, s.Name+" fails to reach "+st.Peer)}
 		b.silences = append(b.silences, q)
 	}
 	b.link(q.machine, line)
@@ -57,8 +57,8 @@ func (b *builder) followSilences(s *server, st *step, line machine) {
 }
 
 // endSilences ends the silences whose last failure was before now.
-func (b *builder) endSilences(now time.Time) {
-	b.silences = slices.DeleteFunc(b.silences, func(q *silence) bool {
+func (b *runBuilder) endSilences(now time.Time) {
+	b.silences = slices.DeleteFunc(b.silences, func(q *unreachedPeer) bool {
 		over := q.ending && now.After(q.until)
 		if over {
 			b.move(&q.machine, catalog.SilenceEnded)

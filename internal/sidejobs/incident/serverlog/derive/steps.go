@@ -7,8 +7,8 @@ import (
 	"raftscope/internal/sidejobs/incident/serverlog"
 )
 
-// step is a line or the beginning of a gap, with what only later lines tell about it.
-type step struct {
+// storyStep is a line or the beginning of a gap, with what only later lines tell about it.
+type storyStep struct {
 	*serverlog.Event                // of a gap, only At and Server
 	gap              *serverlog.Gap // nil for a line
 	findings         []int          // that the line shows
@@ -26,7 +26,7 @@ const (
 )
 
 // stepsOf returns the lines and the gaps of a story, by time.
-func stepsOf(story *serverlog.Story) []step {
+func stepsOf(story *serverlog.Story) []storyStep {
 	steps := linesOf(story)
 	for _, s := range story.Servers {
 		gaps := slices.DeleteFunc(slices.Clone(s.Gaps), func(g serverlog.Gap) bool { return !g.From.Before(g.To) })
@@ -34,10 +34,10 @@ func stepsOf(story *serverlog.Story) []step {
 			gaps = append(gaps, serverlog.Gap{From: s.Last, Why: logEnds})
 		}
 		for _, g := range slices.Concat(gaps, leadGaps(&s), levelGaps(&s, story.Events), hiddenStartGaps(&s, story.Events)) {
-			steps = append(steps, step{Event: &serverlog.Event{At: g.From, Server: s.Name}, gap: &g})
+			steps = append(steps, storyStep{Event: &serverlog.Event{At: g.From, Server: s.Name}, gap: &g})
 		}
 	}
-	slices.SortStableFunc(steps, func(a, b step) int { return a.At.Compare(b.At) }) // a gap stays after the lines of its time
+	slices.SortStableFunc(steps, func(a, b storyStep) int { return a.At.Compare(b.At) }) // a gap stays after the lines of its time
 	markInterrupted(steps)
 	lookAhead(steps)
 	return steps
@@ -103,7 +103,7 @@ func hiddenStartGaps(s *serverlog.Server, lines []*serverlog.Event) (gaps []serv
 }
 
 // linesOf returns the lines of a story. It adds those of its findings that were thinned out.
-func linesOf(story *serverlog.Story) []step {
+func linesOf(story *serverlog.Story) []storyStep {
 	type place struct {
 		file         string
 		number       int
@@ -121,9 +121,9 @@ func linesOf(story *serverlog.Story) []step {
 			}
 		}
 	}
-	steps := make([]step, 0, len(story.Events)+len(shows))
+	steps := make([]storyStep, 0, len(story.Events)+len(shows))
 	add := func(e *serverlog.Event) {
-		steps = append(steps, step{Event: e, findings: shows[placeOf(e)]})
+		steps = append(steps, storyStep{Event: e, findings: shows[placeOf(e)]})
 		delete(shows, placeOf(e))
 	}
 	for _, e := range story.Events {
@@ -140,7 +140,7 @@ func linesOf(story *serverlog.Story) []step {
 }
 
 // markInterrupted finds the thinned failures that overlap with an answer.
-func markInterrupted(steps []step) {
+func markInterrupted(steps []storyStep) {
 	answers := map[[2]string][]*serverlog.Event{}
 	for _, st := range steps {
 		if link := [2]string{st.Server, st.Peer}; st.IsAnswer() {
@@ -158,7 +158,7 @@ func markInterrupted(steps []step) {
 const retryMax = 30 * time.Second
 
 // lookAhead tells each step what follows it.
-func lookAhead(steps []step) {
+func lookAhead(steps []storyStep) {
 	failsAgain := map[[2]string]time.Time{}
 	for i := len(steps) - 1; i >= 0; i-- {
 		st := &steps[i]

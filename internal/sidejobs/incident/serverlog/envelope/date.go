@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// date is a day. Its year is 0 if the text has none.
-type date struct {
+// calendarDay is a day. Its year is 0 if the text has none.
+type calendarDay struct {
 	year, month, day int
 	guessed          bool
 }
 
-func (c *cursor) date() (d date) {
+func (c *textCursor) date() (d calendarDay) {
 	switch n := digits(c.text); {
 	case n == 4: // 2025-12-03
 		d.year = c.number(4)
@@ -79,7 +79,7 @@ var dateWords = func() map[string]int {
 	return words
 }()
 
-func (c *cursor) month() int {
+func (c *textCursor) month() int {
 	start := c.at
 	for c.at < len(c.text) && isLetter(c.text[c.at]) {
 		c.at++
@@ -102,7 +102,7 @@ func isDateWord(word []byte) bool {
 
 // continuesDate reports whether a text is what follows a month in any language: " 2025 ", " 3, 2025 " or " 03 10:00".
 func continuesDate(text []byte) bool {
-	c := cursor{text: text}
+	c := textCursor{text: text}
 	c.skip(" ")
 	if n := digits(text[c.at:]); n == 1 || n == 2 {
 		c.at += n

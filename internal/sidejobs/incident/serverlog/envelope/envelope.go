@@ -85,9 +85,9 @@ type Scanner struct {
 	// If it returns true, it also gets the next line that is not raft's. It can be nil.
 	Other func(Line) (next bool)
 
-	in        input
-	table     *table // since its header
-	heading   []byte // the name above these lines
+	in        chunkReader
+	table     *delimitedTable // since its header
+	heading   []byte          // the name above these lines
 	paste     int32
 	reported  int  // calls of Found, Missed and Other
 	others    int  // calls of Other
@@ -106,14 +106,14 @@ type Counts struct {
 
 // Scan reads src up to its end or its first error.
 func (s *Scanner) Scan(src io.Reader) (Counts, error) {
-	var end tail
+	var end tailBuffer
 	counts, err := s.scan(io.TeeReader(src, &end))
 	counts.Last = end.lastLine(s.Vocabulary)
 	return counts, err
 }
 
 func (s *Scanner) scan(src io.Reader) (Counts, error) {
-	s.in = input{src: bufio.NewReaderSize(src, maxLine)}
+	s.in = chunkReader{src: bufio.NewReaderSize(src, maxLine)}
 	for s.in.fill() {
 		text := trimLeft(s.in.rest())
 		switch {
@@ -158,8 +158,8 @@ func (s *Scanner) newLine() Line {
 	return l
 }
 
-// miss reports a text that is not read, if it looks like raft's.
-func (s *Scanner) miss(number int, text []byte) {
+// reportUnread reports a text that is not read, if it looks like raft's.
+func (s *Scanner) reportUnread(number int, text []byte) {
 	if s.Vocabulary.Resembles(text) {
 		s.reported++
 		s.Missed(number, bytes.TrimSpace(text))

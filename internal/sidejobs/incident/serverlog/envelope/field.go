@@ -7,26 +7,26 @@ import (
 	"raftscope/internal/base/plaintext"
 )
 
-// field is a value in a record. Of a path like kubernetes.pod.name, it has the last two parts.
-type field struct {
+// recordField is a value in a record. Of a path like kubernetes.pod.name, it has the last two parts.
+type recordField struct {
 	parent, key string
 	value       []byte
 	line        int // 0 if it is that of its record
 	total       int // bytes of the record up to here
 }
 
-func newField(parent, key string, value []byte) field {
+func newField(parent, key string, value []byte) recordField {
 	if dot := strings.LastIndexByte(key, '.'); dot >= 0 {
 		parent, key = key[:dot], key[dot+1:]
 	}
-	return field{parent: parent[strings.LastIndexByte(parent, '.')+1:], key: key, value: value}
+	return recordField{parent: parent[strings.LastIndexByte(parent, '.')+1:], key: key, value: value}
 }
 
-// role is what a field means.
-type role uint8
+// fieldRole is what a field means.
+type fieldRole uint8
 
 const (
-	valueRole role = iota // of the message, or unknown
+	valueRole fieldRole = iota // of the message, or unknown
 	messageRole
 	timeRole
 	levelRole
@@ -41,9 +41,9 @@ const (
 )
 
 // roles has the usual keys, in lower case and with only their letters.
-var roles = func() map[string]role {
-	all := map[string]role{}
-	for r, keys := range map[role]string{
+var roles = func() map[string]fieldRole {
+	all := map[string]fieldRole{}
+	for r, keys := range map[fieldRole]string{
 		messageRole:   "message msg log line raw content text textpayload body bodystringvalue shortmessage logmessage logentry logline event",
 		timeRole:      "time timestamp ts t date datetime realtimetimestamp timeunixnano timegenerated eventtime timeutc timestamputc tsns",
 		levelRole:     "level lvl severity severitytext loglevel status",
@@ -63,7 +63,7 @@ var roles = func() map[string]role {
 	return all
 }()
 
-func (f field) role() role {
+func (f recordField) role() fieldRole {
 	if f.key == "node" && (hasPrefix(f.value, "Node at ") || hasPrefix(f.value, "{")) { // raft's own
 		return valueRole
 	}
@@ -86,7 +86,7 @@ func appendLetters(to []byte, key string) []byte {
 }
 
 // describe takes what a field says about a line, other than its time. A field is near if the program wrote it, not a collector.
-func (l *Line) describe(f field, near bool) {
+func (l *Line) describe(f recordField, near bool) {
 	if f.parent == "labelTypes" { // Grafana says there how it stores each label
 		return
 	}

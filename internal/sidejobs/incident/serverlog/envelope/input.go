@@ -9,9 +9,9 @@ import (
 	"raftscope/internal/base/plaintext"
 )
 
-// input hands out a file in pieces. A piece is a line, or maxLine bytes of a longer one. Zeros also end a piece:
+// chunkReader hands out a file in pieces. A piece is a line, or maxLine bytes of a longer one. Zeros also end a piece:
 // exports pad lines with them, and after a crash, a file can have them before its next line.
-type input struct {
+type chunkReader struct {
 	Counts
 	src       *bufio.Reader
 	err       error
@@ -27,7 +27,7 @@ type input struct {
 }
 
 // fill reads the next piece if this one is used up. It returns false at the end.
-func (in *input) fill() bool {
+func (in *chunkReader) fill() bool {
 	for in.at == len(in.piece) {
 		if len(in.queued) > 0 {
 			in.piece, in.queued, _ = bytes.Cut(bytes.TrimLeft(in.queued, "\x00"), []byte{0})
@@ -60,7 +60,7 @@ func (in *input) fill() bool {
 }
 
 // isDamaged checks a new piece. It also checks all buffered lines at once, because that is much faster than one by one.
-func (in *input) isDamaged() bool {
+func (in *chunkReader) isDamaged() bool {
 	text := in.piece
 	if in.ahead -= len(text); in.ahead < 0 {
 		lines, _ := in.src.Peek(in.src.Buffered()) // it reads nothing, so the piece stays valid
@@ -75,19 +75,19 @@ func (in *input) isDamaged() bool {
 	return plaintext.IsDamaged(text)
 }
 
-func (in *input) rest() []byte { return in.piece[in.at:] }
+func (in *chunkReader) rest() []byte { return in.piece[in.at:] }
 
-func (in *input) take() []byte {
+func (in *chunkReader) take() []byte {
 	rest := in.rest()
 	in.at = len(in.piece)
 	return rest
 }
 
 // atStart reports whether at most the indentation of the line is taken.
-func (in *input) atStart() bool { return !in.continued && len(trimLeft(in.piece[:in.at])) == 0 }
+func (in *chunkReader) atStart() bool { return !in.continued && len(trimLeft(in.piece[:in.at])) == 0 }
 
 // Read never crosses the end of a line, so Lines is the line that a decoder is in.
-func (in *input) Read(p []byte) (int, error) {
+func (in *chunkReader) Read(p []byte) (int, error) {
 	if !in.fill() {
 		return 0, in.err
 	}
@@ -97,7 +97,7 @@ func (in *input) Read(p []byte) (int, error) {
 }
 
 // unread gives back the end of what Read has returned. It returns the part that came from earlier pieces.
-func (in *input) unread(text []byte) (lost []byte) {
+func (in *chunkReader) unread(text []byte) (lost []byte) {
 	n := min(len(text), in.at)
 	in.at -= n
 	return text[:len(text)-n]

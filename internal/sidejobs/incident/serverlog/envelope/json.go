@@ -29,7 +29,7 @@ func (s *Scanner) readDocument() {
 	d := s.newDocument(s.newLine(), &s.in)
 	d.read()
 	ahead, _ := io.ReadAll(d.decoder.Buffered()) // it reads from memory
-	s.miss(s.in.Lines, s.in.unread(ahead))
+	s.reportUnread(s.in.Lines, s.in.unread(ahead))
 }
 
 // hasByteArray reports whether journalctl has written a message as numbers, which it does if there are colors.
@@ -44,7 +44,7 @@ func (s *Scanner) skipToObject() {
 	for n < len(rest) && (rest[n] != '{' || !startsJSON(rest[n:])) {
 		n++
 	}
-	s.miss(s.in.Lines, rest[:n])
+	s.reportUnread(s.in.Lines, rest[:n])
 	s.in.at += n
 }
 
@@ -53,7 +53,7 @@ func (s *Scanner) openJSON(l Line, text []byte) bool {
 	before := s.reported
 	d := s.newDocument(l, bytes.NewReader(text))
 	if d.read(); s.reported > before {
-		s.miss(l.Number, text[d.decoder.InputOffset():])
+		s.reportUnread(l.Number, text[d.decoder.InputOffset():])
 	}
 	return s.reported > before
 }
@@ -64,7 +64,7 @@ func (s *Scanner) valuesOfJSON(l *Line, text []byte) (values []byte) {
 		return nil
 	}
 	d := s.newDocument(*l, bytes.NewReader(text))
-	d.value(d.token(), field{}, 0)
+	d.value(d.token(), recordField{}, 0)
 	for _, f := range d.fields {
 		l.describe(f, true)
 		values = appendValue(values, f, true)
@@ -73,31 +73,31 @@ func (s *Scanner) valuesOfJSON(l *Line, text []byte) (values []byte) {
 	return values
 }
 
-// document streams the records in a JSON value. These are the value itself and the elements of its arrays.
+// jsonDocument streams the records in a JSON value. These are the value itself and the elements of its arrays.
 // An element inherits the fields before its array, like the labels of a stream in Loki.
-type document struct {
+type jsonDocument struct {
 	*Scanner
 	outer   Line
 	limit   io.LimitedReader // for one token
 	decoder *json.Decoder
 	broken  bool
-	fields  []field  // of the records that are open
-	members []string // of the configuration that is open
+	fields  []recordField // of the records that are open
+	members []string      // of the configuration that is open
 }
 
-func (s *Scanner) newDocument(outer Line, src io.Reader) *document {
-	d := &document{Scanner: s, outer: outer, limit: io.LimitedReader{R: src}, fields: make([]field, 0, 8)}
+func (s *Scanner) newDocument(outer Line, src io.Reader) *jsonDocument {
+	d := &jsonDocument{Scanner: s, outer: outer, limit: io.LimitedReader{R: src}, fields: make([]recordField, 0, 8)}
 	d.decoder = json.NewDecoder(&d.limit)
 	d.decoder.UseNumber()
 	return d
 }
 
-func (d *document) read() {
-	d.value(d.token(), field{}, 0)
+func (d *jsonDocument) read() {
+	d.value(d.token(), recordField{}, 0)
 	d.closeRecord(0)
 }
 
-func (d *document) token() json.Token {
+func (d *jsonDocument) token() json.Token {
 	if d.broken {
 		return nil
 	}
@@ -109,7 +109,7 @@ func (d *document) token() json.Token {
 	return token
 }
 
-func (d *document) add(f field, value string) {
+func (d *jsonDocument) add(f recordField, value string) {
 	if f.value = []byte(value); d.limit.R == &d.in {
 		f.line = d.in.Lines
 	}
@@ -117,15 +117,15 @@ func (d *document) add(f field, value string) {
 }
 
 // closeRecord opens the record whose fields begin at start, and forgets them.
-func (d *document) closeRecord(start int) {
+func (d *jsonDocument) closeRecord(start int) {
 	d.openRecord(d.outer, d.fields, start)
 	d.drop(start)
 }
 
-func (d *document) drop(start int) { d.fields = slices.Delete(d.fields, start, len(d.fields)) }
+func (d *jsonDocument) drop(start int) { d.fields = slices.Delete(d.fields, start, len(d.fields)) }
 
 // value reads the value that begins with a token. f has its key.
-func (d *document) value(token json.Token, f field, depth int) {
+func (d *jsonDocument) value(token json.Token, f recordField, depth int) {
 	switch token := token.(type) {
 	case json.Delim:
 		if depth > maxDepth {
@@ -149,7 +149,7 @@ func (d *document) value(token json.Token, f field, depth int) {
 }
 
 // object flattens an object. The only ones in raft's values are servers, and raft itself, which has no exported fields.
-func (d *document) object(f field, depth int) {
+func (d *jsonDocument) object(f recordField, depth int) {
 	start := len(d.fields)
 	for key, ok := d.token().(string); ok; key, ok = d.token().(string) {
 		if len(key) > maxName {
@@ -175,15 +175,15 @@ func (d *document) object(f field, depth int) {
 	}
 }
 
-func lookup(fields []field, key string) string {
-	if i := slices.IndexFunc(fields, func(f field) bool { return f.key == key }); i >= 0 {
+func lookup(fields []recordField, key string) string {
+	if i := slices.IndexFunc(fields, func(f recordField) bool { return f.key == key }); i >= 0 {
 		return string(fields[i].value)
 	}
 	return ""
 }
 
 // array reads a list of records, a list of lines, the cells of a row, or the bytes of a message.
-func (d *document) array(f field, depth int) {
+func (d *jsonDocument) array(f recordField, depth int) {
 	start, lines := len(d.fields), 0
 	var message []byte
 	for token := d.token(); !d.broken && token != json.Delim(']'); token = d.token() {
@@ -221,9 +221,9 @@ func (d *document) array(f field, depth int) {
 }
 
 // joinPair makes one field of {"key": K, "value": V}, as in OpenTelemetry and CloudWatch Logs Insights.
-func (d *document) joinPair(start int) bool {
+func (d *jsonDocument) joinPair(start int) bool {
 	own := d.fields[start:]
-	name := slices.IndexFunc(own, func(f field) bool { return f.key == "key" || f.key == "field" })
+	name := slices.IndexFunc(own, func(f recordField) bool { return f.key == "key" || f.key == "field" })
 	if len(own) != 2 || name < 0 || own[1-name].key != "value" && own[1-name].parent != "value" {
 		return false
 	}

@@ -75,7 +75,7 @@ func (s *Scanner) wantsLevel(value []byte) bool {
 func (s *Scanner) passOn(l Line, text []byte) {
 	text = withoutLabels(text)
 	if s.Other == nil || s.Vocabulary.Resembles(text) && !contains(text, "panic: ") {
-		s.miss(l.Number, text)
+		s.reportUnread(l.Number, text)
 		return
 	}
 	p := otherPrefix(l, tidied(text), s.Vocabulary.Openings)
@@ -126,8 +126,8 @@ var openings = []string{"failed ", "Failed ", "cannot ", "unable ", "could ", "E
 const maxUnknown = 3
 
 // otherPrefix reads the prefix of a message that is not in the vocabulary. It ends with its last sure part, such as a time or a logger.
-func otherPrefix(l Line, text []byte, messages []string) (sure prefix) {
-	p := prefix{Line: l, text: text}
+func otherPrefix(l Line, text []byte, messages []string) (sure prefixParser) {
+	p := prefixParser{Line: l, text: text}
 	sure = p
 	for unknown, end := 0, min(len(text), maxPrefix); p.at < end && unknown <= maxUnknown; {
 		rest := text[p.at:]
@@ -176,7 +176,7 @@ func opensMessage(text []byte) bool {
 }
 
 // knownWord reads a word, and reports whether it is surely a part of the prefix. unknown words come right before it.
-func (p *prefix) knownWord(word []byte, unknown int) bool {
+func (p *prefixParser) knownWord(word []byte, unknown int) bool {
 	before, program := len(p.Names), p.Program
 	p.word(word)
 	named := len(p.Names) > before && p.Names[before].Place.Source != Word && p.Names[before].Place.Source != Tag
@@ -191,7 +191,7 @@ func (p *prefix) knownWord(word []byte, unknown int) bool {
 }
 
 // isLandmark tells a level from the first word of a sentence, like "Panic after the upgrade".
-func (p *prefix) isLandmark(word, after []byte, unknown int) bool {
+func (p *prefixParser) isLandmark(word, after []byte, unknown int) bool {
 	if levelOf(word) == "" {
 		return p.leveled || unknown == 0 && p.timed
 	}
@@ -199,12 +199,12 @@ func (p *prefix) isLandmark(word, after []byte, unknown int) bool {
 }
 
 // isComponent reports whether a word after the level is a logger, a tag or a process ID, and not the message.
-func (p *prefix) isComponent(word, after []byte) bool {
+func (p *prefixParser) isComponent(word, after []byte) bool {
 	return p.follows('[') || digits(word) == len(word) || p.Logger == nil && (hasPrefix(after, ": ") || hasPrefix(after, "\t") && !hasPrefix(after, "\t{"))
 }
 
 // openReason reports why a container has ended, from a record of Kubernetes that has no message.
-func (s *Scanner) openReason(l Line, fields []field) {
+func (s *Scanner) openReason(l Line, fields []recordField) {
 	if reason := lookup(fields, "reason"); s.Other != nil && s.wants([]byte(reason)) {
 		s.passOn(l, []byte("reason: "+reason))
 	}

@@ -17,13 +17,13 @@ func (s *Scanner) openLogfmt(l Line, text []byte) bool {
 		fields, intact = s.logfmtFields(text)
 	}
 
-	hasMessage := slices.ContainsFunc(fields, func(f field) bool { return f.role() == messageRole })
+	hasMessage := slices.ContainsFunc(fields, func(f recordField) bool { return f.role() == messageRole })
 	l.Torn = l.Torn || !intact
 	return hasMessage && s.openRecord(l, fields, 0)
 }
 
 // logfmtFields returns the fields up to the first error.
-func (s *Scanner) logfmtFields(text []byte) (fields []field, intact bool) {
+func (s *Scanner) logfmtFields(text []byte) (fields []recordField, intact bool) {
 	d := logfmt.NewDecoderSize(bytes.NewReader(text), len(text)+1)
 	for d.ScanRecord(); d.ScanKeyval(); {
 		fields = s.appendField(fields, newField("", string(d.Key()), d.Value()))
@@ -40,7 +40,7 @@ func startsEntry(line []byte) bool {
 func (s *Scanner) readEntry() {
 	l := s.newLine()
 	l.Time = timeOfEntry(trimLeft(s.in.take()))
-	var fields []field
+	var fields []recordField
 	for s.in.fill() {
 		line := bytes.TrimSpace(s.in.rest())
 		if len(line) == 0 || startsEntry(line) {
@@ -50,7 +50,7 @@ func (s *Scanner) readEntry() {
 		if wordLen(key) < len(key) { // a value with control characters has a line of its own
 			key, value = nil, line
 		}
-		fields = s.appendField(fields, field{key: string(key), value: bytes.Clone(value), line: s.in.Lines})
+		fields = s.appendField(fields, recordField{key: string(key), value: bytes.Clone(value), line: s.in.Lines})
 		s.in.take()
 	}
 	s.openRecord(l, fields, 0)

@@ -6,8 +6,8 @@ import (
 	"strconv"
 )
 
-// prefix reads what comes before a message, word by word.
-type prefix struct {
+// prefixParser reads what comes before a message, word by word.
+type prefixParser struct {
 	Line
 	text []byte
 	at   int
@@ -22,7 +22,7 @@ type prefix struct {
 }
 
 // punctuation skips a byte between words.
-func (p *prefix) punctuation() {
+func (p *prefixParser) punctuation() {
 	switch p.text[p.at] {
 	case '"':
 		p.quoted = !p.quoted
@@ -37,7 +37,7 @@ func (p *prefix) punctuation() {
 }
 
 // stamp reads a time, if one comes next.
-func (p *prefix) stamp() bool {
+func (p *prefixParser) stamp() bool {
 	if !mayBeStamp(p.text[p.at:]) {
 		return false
 	}
@@ -48,7 +48,7 @@ func (p *prefix) stamp() bool {
 	if p.due { // that was the name of a program
 		p.Logger, p.rafts, p.due = nil, false, false
 	}
-	p.Time, p.timed, p.leveled, p.prose = better(p.Time, stamp), true, false, 0
+	p.Time, p.timed, p.leveled, p.prose = mergeStamps(p.Time, stamp), true, false, 0
 	if level := klogLevel(p.text[p.at:]); level != "" {
 		p.Level, p.leveled = level, true
 	}
@@ -56,10 +56,10 @@ func (p *prefix) stamp() bool {
 	return true
 }
 
-func (p *prefix) follows(c byte) bool { return p.at > 0 && p.text[p.at-1] == c }
+func (p *prefixParser) follows(c byte) bool { return p.at > 0 && p.text[p.at-1] == c }
 
 // landmark reads a word if it is a level, raft's logger, or a place in the source.
-func (p *prefix) landmark(word, after []byte) bool {
+func (p *prefixParser) landmark(word, after []byte) bool {
 	bracketed := p.follows('[')
 	switch level := levelOf(word); {
 	case level != "" && (bracketed || !p.leveled && !p.due && !hasPrefix(after, "=") && (p.prose == 0 || word[1] < 'a')):
@@ -77,7 +77,7 @@ func (p *prefix) landmark(word, after []byte) bool {
 }
 
 // label reads key=value, as in the labels of Loki.
-func (p *prefix) label(key, after []byte) {
+func (p *prefixParser) label(key, after []byte) {
 	p.at += len(key) + 1
 	f := newField("", string(key), after[1:1+wordLen(after[1:])])
 	if role := f.role(); role == messageRole || role == timeRole {
@@ -95,7 +95,7 @@ func (p *prefix) label(key, after []byte) {
 }
 
 // word reads any other word.
-func (p *prefix) word(word []byte) {
+func (p *prefixParser) word(word []byte) {
 	word, skip := cutContext(word, p.text[p.at:])
 	afterHost := p.hostEnd > 0 && p.at == p.hostEnd+1
 	bracketed := p.follows('[') || p.follows('(') || p.follows('<')
@@ -141,7 +141,7 @@ func (p *prefix) word(word []byte) {
 }
 
 // component reads a word between the level and the message.
-func (p *prefix) component(word, after []byte, bracketed, numbered bool) {
+func (p *prefixParser) component(word, after []byte, bracketed, numbered bool) {
 	switch {
 	case !isName(word):
 		return

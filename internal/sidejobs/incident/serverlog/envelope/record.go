@@ -11,12 +11,12 @@ import (
 )
 
 // appendField adds a field to a record, unless that is full.
-func (s *Scanner) appendField(fields []field, f field) []field {
+func (s *Scanner) appendField(fields []recordField, f recordField) []recordField {
 	if f.total = len(f.parent) + len(f.key) + len(f.value); len(fields) > 0 {
 		f.total += fields[len(fields)-1].total
 	}
 	if len(fields) >= maxFields || f.total > maxRecord {
-		s.miss(s.in.Lines, f.value)
+		s.reportUnread(s.in.Lines, f.value)
 		return fields
 	}
 	return append(fields, f)
@@ -24,7 +24,7 @@ func (s *Scanner) appendField(fields []field, f field) []field {
 
 // openRecord finds the message in fields[own:]. The fields before these belong to the records around it.
 // It reports whether it has reported a line.
-func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
+func (s *Scanner) openRecord(l Line, fields []recordField, own int) bool {
 	at := s.messageIn(fields[own:])
 	if at < 0 {
 		s.openReason(l, fields[own:])
@@ -34,7 +34,7 @@ func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 	l.Number, l.values = cmp.Or(message.line, l.Number), nil
 	l.nesting++
 	stamp, timeAt := timeIn(fields, message)
-	l.Time = better(l.Time, stamp)
+	l.Time = mergeStamps(l.Time, stamp)
 	zap := timeAt >= 0 && fields[timeAt].key == "ts"
 	for i, f := range fields {
 		if i == own+at || i == timeAt {
@@ -49,7 +49,7 @@ func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 		switch {
 		case s.openText(l, text):
 		case l.FromRaft() && s.reported == before && !beginsCrash(text):
-			s.finish(&prefix{Line: l, text: text})
+			s.finish(&prefixParser{Line: l, text: text})
 		case s.reported > before: // the level and the values belong to the first line
 			s.passOn(Line{Number: l.Number, Paste: l.Paste, Time: l.Time, Names: l.Names, Program: l.Program}, text)
 		default:
@@ -58,7 +58,7 @@ func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 	}
 	for i, f := range fields[own:] { // collectors often keep a copy of the message
 		if i != at && s.Vocabulary.Resembles(f.value) && !contains(message.value, s.Vocabulary.find(f.value).Text) {
-			s.miss(cmp.Or(f.line, l.Number), f.value)
+			s.reportUnread(cmp.Or(f.line, l.Number), f.value)
 		}
 	}
 	return s.reported > before
@@ -68,8 +68,8 @@ func (s *Scanner) openRecord(l Line, fields []field, own int) bool {
 var valueParents = []string{"fields", "Fields", "attributes", "context", "data", "extra", "raft"}
 
 // messageIn returns the index of the field that most likely has a message of raft's, or -1.
-func (s *Scanner) messageIn(fields []field) int {
-	if !slices.ContainsFunc(fields, func(f field) bool { return s.wants(f.value) || s.wantsLevel(f.value) }) {
+func (s *Scanner) messageIn(fields []recordField) int {
+	if !slices.ContainsFunc(fields, func(f recordField) bool { return s.wants(f.value) || s.wantsLevel(f.value) }) {
 		return -1
 	}
 	best, bestScore := -1, 0
@@ -99,7 +99,7 @@ func (s *Scanner) isLine(value []byte) bool {
 }
 
 // timeIn returns the time that is most likely that of a message, and the index of its field or -1.
-func timeIn(fields []field, message field) (best Stamp, at int) {
+func timeIn(fields []recordField, message recordField) (best Stamp, at int) {
 	at, bestScore := -1, 0
 	for i, f := range fields {
 		value := plaintext.Tidy(bytes.TrimSpace(f.value))
@@ -130,7 +130,7 @@ func timeIn(fields []field, message field) (best Stamp, at int) {
 }
 
 // appendValue appends a field as hclog's text format has it, if it can be a value of the message.
-func appendValue(to []byte, f field, zap bool) []byte {
+func appendValue(to []byte, f recordField, zap bool) []byte {
 	if f.key == "time" && !contains(f.value, ":") {
 		if seconds, err := strconv.ParseFloat(string(f.value), 64); zap && err == nil && seconds < 1e6 {
 			f.value = append(slices.Clip(f.value), 's')

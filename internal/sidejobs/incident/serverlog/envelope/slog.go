@@ -7,7 +7,7 @@ import (
 
 // slogFields reads a line of slog.TextHandler, and reports whether all of it has that form.
 // Unlike logfmt, it quotes keys too, such as raft's "backoff time", and its escapes are Go's.
-func slogFields(line string) (fields []field, ok bool) {
+func slogFields(line string) (fields []recordField, ok bool) {
 	for line != "" {
 		key, rest := cutSlogString(line)
 		if key == "" || !strings.HasPrefix(rest, "=") || len(fields) == maxFields {

@@ -32,8 +32,8 @@ const (
 // AnyYear is the year of times that have none. It has a February 29.
 const AnyYear = 2000
 
-// better combines the time that a collector added with the one that the program wrote, which is closer to the event.
-func better(outer, inner Stamp) Stamp {
+// mergeStamps combines the time that a collector added with the one that the program wrote, which is closer to the event.
+func mergeStamps(outer, inner Stamp) Stamp {
 	switch {
 	case outer.Form == NoTime:
 		return inner
@@ -70,8 +70,8 @@ func readStamp(text []byte) (Stamp, int) {
 	if n := digits(text); n >= 10 || n == 1 && text[1] == '.' && digits(text[2:]) > 2 {
 		return readEpoch(text)
 	}
-	c := cursor{text: text}
-	s, d := Stamp{Form: NoDate}, date{month: 1, day: 1}
+	c := textCursor{text: text}
+	s, d := Stamp{Form: NoDate}, calendarDay{month: 1, day: 1}
 	if hasDate := text[1] != ':' && text[2] != ':'; hasDate {
 		if d = c.date(); c.bad {
 			return Stamp{}, 0
@@ -117,7 +117,7 @@ func readStamp(text []byte) (Stamp, int) {
 
 // readEpoch reads the seconds, milliseconds, microseconds or nanoseconds since 1970, for the years 2014 to 2065.
 func readEpoch(text []byte) (Stamp, int) {
-	c := cursor{text: text}
+	c := textCursor{text: text}
 	var t time.Time
 	switch n := digits(text); n {
 	case 1: // 1.7e+09
@@ -138,14 +138,14 @@ func readEpoch(text []byte) (Stamp, int) {
 	return Stamp{Time: t.UTC(), Form: Zoned, Whole: c.at == 10}, c.at
 }
 
-// cursor reads a text from left to right. It remembers if anything was not as expected.
-type cursor struct {
+// textCursor reads a text from left to right. It remembers if anything was not as expected.
+type textCursor struct {
 	text []byte
 	at   int
 	bad  bool
 }
 
-func (c *cursor) accept(oneOf string) bool {
+func (c *textCursor) accept(oneOf string) bool {
 	for i := 0; i < len(oneOf) && c.at < len(c.text); i++ {
 		if c.text[c.at] == oneOf[i] {
 			c.at++
@@ -155,9 +155,9 @@ func (c *cursor) accept(oneOf string) bool {
 	return false
 }
 
-func (c *cursor) expect(oneOf string) { c.bad = !c.accept(oneOf) || c.bad }
+func (c *textCursor) expect(oneOf string) { c.bad = !c.accept(oneOf) || c.bad }
 
-func (c *cursor) number(digits int) (n int) {
+func (c *textCursor) number(digits int) (n int) {
 	text := c.text[c.at:]
 	for i := range digits {
 		if i >= len(text) || !isDigit(text[i]) {
@@ -171,13 +171,13 @@ func (c *cursor) number(digits int) (n int) {
 }
 
 // skip reads one or more of some characters.
-func (c *cursor) skip(anyOf string) {
+func (c *textCursor) skip(anyOf string) {
 	for c.expect(anyOf); c.accept(anyOf); {
 	}
 }
 
 // word reads a word if it comes next.
-func (c *cursor) word(word string) bool {
+func (c *textCursor) word(word string) bool {
 	rest := c.text[c.at:]
 	if !hasPrefix(rest, word) || wordLen(rest[len(word):]) > 0 {
 		return false
@@ -187,9 +187,9 @@ func (c *cursor) word(word string) bool {
 }
 
 // short reads a number of one or two digits.
-func (c *cursor) short() int { return c.number(min(max(digits(c.text[c.at:]), 1), 2)) }
+func (c *textCursor) short() int { return c.number(min(max(digits(c.text[c.at:]), 1), 2)) }
 
-func (c *cursor) fraction() (nanos int, ok bool) {
+func (c *textCursor) fraction() (nanos int, ok bool) {
 	if c.at+1 >= len(c.text) || !isDigit(c.text[c.at+1]) || !c.accept(".,") {
 		return 0, false
 	}
@@ -197,7 +197,7 @@ func (c *cursor) fraction() (nanos int, ok bool) {
 }
 
 // nanos reads the digits of a fraction of a second.
-func (c *cursor) nanos() (n int) {
+func (c *textCursor) nanos() (n int) {
 	for unit := int(1e8); c.at < len(c.text) && isDigit(c.text[c.at]); unit /= 10 {
 		n += unit * int(c.text[c.at]-'0')
 		c.at++

@@ -11,10 +11,10 @@ import (
 // maxTitle is how many lines may come before the header of a table.
 const maxTitle = 64
 
-// table is CSV, TSV, or a table in Markdown.
-type table struct {
+// delimitedTable is CSV, TSV, or a table in Markdown.
+type delimitedTable struct {
 	comma   byte
-	columns []field
+	columns []recordField
 	message int          // the index of its column, or -1
 	buffer  bufio.Reader // for package csv, which would make one for each row
 }
@@ -28,7 +28,7 @@ func (s *Scanner) readHeader(line []byte) bool {
 		if bytes.IndexByte(line, comma) < 0 {
 			continue
 		}
-		t, known := &table{comma: comma}, 0
+		t, known := &delimitedTable{comma: comma}, 0
 		cells, _ := t.split(line)
 		for _, cell := range cells {
 			f := newField("", strings.TrimSpace(cell), nil)
@@ -39,7 +39,7 @@ func (s *Scanner) readHeader(line []byte) bool {
 				known++
 			}
 		}
-		t.message = slices.IndexFunc(t.columns, func(f field) bool { return f.role() == messageRole })
+		t.message = slices.IndexFunc(t.columns, func(f recordField) bool { return f.role() == messageRole })
 		if len(cells) > 1 && (t.message >= 0 || known > 1) {
 			s.table = t
 			return true
@@ -49,7 +49,7 @@ func (s *Scanner) readHeader(line []byte) bool {
 }
 
 // split returns the cells of a row, and whether it quotes them as RFC 4180 says.
-func (t *table) split(row []byte) (cells []string, strict bool) {
+func (t *delimitedTable) split(row []byte) (cells []string, strict bool) {
 	row = bytes.TrimRight(row, " \r\n")
 	for _, lazy := range []bool{false, true} {
 		t.buffer.Reset(bytes.NewReader(row))
@@ -101,7 +101,7 @@ func (s *Scanner) openRow(l Line, row []byte) {
 	if extra, m := len(cells)-len(t.columns), t.message; extra > 0 && m >= 0 { // the message is not quoted
 		cells = slices.Replace(cells, m, m+extra+1, strings.Join(cells[m:m+extra+1], string(rune(t.comma))))
 	}
-	var fields []field
+	var fields []recordField
 	if len(cells) > max(t.message, 1) && len(cells) <= len(t.columns) {
 		for i, cell := range cells {
 			f := t.columns[i]

@@ -5,13 +5,13 @@ import "bytes"
 // tailSize is how many bytes at the end of a file are searched for its last line.
 const tailSize = 8 << 10
 
-// tail keeps the end of what is written to it.
-type tail struct {
+// tailBuffer keeps the end of what is written to it.
+type tailBuffer struct {
 	text []byte
 	cut  bool
 }
 
-func (t *tail) Write(p []byte) (int, error) {
+func (t *tailBuffer) Write(p []byte) (int, error) {
 	t.cut = t.cut || len(t.text)+len(p) > tailSize
 	t.text = append(t.text, p[max(len(p)-tailSize, 0):]...)
 	t.text = t.text[:copy(t.text, t.text[max(len(t.text)-tailSize, 0):])]
@@ -25,7 +25,7 @@ type LastLine struct {
 }
 
 // lastLine parses every line of the tail, which would be too slow for the whole file.
-func (t *tail) lastLine(v *Vocabulary) (last LastLine) {
+func (t *tailBuffer) lastLine(v *Vocabulary) (last LastLine) {
 	text := t.text
 	if t.cut {
 		_, text, _ = bytes.Cut(text, []byte("\n"))

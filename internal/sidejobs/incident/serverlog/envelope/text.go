@@ -10,7 +10,7 @@ import (
 // openText finds the message in a line, or the record that has it. l is what the records around the line say.
 // It reports whether it has reported a line.
 func (s *Scanner) openText(l Line, text []byte) bool {
-	p := prefix{Line: l, text: tidied(text)}
+	p := prefixParser{Line: l, text: tidied(text)}
 	tryJSON, tryLogfmt := l.nesting < maxNesting, l.nesting < maxNesting
 	for end := min(len(p.text), maxPrefix); p.at < end; {
 		rest := p.text[p.at:]
@@ -57,7 +57,7 @@ func (s *Scanner) openText(l Line, text []byte) bool {
 }
 
 // isMessage tells a message from a sentence that mentions raft or quotes it.
-func (s *Scanner) isMessage(p *prefix) bool {
+func (s *Scanner) isMessage(p *prefixParser) bool {
 	rest := p.text[p.at:]
 	logged := p.Logged()
 	switch {
@@ -70,7 +70,7 @@ func (s *Scanner) isMessage(p *prefix) bool {
 }
 
 // finish takes the message without what follows it, and reports the line.
-func (s *Scanner) finish(p *prefix) {
+func (s *Scanner) finish(p *prefixParser) {
 	message := bytes.TrimSpace(p.text[p.at:])
 	if p.quoted && !contains(message, `"`) && p.isInField() { // the line was wrapped, so its last value can be incomplete
 		p.Torn = true
@@ -87,7 +87,7 @@ func (s *Scanner) finish(p *prefix) {
 		message = message[:at]
 	}
 	if at := bytes.Index(message, []byte("raft: ")); at > 0 && s.Vocabulary.begins(message[at+len("raft: "):]) {
-		s.miss(p.Number, message[at:]) // the line break before it is lost
+		s.reportUnread(p.Number, message[at:]) // the line break before it is lost
 		message = message[:at]
 	}
 	if p.Message = withoutRemark(message); p.values != nil && !p.timed && isConstant(p.Message) {
@@ -99,13 +99,13 @@ func (s *Scanner) finish(p *prefix) {
 }
 
 // isInField reports whether the open quote is that of key="value", and the message has values. People also forget to close a quote.
-func (p *prefix) isInField() bool {
+func (p *prefixParser) isInField() bool {
 	quote := bytes.LastIndexByte(p.text[:p.at], '"')
 	return quote > 0 && p.text[quote-1] == '=' && contains(p.text[p.at:], "=")
 }
 
 // cell reads a column after the message. In "kv1(rack-a)" or "web (eu)", the first word or only all of it can tell servers apart.
-func (p *prefix) cell(text []byte) {
+func (p *prefixParser) cell(text []byte) {
 	word := text[:wordLen(text)]
 	if !isName(word) {
 		return

@@ -34,7 +34,7 @@ var zones = func() map[string]time.Duration {
 var regions = []string{"Africa/", "America/", "Asia/", "Atlantic/", "Australia/", "Etc/", "Europe/", "Indian/", "Pacific/", "US/"}
 
 // zone reads Z, +0800, -07:00, UTC, GMT+1 or CET, and returns how far that is ahead of UTC. It skips a name that it does not know.
-func (c *cursor) zone() (east time.Duration, ok bool) {
+func (c *textCursor) zone() (east time.Duration, ok bool) {
 	if c.accept("Z") {
 		return 0, true
 	}
@@ -59,7 +59,7 @@ func (c *cursor) zone() (east time.Duration, ok bool) {
 }
 
 // offset reads +0800 or -07:00, if that comes next. Its hours have at least some digits.
-func (c *cursor) offset(hourDigits int) (east time.Duration, ok bool) {
+func (c *textCursor) offset(hourDigits int) (east time.Duration, ok bool) {
 	after := *c
 	after.accept(" ")
 	unit := time.Minute
@@ -81,7 +81,7 @@ func (c *cursor) offset(hourDigits int) (east time.Duration, ok bool) {
 }
 
 // zoneName reads a name like CET, (CET) or Europe/Paris, if one comes next.
-func (c *cursor) zoneName() []byte {
+func (c *textCursor) zoneName() []byte {
 	after := *c
 	after.accept(" ")
 	isEnclosed := after.accept("([")

@@ -17,14 +17,14 @@ const (
 )
 
 // heaviest returns what matters most, in about some lines.
-func (p *Page) heaviest(room int) []stretch {
+func (p *Page) heaviest(room int) []condensedRow {
 	whole := p.Rows[len(p.Rows)-1].To.Sub(p.Rows[0].From)
 	shortest := min(RowMin, max(whole/time.Duration(room), instant))
 	return shortened(p.stretches(shortest), room)
 }
 
-// stretch is a row of the table, with the changes that lead to it.
-type stretch struct {
+// condensedRow is a row of the table, with the changes that lead to it.
+type condensedRow struct {
 	changes []Change
 	row     *Row // nil for the changes after the beginning of the last row
 	weight  Weight
@@ -33,7 +33,7 @@ type stretch struct {
 }
 
 // shorten keeps the changes that matter most, and one at which the row begins.
-func (st *stretch) shorten() {
+func (st *condensedRow) shorten() {
 	groups := joined(st.changes)
 	isBorder := func(g []Change) bool {
 		return st.row != nil && slices.ContainsFunc(g, func(c Change) bool { return c.At.Equal(st.row.From) })
@@ -55,16 +55,16 @@ func (st *stretch) shorten() {
 	st.changes = slices.Concat(groups...)
 }
 
-func (st *stretch) lines() int { return len(joined(st.changes)) + 1 }
+func (st *condensedRow) lines() int { return len(joined(st.changes)) + 1 }
 
 // changesPerRow is how many lines of changes a short table has before a row.
 const changesPerRow = 4
 
 // stretches returns the rows that last at least some time, and the last one.
-func (p *Page) stretches(shortest time.Duration) (all []stretch) {
+func (p *Page) stretches(shortest time.Duration) (all []condensedRow) {
 	rest := p.Changes
 	take := func(n int, row *Row) {
-		st := stretch{changes: rest[:n], row: row}
+		st := condensedRow{changes: rest[:n], row: row}
 		for _, change := range st.changes {
 			st.weight = max(st.weight, change.Weight)
 		}
@@ -86,7 +86,7 @@ func (p *Page) stretches(shortest time.Duration) (all []stretch) {
 }
 
 // shortened returns the heaviest stretches that fit into some lines. The last row always does.
-func shortened(all []stretch, room int) (some []stretch) {
+func shortened(all []condensedRow, room int) (some []condensedRow) {
 	order := make([]int, len(all))
 	for i := range order {
 		order[i] = i
@@ -125,7 +125,7 @@ func shortened(all []stretch, room int) (some []stretch) {
 }
 
 // demoteRepeats makes the later rounds of a loop weigh least, so that they cannot hide how it began. A far longer round is news.
-func demoteRepeats(all []stretch) {
+func demoteRepeats(all []condensedRow) {
 	longest := map[string]time.Duration{}
 	for i, st := range all {
 		if st.row == nil {
@@ -141,7 +141,7 @@ func demoteRepeats(all []stretch) {
 }
 
 // pattern returns what the rounds of a loop have in common. Their terms, ports and times differ.
-func (st *stretch) pattern() string {
+func (st *condensedRow) pattern() string {
 	parts := append([]string{string(st.row.Leadership)}, st.row.States...)
 	for _, c := range st.changes {
 		parts = append(parts, c.Server)

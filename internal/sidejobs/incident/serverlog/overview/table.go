@@ -22,7 +22,7 @@ const shortLines = 18
 
 // TableText returns the table for a report. Unless all is set, it is short.
 func (p *Page) TableText(width int, all bool) string {
-	t := table{Page: p, width: width}
+	t := tableLayout{Page: p, width: width}
 	var lines []Line
 	switch {
 	case p.printed != nil:
@@ -46,7 +46,7 @@ func (p *Page) Table(width, height int) []Line {
 		return p.printed
 	}
 
-	t := table{Page: p, width: width, mayDropMargin: true}
+	t := tableLayout{Page: p, width: width, mayDropMargin: true}
 	lines := t.layOut(p.stretches(instant))
 	for room := max(height, shortLines); len(lines) > height && room >= shortLines; room-- {
 		lines = t.layOut(p.heaviest(room))
@@ -54,14 +54,14 @@ func (p *Page) Table(width, height int) []Line {
 	return lines
 }
 
-// table lays out the chronology of a page.
-type table struct {
+// tableLayout lays out the chronology of a page.
+type tableLayout struct {
 	*Page
 	width         int
 	mayDropMargin bool // if the rows are too wide
 }
 
-func (t table) layOut(stretches []stretch) []Line {
+func (t tableLayout) layOut(stretches []condensedRow) []Line {
 	header, rows := t.columns(stretches)
 	edge := t.rightEdge(stretches)
 	hidden := t.Omitted + len(t.Changes)
@@ -88,7 +88,7 @@ func (t table) layOut(stretches []stretch) []Line {
 }
 
 // rowLines breaks a row between its cells if it is too wide. The rest goes below, to the right edge.
-func (t table) rowLines(row string, noLeader bool) (lines []Line) {
+func (t tableLayout) rowLines(row string, noLeader bool) (lines []Line) {
 	const gap = "  "
 	for rest := row; rest != ""; {
 		text := rest
@@ -106,7 +106,7 @@ func (t table) rowLines(row string, noLeader bool) (lines []Line) {
 }
 
 // columns returns the header, and the row of each stretch.
-func (t table) columns(stretches []stretch) (header string, rows []string) {
+func (t tableLayout) columns(stretches []condensedRow) (header string, rows []string) {
 	align := func(title, margin string) []string {
 		grid := human.Table{Right: []bool{false, true}}
 		cells := [][]string{slices.Concat([]string{title, "for"}, t.Servers)}
@@ -151,7 +151,7 @@ func cellsOf(r *Row) []string {
 }
 
 // rightEdge returns the column at which the places of the changes end. On a wide screen, they stay near their texts.
-func (t table) rightEdge(stretches []stretch) int {
+func (t tableLayout) rightEdge(stretches []condensedRow) int {
 	const usual = 100
 	edge := usual
 	for _, st := range stretches {
@@ -164,7 +164,7 @@ func (t table) rightEdge(stretches []stretch) int {
 }
 
 // describe returns the parts of the line for some changes that say the same.
-func (t table) describe(group []Change) (label, text, place string) {
+func (t tableLayout) describe(group []Change) (label, text, place string) {
 	first := group[0]
 	label = t.timeText(first.At) + "  ◆ "
 	place = fmt.Sprintf("%s:%d", first.File, first.Line)
@@ -180,7 +180,7 @@ func (t table) describe(group []Change) (label, text, place string) {
 	return label, human.JoinAnd(names) + " " + first.Plural, place + " …"
 }
 
-func (t table) changeLines(group []Change, edge int) (lines []Line) {
+func (t tableLayout) changeLines(group []Change, edge int) (lines []Line) {
 	const textMin = 24
 	label, text, place := t.describe(group)
 	room := max(edge-utf8.RuneCountInString(label+"  "+place), textMin)
@@ -194,9 +194,9 @@ func (t table) changeLines(group []Change, edge int) (lines []Line) {
 }
 
 // margin is as wide as a time.
-func (t table) margin() string { return strings.Repeat(" ", len(t.timeText(t.Rows[0].From))) }
+func (t tableLayout) margin() string { return strings.Repeat(" ", len(t.timeText(t.Rows[0].From))) }
 
-func (t table) timeText(at time.Time) string { return TimeText(at, t.Days) }
+func (t tableLayout) timeText(at time.Time) string { return TimeText(at, t.Days) }
 
 // TimeText returns a time in its own zone, as tables and sentences give it.
 func TimeText(at time.Time, withDay bool) string {
