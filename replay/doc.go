@@ -27,4 +27,27 @@
 //
 // Kinds come with the events, so unknown ones can be shown, too. A few questions must know what
 // a machine means, for example who leads. They use the names in package sm/catalog.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - timeline: all events of a run, and how they are appended
+//   - view: a run at one moment, and how to find the next instant or change
+//   - machine: one operation, with its states, attributes and links
+//   - kind: the kinds of operations, as the events define them
+//   - node: a node's role, term, configuration, disk, FSM and restarts
+//   - log: what a node's log holds, and how two logs or two views of one log differ
+//   - entry: what becomes of a log entry: its fate, its removal, and whether it is safe
+//   - client: clients' calls, their retries and outcomes, and where their time went
+//   - replication: what a leader knows of each peer, and which messages are in flight or lost
+//   - fault: injected faults, cut links and held operations
+//   - command: the commands of a run, and the settings that follow from them
+//   - condition: whether a condition holds, how to describe it, and filters
+//   - invariant: violations so far, and the checks of the liveness invariants
+//   - tree: an operation with all of its effects or causes
+//   - print: trees, logs, nodes and events as text and as JSON
+//   - source: what differs in runs from real servers, server logs or dqlite
+//   - keyframe: what a window of a long run needs from earlier events
+//   - store: the lists and indexes that hold events and machines in memory
 package replay

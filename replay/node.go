@@ -277,9 +277,9 @@ type lifeView struct {
 // To add a fact about a node:
 //  1. Derive it from events, and add it to NodeState. If raft has it too, compare both: TestDerivedState in
 //     internal/scenario/derived_test.go.
-//  2. Add it to NodeJSON in replay/node_json.go, and to docs/formats/json.md.
+//  2. Add it to NodeJSON in replay/print_json.go, and to docs/formats/json.md.
 //  3. Show it in the inspector, in internal/explain/inspect/node.go.
-//  4. Let a keyframe carry what it is derived from, or it is wrong in a long run: see replay/selection.go.
+//  4. Let a keyframe carry what it is derived from, or it is wrong in a long run: see replay/keyframe_selection.go.
 //
 // The Perfetto export derives role, term and commit index on its own. .ci/readback compares them with NodeState.
 
@@ -412,4 +412,30 @@ func (l lifeView) hash() string {
 		return m.Text(catalog.AttrHash)
 	}
 	return stepAt(&l.foundHash, l.n)
+}
+
+// freezeChange says that a node was frozen or thawed, and when.
+type freezeChange struct {
+	on bool
+	at sm.Time
+}
+
+// FreezeExplains reports whether an operation is held, or continues, because a node was frozen or
+// has just been thawed. That is the machine's own node or the receiver of its message.
+func (v View) FreezeExplains(m MachineView) bool {
+	if v.isFrozen(m.Node()) {
+		return true
+	}
+	_, to, ok := m.Ends()
+	return ok && v.isFrozen(to)
+}
+
+// isFrozen reports whether the node is frozen, or was frozen or thawed at this very time.
+func (v View) isFrozen(node string) bool {
+	l := v.life(node)
+	if l.nodeLife == nil {
+		return false
+	}
+	f := stepAt(&l.freezes, v.n)
+	return f.on || f.at > 0 && f.at == v.Now()
 }

@@ -2,114 +2,90 @@ package tui
 
 import (
 	"cmp"
-	"context"
-	"errors"
-	"fmt"
-	"io/fs"
 
+	tea "charm.land/bubbletea/v2"
+
+	"raftscope/internal/base/human"
 	"raftscope/internal/debugger"
-	"raftscope/internal/draw"
-	"raftscope/replay"
-	"raftscope/replay/cond/words"
-	"raftscope/replay/window"
+	"raftscope/internal/explain/health"
+	"raftscope/replay/load"
 	"raftscope/sm"
-	"raftscope/tui/internal/pane/messages"
-	"raftscope/tui/internal/prompt"
+	"raftscope/tui/internal/pane"
+	"raftscope/tui/internal/walk"
 )
 
-// drawCommand draws what a view shows, and writes it to a file in the background.
-func drawCommand(m *Model, c prompt.DrawArgs, then restOfLine) {
-	c.View = cmp.Or(c.View, m.display.view.pictureName())
-	picture, name, err := m.display.picture(c.View, cmp.Or(m.currentBranch().Report().Recording, m.src.Name), m.currentBranch().Seed(m.src.Seed))
-	if m.message.fail(err) {
-		return
-	}
-	if c.File == "" && !c.Force {
-		name = debugger.UnusedName(name, nil)
-	}
-	c.File = cmp.Or(c.File, name)
-	m.message.say("drawing " + c.File)
-	var warning string
-	m.inBackground(func(ctx context.Context) error {
-		drawn, err := picture(ctx)
-		if err == nil {
-			warning, err = draw.Save(c.File, drawn, draw.Look{}, c.Force)
-		}
-		if errors.Is(err, fs.ErrExist) {
-			return debugger.Exists(c.File, fmt.Sprintf("draw %s %s force", words.Quote(c.File), c.View))
-		}
-		return err
-	}, func() {
-		text := fmt.Sprintf("the picture of the %s is in %s", c.View, c.File)
-		if warning != "" {
-			text += ". But " + warning
-		}
-		m.message.say(m.src.despitePayload(text))
-		then()
-	})
+// runStatus is what a frame says about the run, besides the scene. It is a copy, from which the header and the last row
+// are worked out.
+type runStatus struct {
+	debugger.Cursor
+	scene *pane.Scene
+	width int // of the screen
+	name  string
+	seed  uint64
+
+	rowTime *sm.Time // see Model.rowTime
+
+	ask func(key string) keyIntent // see Model.intentOfKey. The answer can depend on what the frame has drawn so far
+
+	last       debugger.ClusterReport
+	busy       bool   // a job is running
+	doing      string // what the user waits for, or empty
+	resuming   string // how far the cluster of a resumed run is, or empty
+	waits      bool   // for a moment to be loaded
+	toLive     bool   // backspace shows the live view
+	truncates  bool   // a truncation is in progress
+	pace       playback
+	load       health.ClientDemand // of the clients in the background
+	loading    load.Progress
+	awaitsStop bool   // at the end of a followed recording
+	outdated   bool   // see RunningServers.Outdated
+	memory     string // a warning, or empty
+	warning    string // see Source
+	unkept     bool   // the automatic copy fails
+
+	branch  string // empty if there is only one
+	unsaved bool   // in a lesson: the learner has work that is in no file
+	stage   walk.ScreenState
+	bug     bugView
+	message userMessage
 }
 
-// pictureName returns the name of the picture of a view. Views without a picture are about the selected
-// machine, so they get its tree.
-func (v viewNumber) pictureName() string {
-	switch v {
-	case viewMessages:
-		return draw.MessagesView
-	case viewLogs:
-		return draw.LogsView
+// status takes the copy.
+func (m *Model) status() *runStatus {
+	b := m.currentBranch()
+	st := &runStatus{
+		scene: &m.scene, Cursor: m.cursor(), width: m.display.size.W, name: m.src.Name, seed: b.Seed(m.src.Seed),
+		ask: m.intentOfKey, last: b.Report(),
+		busy: m.queue.busy, doing: m.queue.headerText(),
+		pace: m.playback, load: m.branch().clients.Demand(m.scene.View), loading: m.loading, memory: m.memory.warning(b.Report()),
+		branch: branchName(m.dbg, m.display.size.W), stage: m.walkState(), bug: m.bugView(), message: m.message.withHeld(),
+		toLive: m.returnsToLive(), truncates: m.display.truncation.InProgress(), awaitsStop: m.dbg.AwaitsStop(), outdated: m.followState.outdated,
 	}
-	return draw.TreeView
+	if st.waits = m.windowLoader.waiting(); st.waits {
+		st.doing = cmp.Or(m.windowLoader.headerText(), st.doing)
+	}
+	if st.message.text == "" {
+		st.message.fillIn(human.Clip(m.notesMessage(), m.display.size.W*m.display.size.H/4)) // the run must stay visible
+	}
+	st.rowTime = m.rowTime()
+	st.resuming = m.resumingText()
+	st.warning = m.src.Warning
+	st.unkept = m.dbg.AutosaveFails()
+	st.unsaved = m.walk().IsLesson() && m.hasUnsavedTask()
+	return st
 }
 
-// picture returns a function that draws a view as it is now, and the usual name for the file. run is the
-// file of the run, or empty.
-func (d *display) picture(view, run string, seed uint64) (picture func(context.Context) (*draw.Scene, error), name string, err error) {
-	s, v := d.scene, d.scene.View
-	if v.Events() == 0 {
-		return nil, "", errors.New("nothing has happened yet: there is nothing to draw")
+// View implements tea.Model.
+func (m *Model) View() tea.View {
+	if m.display.frame.stale || m.display.frame.text == "" {
+		end := m.stats.view()
+		m.display.draw(m.status())
+		end()
 	}
-	if view != draw.TreeView && !v.Records().Roles {
-		return nil, "", errors.New("this recording has no logs and messages. To draw what is selected, type: draw tree")
-	}
-	opt := draw.Options{File: run}
-	run = cmp.Or(run, fmt.Sprintf("run-%d", seed))
-	switch view {
-	case draw.MessagesView:
-		var from, to sm.Time // all that went wrong, unless the messages are on the screen
-		if d.view == viewMessages {
-			from, to, opt.Nodes = d.panes.views[viewMessages].(*messages.Pane).Part(s)
-		}
-		return func(ctx context.Context) (*draw.Scene, error) { return draw.Messages(ctx, v, from, to, opt) }, draw.Name(run, nil, "-messages.svg"), nil
-	case draw.LogsView:
-		return func(ctx context.Context) (*draw.Scene, error) {
-			v, err := window.WithLogs(ctx, v)
-			if err != nil {
-				return nil, err
-			}
-			return draw.Logs([]replay.View{v}, opt), nil
-		}, draw.Name(run, nil, "-logs.svg"), nil
-	}
-	root := s.Machine()
-	if s.Node != "" || !root.Known() {
-		root = v.Machine(s.Subject)
-	}
-	if d.page() == pageStory { // all of the finding, wherever the moment is
-		if v, root = s.Last, s.Last.Of(d.logged.story.Finding()); !root.Known() {
-			return nil, "", errors.New("no finding is selected. Press backspace to see them")
-		}
-	}
-	if !root.Known() {
-		return nil, "", errors.New("no write or election is selected. To draw the logs, type: draw logs")
-	}
-	if justBegun(v, root) { // the picture would be empty, so it shows how this continued
-		v = v.Timeline().View()
-	}
-	if justBegun(v, root) {
-		return nil, "", errors.New("this has just begun: there is nothing to draw yet")
-	}
-	return func(context.Context) (*draw.Scene, error) { return draw.Tree(v, root.Machine, opt), nil }, draw.Name(run, root.Machine, ".svg"), nil
-}
-
-func justBegun(v replay.View, m replay.MachineView) bool {
-	return v.Of(m.Machine).Open() && m.Born() == v.Now()
+	v := tea.NewView(m.display.frame.text)
+	v.AltScreen = true
+	v.MouseMode = tea.MouseModeCellMotion
+	v.WindowTitle = m.src.title()
+	v.Cursor = m.display.frame.cursor
+	return v
 }

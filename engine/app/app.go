@@ -8,6 +8,20 @@
 //	violation := twin.Apply(log)
 //
 // The package records nothing, and knows nothing about clusters.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - app: the description of an app, the registry of apps, and the calls that App.Next gets
+//   - serve: what App.Serve gets, and its time limits
+//   - guard: catching panics and overdue calls in the user's code
+//   - labels: the pprof labels of the user's goroutines
+//   - spare: state machines that belong to no node
+//   - twin: the tests of Apply, Snapshot and Restore on a spare state machine
+//   - state: a state as a list of fields, and how two states differ
+//   - walk: reading a value's fields by reflection
+//   - snapshot: sinks, sources, and the checks of the user's snapshot store
 package app
 
 import (

@@ -3,6 +3,7 @@ package app
 import (
 	"errors"
 	"fmt"
+	"reflect"
 	"sync"
 	"time"
 
@@ -198,4 +199,13 @@ func (t *Twin) isDue(log *raft.Log) bool {
 func (t *Twin) apply(log *raft.Log) (err error) {
 	t.answer, err = t.own.Apply(log)
 	return err
+}
+
+// Comparable fails if the state of a node's state machine cannot be compared with that of the current release.
+// Fields of different types may have the same meaning under other names, or the reverse.
+func (t *Twin) Comparable(fsm raft.FSM, r Release) error {
+	if r == Current || t.app.State != nil || reflect.TypeOf(fsm) == reflect.TypeOf(t.own.FSM) {
+		return nil
+	}
+	return fmt.Errorf("App.Old returns a %T, but App.New a %T. Set App.State to a function that returns the data of both in the same form", fsm, t.own.FSM)
 }

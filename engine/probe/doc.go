@@ -32,4 +32,26 @@
 //
 // Two derivations are known to be inexact. Raft's line about the end of a pipeline names no term, so it counts for the newest
 // replication to that peer. And raft can keep the term of its last entry after a snapshot or a failed write has replaced that entry.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - probe: the probe and its options
+//   - node: a node's roles, elections and end
+//   - apply: calls of ApplyLog and Barrier
+//   - admin: membership changes, leadership transfers and a user's restores
+//   - entry: the entries in the node's log
+//   - config: the latest and the committed configuration
+//   - logstore: appends, truncations, compactions and their barriers
+//   - stablestore: writes of the term and the vote
+//   - fsm: applying entries to the state machine
+//   - snapshot: taking, sending and restoring snapshots
+//   - device: the disk on which store operations run
+//   - rpc: requests as their senders and receivers see them
+//   - replication: a leader's replication to each peer, with its next and match index
+//   - logger: raft's log lines
+//   - variables: comparing derived facts with raft's own variables
+//   - recorded: a probe that gets raft's calls from a recording
+//   - runtime: the clock and the number of the current goroutine
 package probe

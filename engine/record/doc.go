@@ -92,4 +92,23 @@
 //
 // Memory is bounded: Options.MemoryMax, plus 8 MiB for a disk that fails, plus 1 to 5 MiB for compression. If the process is too
 // busy to compress, up to 16 MiB more wait for that. A download or a dump that is stuck keeps its part of the flight recorder alive.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - recorder: opening and closing a recorder, its options and its statistics
+//   - raft: starting a recorded server
+//   - life: the recording of one server from its start to its shutdown
+//   - apply: proposals
+//   - store: the wrappers of the log store, the stable store and the snapshot store
+//   - fsm: the wrapper of the state machine
+//   - transport: the wrapper of the transport
+//   - observer: raft's role and leader
+//   - logger: raft's log lines
+//   - panics: panics in the application's code
+//   - values: turning raft's values into records, within limits
+//   - sample: recording only some writes
+//   - flight: the flight recorder's dumps, what triggers them, and its HTTP handler
+//   - gotest: what only "raftscope go test" records
 package record

@@ -18,4 +18,15 @@
 // is down keeps its copy until it restarts. If a snapshot replaces the entry first, it is lost without a truncation.
 //
 // The package runs nothing. The cluster runs the first form, engine.Session the second, and the cockpit's menu words it.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - plan: the commands that lose an entry in each situation, and what else they lose
+//   - planner: choosing and building a plan
+//   - tracker: finding the injected truncations in a run
+//   - progress: how far a truncation has come, why it is stuck, and its result
+//   - step: where step and finish stop during a truncation
+//   - words: sentences about plans, progress and refusals
 package truncation

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -15,12 +16,15 @@ import (
 	"raftscope/engine/app"
 	"raftscope/internal/base/human"
 	"raftscope/internal/cli/input"
+	"raftscope/internal/explain/history"
 	"raftscope/internal/explain/knownbugs"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/omission"
 	"raftscope/internal/explain/stuck"
 	"raftscope/internal/explain/unjoined"
 	"raftscope/replay"
+	"raftscope/replay/frames"
+	"raftscope/replay/grammar"
 	"raftscope/replay/rules"
 	"raftscope/sm"
 )
@@ -347,4 +351,23 @@ func writeRules(w io.Writer) error {
 		wrap(&b, "  ", "Not decided: "+r.Beyond)
 	}
 	return emit(w, b.String())
+}
+
+// errUndecided is returned by a subcommand that has found no violation, and has already printed why that proves nothing.
+var errUndecided error = exitStatus(statusInput)
+
+// sayingUndecided adds the verdict to an error about a file that is too damaged to be opened.
+func sayingUndecided(err error) error {
+	if errors.Is(err, frames.ErrDamaged) || errors.Is(err, frames.ErrNotRecording) {
+		return fmt.Errorf("%s: %w", history.NotDecided, err)
+	}
+	return err
+}
+
+// needCommands refuses an empty scenario, whose run would pass whatever raft does.
+func needCommands(file *grammar.File) error {
+	if len(file.Commands()) == 0 {
+		return fmt.Errorf("%s: %s has no commands, so there is nothing to run", history.NotDecided, file.Name)
+	}
+	return nil
 }

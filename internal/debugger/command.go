@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 
+	"raftscope/engine/app"
 	"raftscope/replay"
 	"raftscope/replay/breaks"
 	"raftscope/replay/grammar"
@@ -249,4 +251,13 @@ func (d *Debugger) endTrial(b *Branch, position int) {
 		d.Switch(b.parent)
 	}
 	b.onTrial = false
+}
+
+// AppCommand draws a command of a run's app. It stays the same until the next call of a client.
+func AppCommand(at replay.View, seed uint64) ([]byte, error) {
+	a, err := app.Lookup(at.Timeline().App())
+	if err != nil {
+		return nil, err
+	}
+	return a.Draw(rand.New(rand.NewPCG(seed, at.Calls())))
 }

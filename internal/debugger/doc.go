@@ -25,7 +25,7 @@
 // moment in a new process, from a checkpoint or a standby. That is a new branch, and the old future stays as its parent.
 // [Debugger.Undo] is a fork just before the last action. [Debugger.With] runs all commands again with other options.
 //
-// A key that waits for something has a [KeyWait]. If that does not come, the run stays as it was: see wait.go.
+// A key that waits for something has a [KeyWait]. If that does not come, the run stays as it was: see command_wait.go.
 //
 // [Breakpoints] belong to the investigation, and not to a branch or a moment. [Debugger.Continue] finds their next hit in the
 // recorded events, and at the present the process stops at them. A note belongs to a moment, and so to each branch that has it.
@@ -34,8 +34,8 @@
 //
 // A saved file has the events of every branch, and a [Restoration] reads them without a cluster. It only runs the [Journal] of a
 // branch whose events are damaged, or that an older release has saved. If that fails, the branch is missing, but keeps its notes.
-// A large file opens before its other branches are read, and before its cluster runs: see unread.go and resuming.go.
-// A branch that the user has left becomes unread again: see unload.go.
+// A large file opens before its other branches are read, and before its cluster runs: see branch_unread.go and process_resume.go.
+// A branch that the user has left becomes unread again.
 //
 // A note, a breakpoint or a branch with events of its own only disappears after it has been named to the user. Two rules give
 // that, and neither trusts what the debugger remembers: a [SaveCheck] reads the files to tell what is saved, and package replace
@@ -53,4 +53,28 @@
 // A slow task reports how far it is through its context: see package progress.
 //
 // The [Pool] has the processes, and the [Saver] writes the files. Tasks use only these two.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - debugger: the investigation, and the tasks that do its slow work
+//   - branch: runs, and how they are forked, compared, repeated with other options and unloaded
+//   - moment: a position in a run
+//   - window: the loaded part of a long run
+//   - seek: where a step, continue, rewind or jump leads
+//   - command: running a command at the present, and what a key waits for
+//   - breakpoint: the list of breakpoints, their hits, and those of a scenario
+//   - undo: the user's actions, undo and redo
+//   - notes: the notes of all branches
+//   - scenario: the opened scenario, its slides, and writing a run as a scenario
+//   - process: a branch's cluster while it runs, has not started yet, or resumes
+//   - pool: the processes of all branches
+//   - inspect: raft's stacks and variables, and Delve
+//   - journal: a branch as its commands and a digest
+//   - origin: whether a recorded run can run again, and advice if it diverges
+//   - record: writing a recording while the cluster runs
+//   - save: saving on request, and the check of what is already in a file
+//   - autosave: the automatic copy that survives a closed terminal
+//   - restore: opening a saved investigation
 package debugger

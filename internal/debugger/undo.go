@@ -5,9 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
+	"raftscope/engine"
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/narrate"
 	"raftscope/replay"
+	"raftscope/replay/grammar"
 	"raftscope/replay/window"
 )
 
@@ -120,4 +124,62 @@ func (d *Debugger) Redo() (Task, error) {
 // forkUndone starts a branch just before an action of another one.
 func (d *Debugger) forkUndone(from *Branch, a userAction, number int, said string) Task {
 	return d.fork(from, a.before, number, said, func(b *Branch) { b.undone = len(from.actionsAfter(b.shared, 1)) > 0 })
+}
+
+// undoneWords returns what to call an action after "undid" or "redid". A user who chose it from a menu has never typed its
+// command, and may not be able to read that.
+func (b *Branch) undoneWords(a userAction) string {
+	const clauseMax = 80 // characters
+
+	position := a.before.Events()
+	typed := b.typedAt(position)
+	isLoaded := position >= b.run.FirstEvent()
+	if !typed.Picked || !isLoaded {
+		return b.label(a)
+	}
+	if _, isPlan := a.cmd.(grammar.Truncate); isPlan { // its event is a note with all commands of the plan
+		return a.cmd.String()
+	}
+
+	words := `"` + human.Clip(narrate.ClausesOf(b.run, position).Does, clauseMax) + `"`
+	if strings.Contains(typed.Text, " ; ") {
+		words += " and the rest of that choice"
+	}
+	return words
+}
+
+// UpdateStandby keeps an undo quick where there are no checkpoints: see [engine.Standby]. Call it after each change, and from time to time
+// while a command runs. It returns at once, and runs nothing for a user who only looks at what a file has.
+func (d *Debugger) UpdateStandby() {
+	b := d.current
+	if d.pool == nil || !d.pool.standby.Needed() || b.OnlyRead() || !b.Live() {
+		return
+	}
+
+	b.followRun()
+	present := b.run.At(b.run.Events()).Later(b.report.At)
+	if d.CanFork(present) == nil {
+		d.pool.standby.Follow(present, b.beforeLastAction(present.Events()))
+	}
+}
+
+// lastAction is what beforeLastAction has found so far. A run in real time has too many commands to read them for each frame.
+type lastAction struct {
+	before engine.Moment
+	read   int // events
+}
+
+// beforeLastAction returns where an undo leads after a number of events, which must not decrease. Without an action, that is the
+// beginning.
+func (b *Branch) beforeLastAction(events int) replay.View {
+	last := &b.lastAction
+	if len(b.actionsAfter(last.read, 1)) > 0 {
+		// The new commands can belong to the action before them.
+		for a := range b.actions(b.commands(last.before.Events, events)) {
+			last.before = engine.Moment{At: a.before.Now(), Events: a.before.Events()}
+		}
+	}
+
+	last.read = events
+	return b.run.At(last.before.Events).Later(last.before.At)
 }

@@ -21,4 +21,15 @@
 //
 // Both writers use the outlines and widths of Liberation Sans, which has the same widths as Arial
 // and Helvetica. So a text takes the same room in every reader, and no browser is necessary.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - tree: the picture of a machine and all that it caused
+//   - messages: the picture of the messages between nodes
+//   - logs: the picture of the nodes' logs
+//   - page: the options, the title and the legend that all pictures share
+//   - scene: shapes, colors and fonts, and writing them as SVG or PNG
+//   - file: saving pictures, and recognizing the files that raftscope has written
 package draw

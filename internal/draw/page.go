@@ -2,10 +2,13 @@ package draw
 
 import (
 	"path/filepath"
+	"strconv"
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
+	"raftscope/sm"
 )
 
 // The measures that all pictures share.
@@ -78,3 +81,53 @@ func (l *legendLayout) add(occurs bool, width float64, text string, mark func(x,
 	l.Text(l.x+width+7, l.y, text, softStyle)
 	l.x += room + 22
 }
+
+// The names of the pictures. They are those of the cockpit's views.
+const (
+	TreeView     = "tree"
+	MessagesView = "messages"
+	LogsView     = "logs"
+)
+
+// Views returns the names of all pictures.
+func Views() []string { return []string{TreeView, MessagesView, LogsView} }
+
+// Options say how to draw a picture. The zero value is fine.
+type Options struct {
+	File   string   // the recording, for the line below the title
+	Title  string   // replaces the finding
+	Nodes  []string // the nodes of Messages and Logs, in this order; nil means all
+	Unfold bool     // Tree draws each of many similar steps
+	Depth  int      // the levels of Tree below the root; 0 means all
+}
+
+// title returns what is above the picture: the finding, unless the user wants another title.
+func (o *Options) title(finding narrate.Headline) narrate.Headline {
+	if o.Title != "" {
+		return narrate.Headline{Text: o.Title}
+	}
+	return finding
+}
+
+// stateOf says what a node is, in up to three short texts: "leader", "term 3" and "cut off".
+func stateOf(n *logdiff.NodeLog) []string {
+	texts := []string{n.Role}
+	if n.State.Term > 0 {
+		texts = append(texts, termText(n.State.Term))
+	}
+	if n.Fault != "" {
+		texts = append(texts, n.Fault)
+	}
+	return texts
+}
+
+func termText(term uint64) string { return "term " + strconv.FormatUint(term, 10) }
+
+// textMax is the largest number of characters that a picture takes of a text.
+const textMax = 200
+
+// clean returns a text from a recording as it can be in a picture.
+func clean(text string) string { return human.Clean(human.Clip(text, textMax)) }
+
+// seconds returns a time in the run: "3.330 s".
+func seconds(at sm.Time, decimals int) string { return human.NoBreak(human.Rounded(at, decimals)) }

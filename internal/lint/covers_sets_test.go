@@ -30,6 +30,7 @@ func coveredSets(t *testing.T, all []*packages.Package) memberSets {
 	sets := kindsByTrait(t, catalog)
 
 	sets["faultVerb"] = constantsNextTo(t, language, "Hold")                 // what a fault does to an operation
+	sets["diskState"] = constantsNextTo(t, language, "DiskFull")             // a lasting state of a disk
 	sets["recordedFault"] = constantsNextTo(t, catalog, "FaultHeld")         // how an event says that
 	sets["listedFault"] = constantsNextTo(t, in("replay/faultlist"), "Once") // how a fault acts
 	sets["absence"] = constantsNextTo(t, facts, "Present")                   // why a peer does not answer

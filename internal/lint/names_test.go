@@ -151,7 +151,7 @@ func TestTextsAreFound(t *testing.T) {
 
 // wordingsOfCatalog returns the words with which the wordings of package catalog begin.
 func wordingsOfCatalog(t *testing.T) (all []string) {
-	for _, name := range []string{"labels.go", "reasons.go", "failures.go"} {
+	for _, name := range []string{"text_labels.go", "text_reasons.go", "text_failures.go"} {
 		f, err := parser.ParseFile(token.NewFileSet(), filepath.Join("sm", "catalog", name), nil, 0)
 		if err != nil {
 			t.Fatal(err)

@@ -8,4 +8,21 @@
 //
 // A run can also write raft's log lines and data directories as real servers would. So you can try a tool that reads such files
 // on a run whose truth is known.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - run: running one scenario, and its print commands
+//   - transcript: what a run prints about stops, violations, fault rules and clients
+//   - verdict: whether a run has passed
+//   - trial: running a scenario many times, unchanged or with other schedules, seeds or options
+//   - bugs: looking for the known bugs
+//   - coverage: the states and moves that runs have reached
+//   - story: writing a scenario for a run, or adding a run to a scenario
+//   - share: share tokens
+//   - logfile: log files and data directories as real servers would have them
+//   - incident: a scenario that starts from the files of real servers
+//   - shipped: the scenarios and lessons inside the program
+//   - topics: the groups in which the shipped scenarios are listed
 package scenario

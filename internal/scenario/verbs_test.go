@@ -38,7 +38,7 @@ func TestEveryVerbIsRecordedAndRepeats(t *testing.T) {
 		for _, at := range end.Commands() {
 			text := end.Timeline().Event(int(at)).Text
 			if end.Timeline().CommandAt(int(at)).Done() == nil {
-				t.Errorf("readers take %q for refused. Correct replay/refused.go", text)
+				t.Errorf("readers take %q for refused. Correct replay/command.go", text)
 			}
 			texts = append(texts, text)
 		}

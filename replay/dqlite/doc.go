@@ -38,4 +38,19 @@
 // the send of one and the arrival of the other.
 //
 // Derived machines need numbers too. If a machine has another number than in the trace, the attribute sm_id has the original.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - reader: how traces are read, and the warnings about them
+//   - line: how lines are parsed: those of machines, those of raft, and crash traces
+//   - resolve: which machine and which node a line is about
+//   - order: how lines are sorted by time, and where some are missing
+//   - clock: how the clocks of several traces differ
+//   - writer: how lines become events
+//   - kind: the kinds of machines in a trace, known or inferred
+//   - node: each node's role, log, configuration and cluster
+//   - message: AppendEntries requests, as their senders and receivers see them
+//   - save: how a recording is written
 package dqlite

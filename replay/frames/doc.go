@@ -12,4 +12,14 @@
 //
 // The index at the end of a recording is compared with the frames. If it is missing or wrong,
 // it is built again.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - reader: how a stream is read frame by frame
+//   - file: how a recording is opened, indexed, read and followed
+//   - decode: how a frame is decoded, and its strings are cleaned
+//   - damage: the errors, and the list of damaged places
+//   - budget: the limit on the memory that a file's content may take
 package frames

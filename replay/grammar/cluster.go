@@ -3,12 +3,14 @@ package grammar
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"raftscope/internal/base/nodename"
 	"raftscope/internal/base/quantity"
+	"raftscope/replay/cond/words"
 )
 
 // NodesMax is the largest cluster.
@@ -166,4 +168,137 @@ func (c Cluster) Changes(other Cluster) (all []string) {
 		}
 	}
 	return all
+}
+
+// LeaderOption names the winner of the first election.
+const LeaderOption = "leader"
+
+var voterNames = orZero(noneWord, verbatim(Values{Unit: "NODE", Range: "a voter's name", closed: true}, nodename.Valid))
+
+// Electable returns the nodes that can be c.Leader. It is empty if the other options do not fit together.
+func (c Cluster) Electable() []string {
+	if c.Leader = ""; c.Check() != nil {
+		return nil
+	}
+	voters, _ := c.Members()
+	return voters
+}
+
+// leaderConflict needs valid numbers of nodes, voters and non-voters.
+func (c *Cluster) leaderConflict() optionConflict {
+	voters, _ := c.Members()
+	if c.Leader == "" || slices.Contains(voters, c.Leader) {
+		return optionConflict{}
+	}
+	return optionConflict{LeaderOption, LeaderOption, "a voter as the leader: " + words.OneOf(voters)}
+}
+
+// With returns the cluster with some options replaced. They are written as in the cluster command: "net=30ms..60ms inflight=16".
+// The error is one line without a position.
+func (c Cluster) With(options string) (Cluster, error) {
+	s := Parser{}.script()
+	s.base = &c
+	all, _, err := s.parse(1, "cluster "+options)
+	wrong, refused := errors.AsType[*Error](err)
+	switch {
+	case strings.ContainsAny(options, ";\r\n"):
+		return c, errors.New("expected only options of the cluster, with spaces between them")
+	case refused && wrong.Unfinished: // the other option of a conflict may be one of c's, so no word is to blame
+		return c, errors.New("expected " + wrong.Expected + c.toAdd(options))
+	case refused:
+		return c, errors.New(wrong.Message() + c.toAdd(options))
+	case err != nil:
+		return c, err
+	}
+	changed := all[0].(Cluster)
+	changed.Pos = c.Pos
+	return changed, nil
+}
+
+// toAdd returns a sentence with the timeouts that make some refused options fit, or "".
+func (c Cluster) toAdd(options string) string {
+	given := strings.Fields(options)
+	all := c.withTimeoutsFor(given)
+	if len(all) == len(given) {
+		return ""
+	}
+	if _, err := c.With(strings.Join(all, " ")); err != nil {
+		return ""
+	}
+	return ". Add " + strings.Join(all[len(given):], " ")
+}
+
+// WithCluster returns the scenario with another cluster command. All lines keep their numbers. If a command does not fit that
+// cluster, the error is a *fileError.
+func (f *File) WithCluster(c Cluster) (*File, error) {
+	if c.String() == f.Cluster.String() {
+		return f, nil
+	}
+	var lines []string
+	for _, l := range f.Lines {
+		lines = append(lines, l.Saved)
+	}
+	if at := f.firstWithCommands(); at < 0 {
+		lines = append(lines, c.String())
+	} else if _, ok := f.Lines[at].Commands[0].(Cluster); ok {
+		_, end, _ := optionWord(f.Lines[at].Text, "")
+		lines[at] = c.String() + string([]rune(f.Lines[at].Text)[end:])
+	} else {
+		lines[at] = fmt.Sprintf("%s ; %s", c, f.Lines[at].Text)
+	}
+
+	return ParseFile(f.Name, strings.NewReader(strings.Join(lines, "\n")+"\n"))
+}
+
+// ClockOption chooses between virtual time and the wall clock.
+const ClockOption = "clock"
+
+// Why commands do not work on the wall clock.
+var (
+	errWallStep  = errors.New("the wall clock cannot stop, so it has no steps. To wait for something, type: run until CONDITION")
+	errWallBreak = errors.New("a breakpoint cannot stop the wall clock. To wait for something, type: run until CONDITION")
+	errWallPlan  = errors.New("truncate stops the clock between its commands, and the wall clock cannot stop. To only inject its faults, type: truncate wait=off")
+	errWallQueue = errors.New("disk-queue needs a simulated disk, and the disks on the wall clock are real")
+
+	errWallTimeout = errors.New("timeout must stop raft to change its timer, and the wall clock cannot stop. To let the timer expire, type: cut NODE")
+	errWallCorrupt = errors.New("corrupt raft must stop raft to set a variable, and the wall clock cannot stop")
+	errWallForget  = errors.New("acknowledged= must stop the clock at the client's ok, and the wall clock cannot stop. To lose a write before its ok, type: truncate wait=off")
+	errWallNoSync  = errors.New("nosync needs a simulated disk, and the disks on the wall clock are real")
+)
+
+// wallConflict returns the first option of a cluster on the wall clock that only a simulation has.
+func (c *Cluster) wallConflict() optionConflict {
+	for _, o := range options() {
+		if c.Wall && o.is(simulated) && o.get(c) != o.Default {
+			return optionConflict{o.Name, ClockOption, "no " + o.Name + "= on the wall clock, where disks, FSMs and goroutines are real"}
+		}
+	}
+	return optionConflict{}
+}
+
+// NotOnWallClock says why a command does not work on the wall clock, and what to type instead. It
+// returns nil if the command works there.
+func NotOnWallClock(c Command) error {
+	switch c := Plain(c).(type) { // the other forms of these verbs work
+	case Run:
+		return errWallBreak
+	case CorruptRaft:
+		return errWallCorrupt
+	case Disk:
+		if c.State == DiskNoSync {
+			return errWallNoSync
+		}
+	case Truncate:
+		if c.Acknowledged != "" {
+			return errWallForget
+		}
+		if !c.NoWait {
+			return errWallPlan
+		}
+	case Print:
+		if c.What == PrintStack || c.What == PrintRaft {
+			return errors.New("print " + string(c.What) + " must re-execute the run, and a run on the wall clock cannot be reproduced. Type: print goroutines NODE")
+		}
+	}
+	return VerbOf(c).NotOnWall
 }

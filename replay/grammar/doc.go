@@ -21,7 +21,7 @@
 //  5. Give it a sentence: commandWords in internal/explain/narrate/command.go. A command that injects a fault, edits files or is an
 //     administrator's gets it elsewhere: faultStatement in internal/explain/narrate/reason_faults.go. That also needs a label:
 //     phraseOf in internal/explain/injected/label.go.
-//  6. If it always has an event unless it is refused, say so: View.showsAtOnce in replay/refused.go.
+//  6. If it always has an event unless it is refused, say so: View.showsAtOnce in replay/command.go.
 //  7. If it starts an operation, let the screen follow that: causedKind in tui/subject.go.
 //
 // A fault, or a command that ends one, has further steps. engine/internal/fault/doc.go lists them.
@@ -37,7 +37,7 @@
 //   - Every command needs an example in docs/reference/language.md.
 //   - One without users' keys and values must be listed, or --payload cuts it: plainVerbs in recorder/strip/command.go.
 //   - A fault needs an item in the menu of the key x and an action of explore, or the reasons NotInMenu and NotInSearch in its row.
-//     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/yield_unix_test.go.
+//     Measure the yield of a new action: TestYield in internal/sidejobs/explore/random/run_yield_unix_test.go.
 //   - One with the trait Lasts needs the command that ends it: World.effectsOf in engine/internal/cluster/effects.go.
 //   - One with the trait onNode must say when a node cannot do it: NodeStatus.Refuses in replay/grammar/node.go.
 //
@@ -46,10 +46,34 @@
 // # Add an option of the cluster
 //
 //  1. Add a field: Cluster in replay/grammar/cluster.go.
-//  2. Add its row to worldOptions in replay/grammar/options.go, with a syntax from replay/grammar/optiontypes.go. If it cannot work
+//  2. Add its row to worldOptions in replay/grammar/option.go, with a syntax from replay/grammar/option_types.go. If it cannot work
 //     on the wall clock, end the row with simulated. The flag, its help and completion follow from the row.
-//  3. Use it in the engine. For an option of raft, that is configOf in engine/internal/cluster/config.go.
+//  3. Use it in the engine. For an option of raft, that is configOf in engine/internal/cluster/raft_config.go.
 //
 // The default must keep today's behavior. Recordings only name options that differ from their defaults, so old runs keep their
 // digests. An option of a client has the same kind of row: clientOptions in replay/grammar/client.go.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - verbs: the table that declares each command, and the classes of commands
+//   - command: the types of the basic commands, and how they are read and printed
+//   - cluster: the command that sets up a cluster, and the one that reloads its options
+//   - option: the table of a cluster's options, and the values that they accept
+//   - client: writes, reads and background clients
+//   - fault: fault rules, bad disks, forged logs, limited bandwidth, and faults that end by themselves
+//   - membership: configuration changes, leadership transfers and recovery
+//   - snapshot: the commands that take and restore a snapshot
+//   - node: which commands a node refuses, and the commands for its address and its timer
+//   - print: the subjects of print, and the place in the cockpit that a slide shows
+//   - app: which commands work with a user's FSM
+//   - kinds: the kinds of operations that commands can name
+//   - effect: what a command does to a run, and the text that the run records for it
+//   - recorded: how to read the commands in a recording, also those of other releases
+//   - scenario: files of commands, and the marks in their comments
+//   - parse: how a line is split into commands, and how quotes are understood
+//   - reader: how arguments and options are read and completed
+//   - reword: how short forms and roles like leader become standard commands
+//   - hint: the advice in an error, and the common mistakes that it explains
 package grammar

@@ -1,185 +1,138 @@
 package grammar
 
 import (
-	"strconv"
-	"strings"
-	"time"
+	"cmp"
+	"regexp"
+	"slices"
 
+	"raftscope/internal/base/human"
 	"raftscope/replay/cond"
 	"raftscope/replay/cond/words"
-	"raftscope/sm"
 )
 
-const (
-	onceWord     = "once"
-	ignorePrefix = "ignore="
-	allWord      = "all"
-)
-
-// String returns the command as text.
-func (c RunUntil) String() string {
-	return "run until " + c.Cond.String() + timeoutWord(c.Timeout)
+// PrintChoice describes a subject of print.
+type PrintChoice struct {
+	What    PrintSubject
+	Doc     string
+	Options []string // names of its options
 }
 
-// timeoutWord returns the timeout option of a run, or "" for the default.
-func timeoutWord(d time.Duration) string {
-	return optional(d != DefaultTimeout, timeoutPrefix+FormatDuration(d))
-}
-
-// String returns the command as text.
-func (c Run) String() string { return "run" + timeoutWord(c.Timeout) }
-
-// String returns the command as text. If the condition ends like an option, it is in parentheses.
-func (c Break) String() string {
-	s := c.Cond.String()
-	if strings.HasSuffix(s, " "+onceWord) {
-		s = "(" + s + ")"
+// Prints lists all subjects of print.
+func Prints() []PrintChoice {
+	return []PrintChoice{
+		{PrintTree, "OPERATION: what it caused, on all nodes", []string{"--moves", "--all", "--depth", "--kind", "--json", "--real"}},
+		{PrintPages, "OPERATION: the pages and syncs of a disk operation", nil},
+		{PrintView, "PAGE: a page of the cockpit, for a slide", nil},
+		{PrintNode, "NODE: its vote, timers, log and followers", nil},
+		{PrintData, "NODE: its keys and values", nil},
+		{PrintLogs, "the logs of all nodes side by side", []string{"--views"}},
+		{PrintWinners, "who can win the next election, and what each would remove", nil},
+		{PrintNodes, "role, term and indexes of every node", nil},
+		{PrintSettings, "the options of raft and of the simulation", nil},
+		{PrintDigest, "the digest of all events", nil},
+		{PrintEvents, "every event so far", []string{"--json", "--real"}},
+		{PrintOutcomes, "what happened to every write, and what its client was told", []string{"failed"}},
+		{PrintHistory, "what every client was told, and whether it is linearizable", []string{"--json"}},
+		{PrintLog, "the lines of raft's own log", []string{"--json", "--real"}},
+		{PrintHeld, "held operations, and what waits for them", nil},
+		{PrintRules, "the fault rules, and their matches", nil},
+		{PrintBreaks, "the breakpoints, and how often each was hit", nil},
+		{PrintGoroutines, "NODE: where each goroutine is in raft, and what it waits for", nil},
+		{PrintStack, "OPERATION: raft's stack at its latest move", nil},
+		{PrintRaft, "NODE: raft's own fields", []string{"--field"}},
 	}
-	s = "break " + s
-	if changed, ok := c.Cond.(cond.Changed); ok {
-		s = "watch " + changed.Node + " " + changed.Field
+}
+
+func isPrintWord(word string) bool {
+	return slices.ContainsFunc(Prints(), func(p PrintChoice) bool { return string(p.What) == word })
+}
+
+// print reads NODE, OPERATION, or WHAT with its argument and options. If a node has the name of a subject, the subject
+// wins, and print node NAME prints the node. Pages, view and the subjects about the source only win if their argument follows.
+func (r *Reader) print() Command {
+	var known []words.Choice
+	for _, p := range Prints() {
+		known = append(known, words.Choice{Text: string(p.What), Doc: p.Doc})
 	}
-	return s + optional(c.Once, onceWord) + nonzero(ignorePrefix, c.Ignore)
-}
-
-// String returns the command as text.
-func (c Enable) String() string { return "enable " + strconv.Itoa(c.N) }
-
-// String returns the command as text.
-func (c Disable) String() string { return "disable " + strconv.Itoa(c.N) }
-
-// String returns the command as text.
-func (c Delete) String() string {
-	if c.N == 0 {
-		return "delete " + allWord
-	}
-	return "delete " + strconv.Itoa(c.N)
-}
-
-// String returns the command as text.
-func (c Write) String() string {
-	s := "write " + c.Node + " " + string(c.Op) + " " + words.Quote(c.Key)
-	for _, a := range c.Args {
-		s += " " + words.Quote(a)
-	}
-	return s + nonzero(timesMark, c.Times) +
-		optional(c.Size != 0, sizePrefix+c.Size.String()) +
-		optional(c.Timeout != 0, timeoutPrefix+FormatDuration(c.Timeout)) +
-		optional(c.Retry, retryWord) + optional(c.Wait, waitWord)
-}
-
-// String returns the command as text.
-func (c Read) String() string {
-	return "read " + c.Node + " " + c.Op + " " + words.Quote(c.Key) +
-		optional(c.Stale, staleWord) + optional(c.Retry, retryWord) + optional(c.Wait, waitWord)
-}
-
-// String returns the command as text.
-func (c Step) String() string {
-	if c.N == 0 {
-		return "step " + c.Machine.String()
-	}
-	return "step " + strconv.Itoa(c.N)
-}
-
-// String returns the command as text.
-func (c Finish) String() string { return "finish " + c.Machine.String() }
-
-// String returns the command as text.
-func (c Advance) String() string { return "advance " + FormatDuration(c.Duration) }
-
-// String returns the command as text.
-func (c Cut) String() string { return "cut " + c.sides() }
-
-// String returns the command as text.
-func (c Heal) String() string { return "heal" + optional(len(c.Left) > 0, Cut(c).sides()) }
-
-func (c Cut) sides() string {
-	between := " | "
-	if c.OneWay {
-		between = " > "
-	}
-	return strings.Join(c.Left, " ") + between + strings.Join(c.Right, " ")
-}
-
-// String returns the command as text.
-func (c Stop) String() string { return "stop " + c.Node + optional(c.Abrupt, "abruptly") }
-
-// String returns the command as text.
-func (c Crash) String() string {
-	if c.Power && c.spelledOut {
-		return "crash " + c.Node + " " + powerOffWord
-	}
-	return "crash " + c.Node + optional(c.Power, powerWord)
-}
-
-// String returns the command as text.
-func (c Restart) String() string { return "restart " + c.Node + optional(c.Upgraded, upgradedWord) }
-
-// String returns the command as text.
-func (c Expect) String() string { return "expect " + c.Cond.String() }
-
-// String returns the command as text.
-func (c Print) String() string {
-	subject := string(c.What)
-	switch {
-	case c.What == PrintTree || c.What == PrintPages || c.What == PrintStack:
-		subject += " " + c.Machine.String()
-	case c.What == PrintView:
-		subject += " " + c.Place.String()
-		if c.At != nil {
-			subject += " --at " + c.At.String()
-		}
-	case c.What == PrintMachine:
-		subject = c.Machine.String()
-	case c.What == PrintNode && !isPrintWord(c.Node):
-		subject = c.Node
+	c, w := Print{Pos: r.At}, r.Peek()
+	needsArgument := PrintSubject(w.Text).AboutSource() || PrintSubject(w.Text) == PrintPages || PrintSubject(w.Text) == PrintView
+	lacksArgument := needsArgument && r.PeekSecond().Text == "" // so a node of that name is the only meaning
+	switch isNode := w.Is(LeaderNode) || !r.Done() && r.script.scope.HasNode(w); {
+	case w.Typed() != "" && r.atMachine(words.Machine, ""): // at first, the many machines would hide the other completions
+		c.What = PrintMachine
+	case isNode && (!isPrintWord(w.Text) || lacksArgument):
+		c.What = PrintNode
 	default:
-		subject += nonempty("", c.Node)
+		if w.Typed() == "" {
+			r.OfferFree(w, words.AnyText)
+		}
+		r.suggest(w, LeaderNode, "the leader at that time")
+		r.Offer(w, words.Choices(cond.NodeDoc, slices.DeleteFunc(slices.Clone(r.script.scope.Nodes), isPrintWord))...)
+		c.What = PrintSubject(r.Choose("a node, an operation or ", known))
+		r.explainVariable(w)
 	}
-	o := c.Options
-	return "print " + subject + optional(o.Moves, "--moves") + optional(o.Views, "--views") +
-		optional(o.All, "--all") + optional(o.Failed, "failed") +
-		nonzero("--depth ", o.Depth) + nonempty("--kind ", strings.Join(o.Kinds, ",")) +
-		nonempty("--field ", o.Field) + optional(o.JSON, "--json") + optional(o.Real, "--real")
+	switch c.What {
+	case PrintView:
+		r.view(&c)
+		return c
+	case PrintTree, PrintPages, PrintMachine, PrintStack:
+		c.Machine = r.Machine()
+	case PrintNode, PrintData, PrintGoroutines, PrintRaft:
+		if c.What == PrintData && r.script.hasApp() && r.Done() { // that prints all nodes
+			return c
+		}
+		c.Node = r.target()
+	}
+	for _, p := range Prints() {
+		if p.What == c.What {
+			r.printOptions(&c.Options, p.Options)
+		}
+	}
+	return c
 }
 
-// String returns the command as text.
-func (c Note) String() string { return "note " + c.Text }
-
-// optional returns a word of a command after its space, or "" if it is not given.
-func optional(given bool, word string) string {
-	if given {
-		return " " + word
+// explainVariable replaces the error for an unknown word after print. In the cockpit, that is most likely a variable of the source.
+func (r *Reader) explainVariable(w words.Word) {
+	e, failed := r.Err.(*Error)
+	if failed && w.Text != "" && r.script.hasMore("debug") {
+		e.Expected = "a node, an operation, a field like r.commitIndex, or a subject like logs. For a local variable, " + human.TypeMark + "debug"
 	}
-	return ""
 }
 
-// nonzero is optional for a number after a prefix.
-func nonzero[N int | uint64](prefix string, n N) string {
-	return optional(n != 0, prefix+strconv.FormatUint(uint64(n), 10))
+var fieldPath = regexp.MustCompile(`^\w[\w.\[\]-]*$`)
+
+// raftField checks the form of a field's name. Only a running raft knows which fields there are.
+func (r *Reader) raftField(v words.Word) string {
+	r.OfferFree(v, words.AnyText)
+	if !fieldPath.MatchString(v.Text) {
+		r.Fail(v, "a field of raft, like commitIndex")
+	}
+	return v.Text
 }
 
-// nonempty is optional for a text after a prefix.
-func nonempty(prefix, text string) string { return optional(text != "", prefix+text) }
-
-// FormatDuration returns a duration as you type it: in ASCII, and without the trailing zeros of
-// time.Duration. So it is 2m, not 2m0s.
-func FormatDuration(d time.Duration) string {
-	s := strings.Replace(d.String(), "µs", "us", 1)
-	if strings.HasSuffix(s, "m0s") {
-		s = s[:len(s)-2]
+// printOptions reads the options with these names.
+func (r *Reader) printOptions(o *PrintOptions, names []string) {
+	flag := func(field *bool) func(words.Word) { return func(words.Word) { *field = true } }
+	all := map[string]commandOption{
+		"--moves": {doc: "all moves of all operations", set: flag(&o.Moves)},
+		"--all":   {doc: "also other writes' entries, and the past of older ones", set: flag(&o.All)},
+		"--views": {doc: "the log according to raft, the store, the FSM and the leader", set: flag(&o.Views)},
+		"failed":  {doc: "only the writes that failed, by fate", set: flag(&o.Failed)},
+		"--json":  {doc: "print JSON", set: flag(&o.JSON)},
+		"--real":  {doc: "include real durations", set: flag(&o.Real)},
+		"--depth": {doc: "N: how many levels below the root, 0 for all", next: true, set: func(v words.Word) {
+			o.Depth = cmp.Or(int(r.number(v, "a number of levels", 0, DepthMax)), DepthMax) // 0 is all, also under run --depth
+		}},
+		"--field": {doc: "NAME: show this field first", next: true, set: func(v words.Word) { o.Field = r.raftField(v) }},
+		"--kind": {doc: "A,B: only operations of these kinds", next: true, set: func(v words.Word) {
+			o.Kinds, r.Err = cond.ReadKinds(r.Cursor, v, r.script.scope)
+		}},
 	}
-	if strings.HasSuffix(s, "h0m") {
-		s = s[:len(s)-2]
+	var named []commandOption
+	for _, name := range names {
+		option := all[name]
+		option.name = name
+		named = append(named, option)
 	}
-	return s
-}
-
-// ExpectAt is an expectation that a user has noted while looking at a moment of a run. The moment can be in
-// the middle of a command, or of an instant.
-type ExpectAt struct {
-	Events int     // how many events had happened
-	At     sm.Time // virtual time, which can be later than the last of them
-	Cond   cond.Cond
+	r.options(named)
 }

@@ -6,8 +6,8 @@ import (
 	"raftscope/sm"
 )
 
-// These limits say how much of the past a keyframe carries, and so how far its readers may look back. replay/selection.go applies
-// them. If you change what a keyframe carries, raise indexVersion in replay/window/codec.go.
+// These limits say how much of the past a keyframe carries, and so how far its readers may look back. replay/keyframe_selection.go applies
+// them. If you change what a keyframe carries, raise indexVersion in replay/window/index_codec.go.
 const (
 	// RareKept is how many of a node's newest machines of a kind it carries, unless each write makes some.
 	RareKept = 64

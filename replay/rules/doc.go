@@ -25,8 +25,26 @@
 //   - A node's configuration is a list of peers, as in versions 0 to 2 of raft's protocol. If a recording lacks an entry's members,
 //     its index and type are enough.
 //   - A server's address passes to another server. A vote still counts for the server that requested it.
-//   - A server that may be wiped forgets its votes (downtime.go).
+//   - A server that may be wiped forgets its votes (source_servers.go).
 //
 // The rules assume that requests come from raft. A test that forges a request can make a node truncate a committed entry,
 // which violates the rule catalogue.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - rule: the list of invariants, and how to add one
+//   - watcher: how events reach the checks, and how their state is saved
+//   - violation: how a broken invariant is worded and reported
+//   - node: what is known about a node, and what it must still have after a restart
+//   - election: the checks of leaders and votes
+//   - log: the checks of entries, log matching, commits and disk operations
+//   - configuration: the checks of the members that a node uses
+//   - client: the checks of acknowledged and refused writes
+//   - fsm: the checks of applies and of a user's app, and why a node's data diverges
+//   - powercut: what power cuts and wipes lose, and which violations they explain
+//   - override: how forged logs, recoveries and changed variables explain a violation
+//   - source: what can be checked on real servers, and in traces of dqlite
+//   - memory: how old indexes are packed and forgotten
 package rules

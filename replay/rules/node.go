@@ -15,7 +15,7 @@ type node struct {
 
 	volatileState
 
-	server     bool   // a real one, see servers.go
+	server     bool   // a real one, see source_servers.go
 	bornLeader bool   // its recording has just begun, and it leads already
 	kept       *entry // a committed entry that it had stored in an earlier stretch
 

@@ -59,12 +59,12 @@ const onlySimulated = "Real servers, the wall clock, missing events, and options
 // all lists the invariants of every run. To add a safety invariant of raft:
 //
 //  1. Describe it here.
-//  2. Check it where its events arrive, as Watcher.elected in replay/rules/leader.go does for elections. To report a violation,
+//  2. Check it where its events arrive, as Watcher.elected in replay/rules/election_leader.go does for elections. To report a violation,
 //     call w.newViolation(...).report().
-//  3. Add two runs to replay/rules/violations_test.go: one that violates it, and one that almost does.
+//  3. Add two runs to replay/rules/violation_test.go: one that violates it, and one that almost does.
 //  4. Write their recordings with "go test ./replay/rules -update".
 //
-// For liveness, see quietPeriod.stalls in replay/liveness_rules.go. The invariants of an app are described in replay/rules/app.go, and
+// For liveness, see quietPeriod.stalls in replay/invariant_liveness.go. The invariants of an app are described in replay/rules/fsm_app.go, and
 // tested with the bugs in internal/testing/planted.
 var all = []Rule{
 	{

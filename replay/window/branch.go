@@ -22,7 +22,7 @@ type BranchOptions struct {
 // reads about one window. A short run stays whole, so it reads all of that. The parent may grow meanwhile, and neither run
 // needs the other afterward.
 //
-// A recording has no savepoints, and another program can overwrite it. So its first branch copies all events, see skim.go. Later
+// A recording has no savepoints, and another program can overwrite it. So its first branch copies all events, see branch_history.go. Later
 // ones share the past of that branch.
 //
 // Branch fails like Events, with ErrDisk, or with the error of an option.

@@ -21,9 +21,9 @@
 //	|-- shared windows --|-- run-up --|-- checked again --|-- its own events
 //	                  keyframe    savepoint              fork
 //
-// A recording has no savepoints, so its first branch makes some from its windows: see skim.go.
+// A recording has no savepoints, so its first branch makes some from its windows: see branch_history.go.
 //
-// A recording can grow again, as the same run: see reopen.go. A [DiskRun] keeps a run without any timeline.
+// A recording can grow again, as the same run: see appender.go. A [DiskRun] keeps a run without any timeline.
 //
 // The cluster's process has an appender too, which is often far behind. With [Appender.Skip], it borrows the past from the main process.
 //
@@ -40,10 +40,28 @@
 //
 // A short run is one whole timeline, and all functions work on it too.
 //
-// Code that only has a view uses parts.go: [Scan] reads its run part by part, and [LoadBetween] loads some of its past again.
+// Code that only has a view uses scan.go: [Scan] reads its run part by part, and [LoadBetween] loads some of its past again.
 //
-// replay/selection.go chooses the events of a keyframe. If a new question looks further back, follow the steps there.
+// replay/keyframe_selection.go chooses the events of a keyframe. If a new question looks further back, follow the steps there.
 //
 // The invariants need every event, so a window that is loaded later takes its violations from the index. The command check tests
 // the safety invariants again, and takes only liveness from an index.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - run: a whole run, with its digest and the summaries of its windows
+//   - reader: how a run is opened and read
+//   - file: a recording that is held open, and the stream of its events
+//   - index: the summaries and keyframes that a recording stores
+//   - cache: the indexes and converted runs in the user's cache
+//   - load: the timeline for a moment, or for a stretch of time
+//   - scan: how to read a whole run part by part
+//   - event: the events of a run by position, in memory or on disk
+//   - filter: the events that a filter selects, also if it asks about forgotten entries
+//   - pin: how old operations and their trees are added to a window
+//   - appender: how a growing run is cut into windows, and how another process borrows them
+//   - branch: a new run that shares the windows and the saved rules of its parent
+//   - spool: the temporary files that hold the windows of a growing run
 package window

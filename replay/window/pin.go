@@ -25,7 +25,7 @@ func With(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, 
 	return with(ctx, v, false, refs)
 }
 
-// WithLifetime is With, but each machine also comes with all that happened in its time. Explanations need that: see lifetime.go.
+// WithLifetime is With, but each machine also comes with all that happened in its time. Explanations need that: see pin_lifetime.go.
 func WithLifetime(ctx context.Context, v replay.View, refs ...cond.Ref) (_ replay.View, whole bool, err error) {
 	refs = withLostRequests(v, refs)
 	v, whole, err = with(ctx, v, true, refs)

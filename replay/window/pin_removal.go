@@ -4,11 +4,13 @@ import (
 	"maps"
 	"slices"
 
+	"raftscope/replay"
+	"raftscope/replay/cond"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
 
-// A tree has the removal of each truncated entry: see replay/tree_removal.go. This file pins it, and what explains it.
+// A tree has the removal of each truncated entry: see replay/tree_links.go. This file pins it, and what explains it.
 
 // entryRemoval says that an operation or a request has removed an entry, or has tried to.
 type entryRemoval struct{ entry, by sm.ID }
@@ -177,4 +179,113 @@ func (p *pinFinder) addNewest(kind *sm.Kind, moments map[machineOnNode]bool) err
 		}
 	}
 	return nil
+}
+
+// A real server can truncate entries of an earlier life, to which no link leads: see replay/entry_removal.go. Every keyframe has such
+// truncations. This file links them to all entries that they may have removed, and the timeline decides which ones they have.
+
+// unlinkedRemoval is a truncation with the indexes that it has no links to.
+type unlinkedRemoval struct {
+	machineOnNode
+	catalog.Range
+}
+
+func unlinkedRemovals(v replay.View) (all []unlinkedRemoval) {
+	for _, m := range v.ByKind(catalog.Truncate) {
+		if r := v.Timeline().Unlinked(m); r.Last > 0 {
+			all = append(all, unlinkedRemoval{machineOnNode{m.ID(), m.Node()}, r})
+		}
+	}
+	return all
+}
+
+// linkInherited adds the links from truncations to the entries of a window.
+func (g *linkGraph) linkInherited(truncations []unlinkedRemoval) {
+	for _, op := range truncations {
+		for _, h := range g.holders {
+			if h.snapshotOn == "" && h.node == op.node && h.id < op.id && op.Has(h.Index) {
+				g.removed = append(g.removed, entryRemoval{entry: h.id, by: op.id})
+				g.links = append(g.links, graphLink{cause: op.id, effect: h.id, forth: effects, back: causes})
+			}
+		}
+	}
+}
+
+// addInherited pins the entries of the pinned truncations, with their writes. Their windows are not about the truncations.
+func (p *pinFinder) addInherited() error {
+	for _, op := range p.unlinked {
+		if p.links[op.id]&effects == 0 {
+			continue
+		}
+		for n, w := range p.windows {
+			mayHaveEntry := w.From.Machine < op.id && w.Entries.First <= op.Last && op.First <= w.Entries.Last
+			if !mayHaveEntry {
+				continue
+			}
+			if err := p.followIn(n); err != nil {
+				return err
+			}
+		}
+	}
+
+	for r := range p.removals {
+		isOfPinned := func(op unlinkedRemoval) bool { return op.id == r.by && p.links[op.id]&effects != 0 }
+		if slices.ContainsFunc(p.unlinked, isOfPinned) {
+			p.add(r.entry, causes)
+		}
+	}
+	return p.followLinks()
+}
+
+// withLostRequests adds the requests that explain the removals among some machines. The reason of a truncation, or of a truncated
+// entry, is that of the request which has lost the entry. That takes the request's whole tree, with its retries.
+func withLostRequests(v replay.View, refs []cond.Ref) []cond.Ref {
+	if v.Timeline().FirstEvent() == 0 {
+		return refs
+	}
+
+	all := slices.Clone(refs)
+	for _, ref := range refs {
+		request := requestOf(v, firstRemoved(v, v.Find(ref)))
+		if request.Known() && !slices.Contains(all, request.Ref()) {
+			all = append(all, request.Ref())
+		}
+	}
+	return all
+}
+
+// firstRemoved returns the first entry that a truncation has removed, or the machine itself if it is a removed entry.
+// Otherwise it returns the zero view.
+func firstRemoved(v replay.View, m replay.MachineView) replay.MachineView {
+	switch {
+	case !m.Known():
+		return replay.MachineView{}
+	case m.Kind().Model() == catalog.Entry && (m.Removed() || m.RemovedBy().Known()):
+		return m
+	case m.Kind().Model() == catalog.Truncate:
+		for _, entry := range v.RemovedEntries(m.Machine) {
+			return entry
+		}
+	}
+	return replay.MachineView{}
+}
+
+// requestOf returns the write or the membership change that has made an entry, or the zero view. entry may be the zero view too.
+func requestOf(v replay.View, entry replay.MachineView) replay.MachineView {
+	if !entry.Known() {
+		return replay.MachineView{}
+	}
+	if write := v.Writer(entry.Machine); write.Known() {
+		return write
+	}
+
+	term, index, _ := entry.Position()
+	for c := entry; c.Known(); c = v.Timeline().At(c.BornEvent()).Entry("", term, index) {
+		for _, l := range v.Of(c.Machine).Causes() {
+			if l.Machine.Kind().Model() == catalog.ConfigChange {
+				return v.Of(l.Machine)
+			}
+		}
+	}
+	return replay.MachineView{}
 }

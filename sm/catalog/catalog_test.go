@@ -224,8 +224,8 @@ func fold(s string) string { return strings.ToLower(strings.ReplaceAll(s, "-", "
 func constants(t *testing.T) map[string]int {
 	t.Helper()
 	values := map[string]int{}
-	for _, file := range []string{"client.go", "membership.go", "log.go", "disk.go", "barrier.go", "rpc.go", "snapshot.go", "follower.go", "replication.go", "node.go"} {
-		f, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
+	for _, family := range []string{"client", "membership", "log", "disk", "barrier", "rpc", "snapshot", "follower", "replication", "node"} {
+		f, err := parser.ParseFile(token.NewFileSet(), "kind_"+family+".go", nil, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -26,6 +26,17 @@
 // The kinds are only data: the states, the moves between them, and what they mean. The docs
 // name functions of hashicorp/raft v1.7.3. If the doc of a state says "simulated", the
 // simulation decides how long it lasts.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - kind: each kind of operation with its states, the table of their traits, and how to add one
+//   - name: the names of states, attributes and links
+//   - text: the labels, subjects, reasons, errors and notes that events carry
+//   - fsm: what events say about a user's FSM, and the hash of the built-in one
+//   - violation: the causes of violations, and how a run records them
+//   - source: the kinds and texts of runs from real servers, server logs or dqlite
 package catalog
 
 import (

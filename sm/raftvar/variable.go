@@ -3,7 +3,7 @@
 // # Add a variable
 //
 //  1. Add its constant, and its row: specs in variable.go. It must be a uint64 in raft.
-//  2. If readers derive it from events, record raft's value instead: Probe.followCorruption in engine/probe/corrupted.go.
+//  2. If readers derive it from events, record raft's value instead: Probe.followCorruption in engine/probe/variables_corrupted.go.
 //  3. Add a scenario with its effect to internal/scenario/testdata/variables, and its row to docs/reference/language.md.
 package raftvar
 

@@ -43,12 +43,12 @@
 //
 //   - Time is virtual: [Bubble].
 //   - Each link, disk, state machine and client has its own random stream, from package fault.
-//   - Go's own random choices are seeded before control returns to raft: life.seed in life.go. Three of raft's timers draw without
+//   - Go's own random choices are seeded before control returns to raft: life.seed in node.go. Three of raft's timers draw without
 //     calling us, and continue the last seed: the snapshot check, a renewed heartbeat timeout, and a heartbeat after a backoff.
-//   - One goroutine runs at a time. The process has one processor, collect.go collects garbage at fixed points, and
+//   - One goroutine runs at a time. The process has one processor, determinism_gc.go collects garbage at fixed points, and
 //     runtimeseed.HoldMonitor prevents preemption.
-//   - The controller, which reads commands and writes events, depends on real time. So controller.go keeps its random choices
-//     apart from the run's. It also stays away from pools and caches that draw when they fill up: see jsonpool.go.
+//   - The controller, which reads commands and writes events, depends on real time. So determinism.go keeps its random choices
+//     apart from the run's. It also stays away from pools and caches that draw when they fill up.
 //
 // Code in this process must never:
 //
@@ -77,4 +77,29 @@
 // Type assertions, maps and go statements draw from the runtime's generators too. So even an optimization that removes one can
 // change a digest. runtimeseed.Source.Observe tells whether code draws. A number from the wrong stream rarely changes a digest.
 // To find one, log every random number of two runs with a patched runtime (go build -overlay).
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - world: the cluster itself, its bubble, its clock, and what differs on the wall clock
+//   - do: the entry to the code of each command, and whether a node can take it
+//   - run: commands that let time pass, their breakpoints and their timeouts
+//   - node: how a node is added, starts, freezes, crashes and shuts down
+//   - raft: raft's options and releases, the first leader, and reading or changing raft's memory
+//   - client: writes, reads, retries and background clients
+//   - admin: membership changes, leadership transfers, and a user's snapshots and restores
+//   - fault: how a fault is injected, and how it ends by itself
+//   - effects: what a fault changes, and the commands that undo it
+//   - disk: the simulated disk with its queue, faults, write cache and power cuts
+//   - log: a node's log store, and the newest entries in memory
+//   - host: errors of this computer's own disk, and files that vanish
+//   - app: the state machine on top of raft, built in or the user's
+//   - data: the built-in state machine's data on disk
+//   - serve: the user's code that calls raft, its handlers, and the checks for hangs and leaks
+//   - forge: replacing the files of stopped nodes
+//   - recover: raft.RecoverCluster on stopped nodes
+//   - truncate: running a plan that makes raft truncate a log
+//   - timeline: the cluster's own timeline, and the queue of events that wait for it
+//   - determinism: keeping the controller and the garbage collector from changing a run
 package cluster

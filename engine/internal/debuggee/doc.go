@@ -10,7 +10,7 @@
 //   - server.go runs the commands and writes the events. pipe.go reads and writes for it.
 //   - report.go sends the status, and pulse.go a sign of life during a long instant.
 //   - wall.go has what differs on the wall clock, and app.go and exit_*.go what a user's app needs.
-//   - copier.go leaves checkpoints.
-//   - look.go answers an engine.StackReader, and trap.go waits for Delve.
+//   - checkpoint.go leaves checkpoints.
+//   - stacks.go answers an engine.StackReader, and trap.go waits for Delve.
 //   - pauses.go pauses at random, to test that real time has no effect.
 package debuggee

@@ -14,4 +14,19 @@
 // path. Then a test in internal/lint fails when the function moves.
 //
 // To show another field of raft in the cockpit, add its path to the lists in variables.go.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - nodes: the goroutines of running nodes, and what each waits for
+//   - goroutine: tracebacks, frames, labels and the channels of a select
+//   - variables: reading and changing raft's private variables
+//   - future: raft's private futures
+//   - tracer: the stack of each event
+//   - metrics: raft's metrics, which show where raft is running
+//   - app: the user's code in a stack
+//   - census: the goroutines that run the user's code
+//   - blame: the app's line that has caused a crash or a hang
+//   - code: the addresses of this program's functions
 package peek

@@ -34,17 +34,17 @@
 //
 // Without these, runs can differ:
 //
-//   - GOMAXPROCS, GODEBUG and GOGC allow one goroutine at a time, and collections only at fixed points (engine/process.go).
+//   - GOMAXPROCS, GODEBUG and GOGC allow one goroutine at a time, and collections only at fixed points (engine/child.go).
 //   - An init that runs before package sync makes the type caches equal at the start (early/early.go). Otherwise a few
 //     processes select differently.
 //   - The linkname sched holds the lock of the monitor thread, which would preempt goroutines on a busy machine (monitor.go).
 //   - A jump in the mutex's clock fixes the order of its waiters. That needs writable code (mutexclock_linux_amd64.go).
-//   - ptrace sets the bytes behind the hash key, and so the order of an app's large maps (engine/hashkey_linux.go).
-//   - Equal pools and caches of encoding/json give equal draws in runs with snapshots (engine/internal/cluster/jsonpool.go).
+//   - ptrace sets the bytes behind the hash key, and so the order of an app's large maps (engine/child_hashkey_linux.go).
+//   - Equal pools and caches of encoding/json give equal draws in runs with snapshots (engine/internal/cluster/determinism.go).
 //
 // Without these, a feature is lost:
 //
-//   - Virtual time uses testing/synctest outside of a test (engine/internal/cluster/bubble.go).
+//   - Virtual time uses testing/synctest outside of a test (engine/internal/cluster/world_bubble.go).
 //   - A checkpoint is a raw clone of a process with one processor (engine/internal/forkproc/fork_linux.go). The fallback is
 //     engine/standby.go.
 //   - An app can block under a mutex because the linkname lastmoduledatap leads to the table of idle waits (idle.go).
@@ -52,11 +52,11 @@
 //   - The line at which an app exits comes from a seccomp filter on runtime.exit (engine/internal/debuggee/exit_linux.go).
 //   - The line at which an app hangs needs the main thread on macOS (thread.go), which has never run on a Mac. On Windows, the
 //     thread is made to call runtime.abort (engine/child_windows.go).
-//   - What goroutines wait for comes from the text of tracebacks and the fields of hchan (engine/internal/peek/traceback.go,
-//     engine/internal/peek/channels.go). Otherwise the source view shows less, and an app's hang has no line.
+//   - What goroutines wait for comes from the text of tracebacks and the fields of hchan (engine/internal/peek/goroutine.go,
+//     engine/internal/peek/goroutine_channels.go). Otherwise the source view shows less, and an app's hang has no line.
 //   - The first line of runtime.Stack names the bubble, and so the recorders that a panic may flush (engine/record/panics.go).
 //     Otherwise a panic next to another bubble becomes a fatal error.
-//   - That line also names the goroutine (engine/probe/goid.go). Otherwise a probe can take a heartbeat for another request.
+//   - That line also names the goroutine (engine/probe/runtime.go). Otherwise a probe can take a heartbeat for another request.
 //
 // # Support another release of Go
 //

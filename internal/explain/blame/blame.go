@@ -6,6 +6,18 @@
 //
 // A result stops at a step-down or a crash, because many writes share these, and a long run forgets what led to them.
 // Ask [StepDown] and [Crash] while their events are loaded. [Explain] does that for the views of one write.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - blame: the causes of a harm, how they are collected, and their roots
+//   - operation: the faults that have hit one operation
+//   - write: why a write was slow, has failed, or has got its fate
+//   - peer: what keeps a peer from answering, a follower behind, or a leader from a majority
+//   - leader: why a leader has stepped down or crashed, and why no node replaces it
+//   - loss: why an acknowledged write is gone
+//   - violation: the faults, edited files and changed variables behind a broken invariant
 package blame
 
 import (

@@ -81,7 +81,8 @@ func SlowingFault(op replay.MachineView) OperationFault {
 	return OperationFault{}
 }
 
-// FaultOf returns the [OperationFault] in an attribute. It ignores a hold, which may have ended, and a loss on a cut link, which is an [PeerAbsence].
+// FaultOf returns the [OperationFault] in an attribute. It ignores a hold, which may have ended, and a loss on a cut link, which is a
+// [PeerAbsence].
 func FaultOf(f catalog.Fault) OperationFault {
 	if f.Verb == "" || f.Verb == catalog.FaultHeld || f.Verb == catalog.FaultLost {
 		return OperationFault{}

@@ -12,4 +12,13 @@
 // a view keeps its whole part in memory. [StateAt] only says what is wrong at one moment.
 //
 // A [FiguresTable] compares the figures of several runs. A [TrafficWindow] has those of the last seconds, for the live view.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - survey: reads a run once, finds what is wrong, and lays that out as text
+//   - incident: the changes of the leader and the downtimes, for JSON and in words
+//   - figures: a survey as a few numbers, and a table that compares several runs
+//   - traffic: how a cluster under load has done lately, for the live view
 package health

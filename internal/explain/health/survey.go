@@ -11,6 +11,7 @@ import (
 	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/stuck"
+	"raftscope/internal/explain/testfail"
 	"raftscope/replay"
 	"raftscope/replay/rules"
 	"raftscope/replay/window"
@@ -242,4 +243,43 @@ func StateAt(v replay.View) MomentState {
 // IsWrong reports whether something is known to be wrong. A view may only claim health if the state is not Undecided either.
 func (s MomentState) IsWrong() bool {
 	return len(s.Violations)+len(s.Diverged)+len(s.Stuck)+s.Overdue > 0 || s.abandoned != "" || !s.History.OK()
+}
+
+// addFailure surveys a failed test again, up to its failure. So neither its cleanup nor other tests get into that outcome.
+func (s *Survey) addFailure(ctx context.Context, last window.Part) error {
+	f, hasFailed := testfail.Of(last.View)
+	if isChosenSpan := last.Cut || last.Since > 0; !hasFailed || isChosenSpan {
+		return nil
+	}
+
+	run := window.RunOf(last.Timeline())
+	from := 0
+	if f.Since > 0 {
+		before, err := run.AtTime(ctx, min(f.Since, f.At))
+		if err != nil {
+			return err
+		}
+		from = before.Events()
+	}
+	moment, err := run.AtTime(ctx, f.At)
+	if err != nil {
+		return err
+	}
+
+	then := Survey{WantsBugs: s.WantsBugs}
+	err = window.ScanBetween(ctx, moment, from, moment.Events(), func(p window.Part) error { return then.add(ctx, p) })
+	if err == nil {
+		s.Outcome.SetFailure(f, then.Outcome)
+	}
+	return err
+}
+
+// FirstLeader returns the event of the run's first leader. A table only lists it if clients have waited for it.
+func (s *Survey) FirstLeader() (_ periods.Event, ok bool) {
+	for _, e := range s.log.Events {
+		if e.Kind == periods.Leader {
+			return e, true
+		}
+	}
+	return periods.Event{}, false
 }

@@ -8,11 +8,11 @@
 //
 // Each key is checked by itself:
 //
-//  1. The raft log suggests an order (witness.go). If this order explains all answers, the key
+//  1. The raft log suggests an order (order_log.go). If this order explains all answers, the key
 //     is linearizable. The order is checked like any other, so a bug in raft cannot hide.
 //  2. Otherwise, a few answers often contradict each other, and porcupine can prove that fast
-//     (blame.go).
-//  3. Otherwise, porcupine searches all orders (search.go).
+//     (order_contradiction.go).
+//  3. Otherwise, porcupine searches all orders (order_search.go).
 //
 // # Which calls count
 //
@@ -40,4 +40,14 @@
 //
 // A key is "not checked" if the events do not say enough: the recording has no payload, a forged
 // log writes the key, or a restore has set it back. The recordings of real servers are never checked.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - call: a client's call, and the keys and values in its request and its answer
+//   - check: the check of a run and of each key, and what keeps a key from being checked
+//   - order: the three ways to find an order of the calls, or to prove that there is none
+//   - long: the check of a run that does not fit into memory
+//   - verdict: the result as text, as a table of calls and as JSON, with the reason for a violation
 package history

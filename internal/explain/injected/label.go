@@ -194,6 +194,8 @@ func diskPhrase(c grammar.Disk) faultPhrase {
 	disks := func(one, many string) faultPhrase {
 		return faultPhrase{[]string{c.Node}, []numberForms{{nodesMark + "'s disk " + one, "disks of " + nodesMark + " " + many}}}
 	}
+	//raftscope:covers diskState
+	//raftscope:except DiskHeal: it is the default
 	switch c.State {
 	case grammar.DiskFull:
 		return disks("is full", "are full")

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/explain/history"
+	"raftscope/internal/source"
 	"raftscope/replay"
 )
 
@@ -46,4 +47,39 @@ func ExplainRecording(v replay.View, verdict history.CheckVerdict) []Diagnosis {
 	var e Explainer
 	e.TakeLast(v, verdict)
 	return e.Diagnoses()
+}
+
+// Diverged says which nodes have wrong data, and why, in one line for each. After an injected fault, no rule says that.
+func Diverged(v replay.View) (lines []string) {
+	const blameless = ". That is no bug in raft"
+	running := slices.DeleteFunc(slices.Clone(v.Roster()), func(node string) bool { return !v.Node(node).Up })
+	var reason string
+	alike := 0
+	for _, node := range running {
+		if d, ok := v.Diverged(node); ok {
+			if lines = append(lines, d.String()+blameless); len(lines) == 1 {
+				reason = d.Reason
+			}
+			if v.Node(node).Hash == v.Node(running[0]).Hash {
+				alike++
+			}
+		}
+	}
+	if alike > 1 && alike == len(running) {
+		return []string{"all running nodes have the same wrong data. On " + running[0] + ", " + reason + blameless}
+	}
+	return lines
+}
+
+// Advice says what to do with a violation that no finding explains. raft is the version that has made the run.
+func Advice(raft string) string {
+	if raft == source.LocalCopy {
+		return "Raft is a local copy, so your change may be the cause. Try this scenario on unchanged raft."
+	}
+	return "It may be a bug in raft, or a mistake in raftscope. Please report it to raftscope first, with the scenario. CONTRIBUTING.md says how."
+}
+
+// SuspectsCopy reports whether a local copy of raft may have caused one of the violations.
+func SuspectsCopy(raft string, all []Diagnosis) bool {
+	return raft == source.LocalCopy && slices.ContainsFunc(all, func(d Diagnosis) bool { return d.Class.New() && !d.Class.InApp() })
 }

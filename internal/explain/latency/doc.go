@@ -28,5 +28,23 @@
 //  3. If its sentence needs new words, add a type: Blocker in blocker.go.
 //  4. Add a case to path_test.go, and a row to the table of causes in docs/reference/causes.md.
 //  5. Let the experiments test it, as internal/explain/facts/doc.go describes.
-//  6. If no link leads from the write to what it waits for, let long runs keep that: see replay/selection.go.
+//  6. If no link leads from the write to what it waits for, let long runs keep that: see replay/keyframe_selection.go.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - path: the critical path of one write: its stages, its retries, and its totals by cause
+//   - cause: the resources that a write can wait for, and which of them made it slow
+//   - blocker: what a chain of waits consists of, with the words for each blocker
+//   - tracer: how a path is built, and how writes share and report their waits
+//   - leader: the stages in which a write only depends on its own node
+//   - node: waits for a node's main goroutine, disk or state machine, and for a paused process
+//   - replication: waits for a follower: its requests, their retries, and its absence
+//   - stall: times in which a leader lacks a majority, and what delays each late follower
+//   - waiters: the reverse of a path: who waits for a disk operation
+//   - survey: how the finished writes of a run are added up, part by part
+//   - histogram: durations and their percentiles
+//   - summary: the results of a survey as figures, text, JSON and lists of writes
+//   - bars: the bars, the rows of waits and the time axis of a tree
 package latency

@@ -1,12 +1,15 @@
 package narrate
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/blame"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/latency"
+	"raftscope/internal/explain/stuck"
 	"raftscope/replay"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -148,4 +151,85 @@ func queueFinding(v replay.View, whatIs, node string, since sm.Time) explainedHe
 		why = node + " has committed up to entry " + itoa(v.Node(node).Commit) + ". Its raft continues when the FSM takes the next batch."
 	}
 	return newHeadline(whatIs+" waiting for "+s.Reason(), why)
+}
+
+// withDetour adds to a finding that a node's address is wrong, and what repairs that.
+func withDetour(f explainedHeadline, d replay.Detour) explainedHeadline {
+	f.More = human.Sentence(d.String())
+	switch d.Reaches {
+	case "":
+		f.Why = "Raft only uses the addresses in its configuration, even if " + d.To + "'s own messages arrive."
+	case d.From:
+		f.Why = "A leader that gets its own AppendEntries steps down."
+	default:
+		f.Why = "No request names its receiver. So " + d.Reaches + " answers, and " + d.From + " counts that for " + d.To + "."
+	}
+	f.Why += " To repair the address, add " + d.To + " again, or recover."
+	return f
+}
+
+// detourOf returns a wrong address that explains a machine.
+func detourOf(v replay.View, m replay.MachineView) (replay.Detour, bool) {
+	switch {
+	case !m.Known():
+		for _, name := range v.Roster() {
+			if d, ok := v.DetourTo(name); ok {
+				return d, true
+			}
+		}
+	case facts.IsKind(m, catalog.Node) && m.Open():
+		return v.DetourTo(m.Node())
+	case facts.IsKind(m, catalog.Election):
+		for l := range m.EffectsBack {
+			if d, ok := v.Of(l.Machine).Detour(); ok {
+				return d, true
+			}
+		}
+	case facts.IsKind(m, catalog.Replication) && m.Open():
+		return v.Detour(endsOf(m))
+	}
+	return m.Detour()
+}
+
+// withStuck puts the worst thing that is stuck first, or else a large snapshot, in the finding about the cluster or about a running node.
+func withStuck(v replay.View, f explainedHeadline, m replay.MachineView) explainedHeadline {
+	var node string
+	if m.Known() {
+		if facts.IsKind(m, catalog.Exec) && m.Open() {
+			return withOversized(v, f, m)
+		}
+		if !facts.IsKind(m, catalog.Node) || !m.Open() {
+			return f
+		}
+		node = m.Node()
+	}
+	if all := Shipments(v, node); len(all) > 0 {
+		f.Text, f.More = human.Sentence(all[0]), f.Text
+	}
+	if worst, ok := stuck.On(v, node); ok {
+		f.Text, f.More = human.Sentence(worst.Line), f.Text
+		if f.Shutdown = worst.Kind == stuck.Shutdown; f.Shutdown {
+			f.More = "" // it would repeat the line, or call the node a leader
+		}
+	}
+	return f
+}
+
+// withOversized says that an open write will never get its majority, if that is so.
+func withOversized(v replay.View, f explainedHeadline, write replay.MachineView) explainedHeadline {
+	if batch, ok := facts.OversizedForMajority(v, write.Node()); ok {
+		f.Text, f.More = human.Sentence(callName(write)+" is waiting for "+stuck.Oversized(batch)), ""
+	}
+	return f
+}
+
+// withPayload adds the bytes of a message or a disk operation to its finding, if they matter.
+func withPayload(v replay.View, f explainedHeadline, m replay.MachineView) explainedHeadline {
+	if facts.IsKind(m, catalog.Install) {
+		m = cmp.Or(facts.CauseAs(v, m, catalog.ArrivesAs), m)
+	}
+	if p := m.Payload(); p.Known() && !facts.IsKind(m, catalog.Entry) {
+		f.Text = strings.TrimSuffix(f.Text, ".") + " (" + p.WithWire() + ")."
+	}
+	return f
 }

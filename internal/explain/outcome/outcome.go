@@ -44,7 +44,7 @@ const (
 	Other       ItemKind = "event" // crashes, step-downs or failed requests that are alike, and that no other item quotes
 )
 
-// worstFirst orders the kinds where the size of their items does not: see rank.go.
+// worstFirst orders the kinds where the size of their items does not: see item_rank.go.
 var worstFirst = []ItemKind{
 	Lost, Violation, WrongData, NotLinearizable, Panic, Stuck, Unjoined, Undecided, Answers, ApplyError, StoreError,
 	Stall, Failed, Twice, Slow, StaleReads, FailedReads, Other, Lag,
@@ -270,4 +270,26 @@ func (o *Outcome) Opening() (_ ViewTarget, ok bool) {
 		return ViewTarget{o.Test.Events, worst.Operation}, true
 	}
 	return worst.ViewTarget, ok
+}
+
+// Omit adds omissions before those that the outcome has. The events cannot show what their file lacks, so only their reader knows.
+func (o *Outcome) Omit(more omission.List) {
+	o.Omissions = slices.Concat(more, o.Omissions)
+	if o.Failure != nil {
+		o.Failure = new(*o.Failure) // copies of the outcome share it
+		o.Failure.Then.Omit(more)
+	}
+}
+
+// Terse returns a copy whose words leave out the omissions, for a reader who is told them elsewhere. It still gives no all-clear.
+func (o *Outcome) Terse() *Outcome {
+	terse := *o
+	terse.isTerse = true
+	return &terse
+}
+
+// IsEmpty reports whether there is nothing to say: no write, no item, no failure and no omission.
+func (o *Outcome) IsEmpty() bool {
+	hasOmissions := len(o.Omissions) > 0 && !o.isTerse
+	return o.Counts.All()+len(o.Items) == 0 && o.Failure == nil && !hasOmissions
 }

@@ -97,7 +97,7 @@ type RunOrigin struct {
 	Unlisted  int    // events beyond eventsMax, which have no borders either
 }
 
-// eventsMax bounds the memory of a [EventLog].
+// eventsMax bounds the memory of an [EventLog].
 const eventsMax = 2048
 
 // EventLog has the observed events of a run. The zero value is ready.

@@ -2,18 +2,19 @@
 //
 // It changes no file of that module, and needs no library that raft does not. Go's -overlay flag shows the compiler other files than the disk has:
 //
-//  1. args.go finds the packages and the flags in the command line, and list.go asks "go list" for their files.
-//  2. rewrite.go wraps each raft.NewRaft in a call of package hook, and tells that package when a test begins. plan.go picks the files.
+//  1. args.go finds the packages and the flags in the command line, and build_list.go asks "go list" for their files.
+//  2. rewrite.go wraps each raft.NewRaft in a call of package hook, and tells that package when a test begins. rewrite_plan.go picks the files.
 //  3. recorder.go fits package hook and the recorder to the build's libraries. A //go:build line in each file selects their version
 //     of the language, so the user's go line stays.
-//  4. unpack.go makes them a module in raftscope's cache. Its path is the same in each run, so Go's build cache works. modfile.go
+//  4. recorder_unpack.go makes them a module in raftscope's cache. Its path is the same in each run, so Go's build cache works. build_modfile.go
 //     requires it in a copy of go.mod.
 //  5. For tests, rewrite_raft.go inserts calls of package plug into raft itself: they see ApplyLog, raft's panics and its own
-//     calls of NewRaft. plugged.go puts them into the overlay, or into a copy if raft is in the module cache.
+//     calls of NewRaft. rewrite_raft_copy.go puts them into the overlay, or into a copy if raft is in the module cache.
 //  6. rewrite_testing.go makes Go's package testing report each failure to package hook.
-//  7. run.go runs the command. failures.go then prints what happened in the clusters of failed tests, and checks all others.
+//  7. run.go runs the command. report_failures.go then prints what happened in the clusters of failed tests, and checks all others.
 //
-// The overlay does not reach three things: Go's module cache, vendor/modules.txt (see unpack.go), and the tool for coverage (see cover.go).
+// The overlay does not reach three things: Go's module cache, vendor/modules.txt (see recorder_unpack.go), and the tool for coverage
+// (see build_cover.go).
 //
 // # What a build records
 //
@@ -29,4 +30,16 @@
 //
 // Recorder in the root package names its directories. In those, use nothing of Go that is newer than goOldest, and import no
 // new library. Use what is new in raft through engine/internal/tap/newer.go. The files in standin replace those that a user's module cannot build.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - run: running the go command, and passing signals to it
+//   - args: the go command's packages and flags
+//   - build: what the build needs: its packages, the overlay, a copy of go.mod, and coverage
+//   - rewrite: the insertions into the user's files, into raft and into package testing
+//   - recorder: the recorder's sources, as a module in the cache
+//   - clusters: the recordings of the tests' clusters, and their directories
+//   - report: what happened in the clusters of failed tests
 package gocmd

@@ -1,6 +1,7 @@
 package join
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"slices"
@@ -8,6 +9,9 @@ import (
 
 	"raftscope/engine/record/calls"
 	"raftscope/internal/explain/unjoined"
+	"raftscope/recorder/wire"
+	"raftscope/replay/frames"
+	"raftscope/replay/load"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
 )
@@ -143,4 +147,110 @@ func (r *retracer) lifeOf(s *Stretch) *retracedLife {
 		}
 	}
 	return nil
+}
+
+// Recordings are the recordings of some servers, as a load.Source.
+type Recordings struct {
+	Paths   []string
+	Options Options // its Progress and Waits are not used
+}
+
+// surveySpeed is about how much faster Open reads a byte than Retrace. Without it, the progress would jump to two thirds.
+const surveySpeed = 16
+
+// Read implements load.Source. It fails with the error of Open or Retrace.
+func (f Recordings) Read(ctx context.Context, to load.Sink) error {
+	var surveyed int64 // how many bytes Open has read
+	limited := &limitedSink{Sink: to}
+	opening := true
+	f.Options.Progress = func(read, total int64) {
+		limited.size = max(limited.size, total/3) // each byte is read three times
+		if opening {
+			surveyed = read
+			to.Reached(read/surveySpeed, total/2)
+		} else {
+			to.Reached(read-surveyed+surveyed/surveySpeed, total-surveyed+surveyed/surveySpeed)
+		}
+	}
+	f.Options.Waits = to.Waits // Events has passed on all events by then
+	run, err := Open(ctx, f.Paths, f.Options)
+	opening = false
+	if err != nil {
+		return err
+	}
+	defer run.Close()
+	if err := to.AddKinds(catalog.JoinedSpecs()); err != nil {
+		return err
+	}
+	return Retrace(ctx, run, limited)
+}
+
+// denser is how many times more a byte may stand for than in the recording of a run. That allows 48 kB of memory. The densest
+// file that a recorder writes has ten writes in each byte, which need 37 kB.
+const denser = 512
+
+// limitedSink is a sink that takes only as many events as files of a size can have.
+type limitedSink struct {
+	sm.Sink
+	size int64
+	room frames.MemoryBudget
+}
+
+// Take implements sm.Sink.
+func (l *limitedSink) Take(events []sm.Event) error {
+	if len(events) > 0 {
+		if err := l.room.Take(&frames.Frame{Kind: wire.FrameEvents, Events: events}, denser*l.size, 0); err != nil {
+			return err
+		}
+	}
+	return l.Sink.Take(events)
+}
+
+// retraceClock is the time of the current step. It is the tracker's clock, and the runtime of the probes.
+type retraceClock struct {
+	now     sm.Time
+	stretch *Stretch       // of the last step
+	at      sm.Time        // of the last step, according to the source
+	timers  []retraceTimer // the first one is due first
+
+	heartbeat calls.Op // that the current call is for, or zero; it stands for the goroutine
+}
+
+type retraceTimer struct {
+	due sm.Time
+	f   func()
+}
+
+// advance moves the clock to a step, and reports whether that begins a new instant. Two servers never share an instant: the
+// tracker would order them by name, and so an answer could come before its request.
+func (c *retraceClock) advance(step Step) bool {
+	if step.Stretch == c.stretch && step.At == c.at {
+		return false
+	}
+	for len(c.timers) > 0 && c.timers[0].due < step.At {
+		t := c.timers[0]
+		c.timers = c.timers[1:]
+		c.now = max(c.now, t.due)
+		t.f()
+	}
+	if c.stretch != nil {
+		c.now++
+	}
+	c.now, c.stretch, c.at = max(c.now, step.At), step.Stretch, step.At
+	return true
+}
+
+// Now implements sm.Clock.
+func (c *retraceClock) Now() (sm.Time, int64) { return c.now, int64(c.now) }
+
+// probeRuntime implements probe.Runtime.
+type probeRuntime struct{ *retraceClock }
+
+func (r probeRuntime) Now() time.Time   { return time.Unix(0, int64(r.now)) }
+func (r probeRuntime) Goroutine() int64 { return int64(r.heartbeat) }
+
+func (r probeRuntime) AfterFunc(d time.Duration, f func()) {
+	t := retraceTimer{r.now + sm.Time(d), f}
+	i, _ := slices.BinarySearchFunc(r.timers, t.due, func(t retraceTimer, due sm.Time) int { return cmp.Compare(t.due, due) })
+	r.timers = slices.Insert(r.timers, i, t)
 }

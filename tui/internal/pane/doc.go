@@ -15,10 +15,10 @@
 //  1. Write a package below this one. Its type embeds [Base] and implements [View].
 //  2. Number it in tui/view.go, and create it: newPanes in tui/display.go.
 //  3. Name it: Views in tui/internal/prompt/read_settings.go.
-//  4. Add its number as a key, in tui/keymap.go.
+//  4. Add its number as a key, in tui/input_keymap.go.
 //
 // A [View] can also be a page of view 1, like the tree, the voters and the live view. Then it needs no number, only a row in
-// tui/viewpage.go. tui/doc.go has the steps.
+// tui/view.go. tui/doc.go has the steps.
 //
 // # Design of the screen
 //
@@ -43,4 +43,18 @@
 //   - Text from a recording can contain anything. Pass it through grid.Clean.
 //
 // docs/dev/testing.md says how to check a screen.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - pane: the interfaces of panes, and the cursor of a list
+//   - action: what a pane or a dialog asks the cockpit to do
+//   - scene: what a frame shows, the facts about its subject, and short names for nodes
+//   - entries: reading and drawing the log entries that are on the screen
+//   - vote: the signs for voters' answers
+//   - timeline: the bar in the second row of the screen, and its marks
+//   - scan: adding up or filtering a run or a time range in steps, so that the screen never waits
+//   - source: the stacks and variables that the source view shows, which are collected in the background
+//   - terminal: starting Bubble Tea, suspending it, and lending the terminal to another program
 package pane

@@ -8,5 +8,5 @@
 // Red and green are for signs, never for sentences. Each term has a color, which is the background of its committed entries.
 //
 // Each sign in marks.go has one meaning. Never write a second version for ASCII, because the screen is translated as a whole.
-// Explain a new sign in tui/internal/dialog/help_signs.go.
+// Explain a new sign in tui/internal/dialog/help_glossary.go.
 package theme

@@ -17,4 +17,16 @@
 // If trials start from servers' files, a server without files stays down until the faults heal, and then starts empty.
 //
 // To add a fault, add an action to a family. Families lists them.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - run: the trials of one seed, and running them in parallel
+//   - options: what a seed tries, and the options of its clusters
+//   - trial: one cluster, with its random choices, its rounds of faults and its healing
+//   - start: clusters that start from servers' files or from an invented history
+//   - action: the families of faults and requests that a trial chooses from
+//   - app: trials with a user's own FSM or service
+//   - coverage: which states and moves were reached under which faults
 package random

@@ -18,4 +18,17 @@
 // again with other random timeouts.
 //
 // The result keeps at least three nodes, and may not be the shortest scenario that exists.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - shrink: the entry point, its options and its result
+//   - search: the order in which edits are tried
+//   - edit: the edits that make a script shorter or simpler
+//   - script: a scenario as the shrinker edits it
+//   - lab: testing whether a script still shows the violation
+//   - runner: running one script, and adapting it to what the cluster does
+//   - rename: giving a command other nodes
+//   - text: the resulting scenario, and the comments that explain it
 package shrink

@@ -108,7 +108,7 @@ const (
 	NeighborFailed Kind = "neighbor-failed" // any of these, but of another program on the host: Crash
 )
 
-// Lines in which the application tells of its own life. lifecycle.go has their wordings.
+// Lines in which the application tells of its own life. message_lifecycle.go has their wordings.
 const (
 	Launched     Kind = "launched"      // the process starts. Reason: AwaitsUnseal
 	Advertised   Kind = "advertised"    // it gives its address or its ID. Reason: HasEntries
@@ -120,7 +120,7 @@ const (
 	LoadedBackup Kind = "loaded-backup" // it has replaced its data with a command, not with raft's Restore
 )
 
-// Lines in which the application tells who leads. They stand in for raft's INFO lines. lifecycle.go has their wordings.
+// Lines in which the application tells who leads. They stand in for raft's INFO lines. message_lifecycle.go has their wordings.
 const (
 	NowLeads      Kind = "now-leads"
 	NoLongerLeads Kind = "no-longer-leads"

@@ -2,12 +2,27 @@
 //
 // Each row is a machine, below the one that caused it. Its words and its state are on the left (caption.go). On the right, all
 // bars share one axis (bar.go), so you see what happened at once, and what waited for what. A bar names its states, and a
-// strip lists those of the selected row (strip.go). The axis folds long pauses (axis_fold.go).
+// strip lists those of the selected row (draw_state_strip.go). The axis folds long pauses (axis_fold.go).
 //
-// A write has check marks (progress.go), and shares the screen with what has decided its course (request.go). In a low pane,
-// rows fold into their causes (height.go, folded.go), except for those that matter most (pins.go).
-// A truncation has the lost writes below it (lost.go), and a disk operation its transaction (transaction.go), its waiters and its
-// entries (disk.go).
+// A write has check marks (draw_check_marks.go), and shares the screen with what has decided its course (request.go). In a low pane,
+// rows fold into their causes (fold_height.go, fold_summary.go), except for those that matter most (rows_pinned.go).
+// A truncation has the lost writes below it (request_lost_writes.go), and a disk operation its transaction (disk_transaction.go), its
+// waiters and its entries (disk.go).
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - tree: the pane, with its cursor, keys and clicks
+//   - rows: which operations get a row, and in which order
+//   - request: what a write shows besides its effects: faults, elections, retries and lost writes
+//   - disk: the transaction, the waiters and the entries of a disk operation
+//   - fold: fitting a tree into the pane's height, and what the user has folded
+//   - caption: the words of a row
+//   - axis: the time axis, which folds long pauses
+//   - bar: a row's time along the axis
+//   - draw: the columns, the check marks of a write, and the states of the selected row
+//   - list: the lists of operations that take the tree's place if there is no subject
 package tree
 
 import (

@@ -55,7 +55,8 @@ func recentSentences(s *pane.Scene, n int, old []sentenceLine) (lines []sentence
 // narrator returns the sentence for some events between two commands.
 type narrator func(t *replay.Timeline, from, to int) string
 
-// sentencesOfInstant is recentSentences for some events of one instant. A fault that ends by itself joins the sentence before it, which may be its cause.
+// sentencesOfInstant is recentSentences for some events of one instant. A fault that ends by itself joins the sentence before it,
+// which may be its cause.
 func sentencesOfInstant(s *pane.Scene, from, to int, old []sentenceLine, narrator narrator) (lines []sentenceLine) {
 	t := s.View.Timeline()
 	told := false  // a command needs no line if its effects have one

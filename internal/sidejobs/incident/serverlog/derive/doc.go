@@ -3,7 +3,7 @@
 //	story, err := serverlog.Read(ctx, inputs, serverlog.Options{})
 //	t, err := derive.Timeline(story)
 //
-// The run has kinds of its own (sm/catalog/derived.go), because logs show less than probes do. Nothing is made up: there are no
+// The run has kinds of its own (sm/catalog/source_logs.go), because logs show less than probes do. Nothing is made up: there are no
 // messages, entries or commit indexes, and each change has the line that shows it.
 //
 //   - Each line is an instant. Lines with the same time are a nanosecond apart, so that you can step through them.

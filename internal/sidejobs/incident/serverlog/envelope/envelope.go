@@ -1,12 +1,23 @@
 // Package envelope takes raft's messages out of what loggers, collectors and people wrap around them.
 //
-// It first finds a record: a line (text.go), a JSON value (json.go), a row (table.go), or pairs of keys and
-// values (pairs.go). A field of a record can hold another record (record.go). The innermost has the message:
+// It first finds a record: a line (format_text.go), a JSON value (format_json.go), a row (format_table.go), or pairs of keys and
+// values (format_logfmt.go). A field of a record can hold another record (record.go). The innermost has the message:
 //
 //	May 24 14:01:43 host-1 nomad[813]: 2018-05-24T14:01:43.021Z [WARN]  raft/raft.go:880: nomad.raft: failed to contact: ...
 //	                Name   Program     Time                     Level                     Logger      Message
 //
 // It does not decide which of a line's names is the server, because one line cannot tell.
+//
+// # Topics
+//
+// The name of each file begins with its topic:
+//
+//   - envelope: the scanner, its input, and the lines that are not raft's
+//   - format: plain text with its prefixes and headings, JSON, logfmt and tables
+//   - record: the fields of a record, and the records inside them
+//   - name: the words that can be a server's name
+//   - time: timestamps, dates and time zones
+//   - vocabulary: recognizing raft's messages before a line is parsed
 package envelope
 
 import (
