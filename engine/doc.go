@@ -11,8 +11,6 @@
 // This package is the side of the main process. Package engine/internal/debuggee is the other side, and runs the cluster of
 // package engine/internal/cluster. Package engine/internal/protocol defines what goes through the pipe between them.
 //
-// If the process dies or falls silent, death_blame.go finds the line at fault.
-//
 // # Acting in the past
 //
 // [Resume] returns a session at an earlier moment. It repeats the commands so far in a new process, and compares every event.

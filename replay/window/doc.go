@@ -12,7 +12,7 @@
 // each node's state. Other events there have no type, and ByKind lacks their machines. Later events can be about forgotten
 // entries, so Timeline.Machine can be nil for any event.
 //
-// A [Appender] takes the events of a run as they come, and replaces its timeline from time to time. It hands the rules from one
+// An [Appender] takes the events of a run as they come, and replaces its timeline from time to time. It hands the rules from one
 // timeline to the next.
 //
 // A [Branch] shares the windows of its parent, which never change. It builds one timeline from a keyframe. At the last savepoint,

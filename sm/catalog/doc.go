@@ -18,8 +18,6 @@
 // Dqlite returns those of another program, whose traces can be imported. DerivedSpecs returns those of a run that is derived from
 // server logs, and JoinedSpecs those of a run that is joined from the recordings of real servers.
 //
-// kind_traits.go has a row for each kind, with the traits that it shares with others. kind_recipe.go says how to add a kind.
-//
 // The package also has the texts that events carry, like Label, Rejection and Hold. Writers call String and
 // readers call the type's parser. These texts are file format, so no other package spells them out.
 //

@@ -32,7 +32,7 @@
 // same result. A key that needs more is "not decided". That can only happen if the order of the
 // log does not explain its answers.
 //
-// A run that comes in windows has a [LongChecker] history, which forgets old calls. If the order of the
+// A run that comes in windows gets a [LongChecker], which forgets old calls. If the order of the
 // log does not explain one of its keys, only a contradiction among the newer calls decides it.
 // If it has more keys than fit into memory, it is read several times.
 //

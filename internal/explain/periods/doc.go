@@ -18,12 +18,12 @@
 //
 // # Data flow
 //
-//	var log periods.EventLog     // the events
+//	var log periods.EventLog    // the events
 //	var sheet periods.SliceSums // the sums, in short slices of time
 //	log.Read(part)
 //	err := writes.Add(ctx, part, sheet.Observer(&log), new(latency.PathCache)) // a latency.Survey
 //	sheet.ReadOthers(ctx, part.View, part.From, &log)
-//	sheet.Finish(&log) // or Bound, if more parts follow
+//	sheet.Finish(&log) // or LimitMemory, if more parts follow
 //	table := sheet.Table(&log, span, now, rows)
 //
 // Both only keep values, and their memory is bounded. A short incident keeps its figures in a run of any length: see sums_memory.go.

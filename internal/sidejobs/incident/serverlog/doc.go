@@ -16,7 +16,7 @@
 //
 // In a long log, steps 1 and 5 run ahead on a second core (read_pipe.go), and step 7 uses both (find.go, find_thinning.go).
 //
-// The data directories can overrule step 6 (chronicle_stored.go). Story.Page chooses the headline (chronology_headline.go).
+// The data directories can overrule step 6 (chronicle_stored.go). Story.headline chooses the headline (chronology_headline.go).
 //
 // It knows the wording of raft 1.0.0 to 1.7.3.
 //
