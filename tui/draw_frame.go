@@ -166,7 +166,7 @@ func (d *display) layoutInputs(st *runStatus, sheet walk.PageLayout) layoutInput
 	return s
 }
 
-// hasTreeFrame reports whether the page on the screen has the frame of layout_tree.go.
+// hasTreeFrame reports whether the page on the screen has the frame of layout_tree_frame.go.
 func (d *display) hasTreeFrame() bool { return d.page().has(framesTree) && !d.onFiles() }
 
 // layOut divides the screen, and lays out the texts whose rows depend on that.

@@ -54,7 +54,7 @@ type layoutInputs struct {
 	w, h     int
 	view     viewNumber
 	shows    viewPage
-	isTree   bool // it has the frame of layout_tree.go, and none of the next five rows
+	isTree   bool // it has the frame of layout_tree_frame.go, and none of the next five rows
 	nodes    int
 	extra    int  // rows of the cluster besides its header and its nodes
 	headline int  // rows that the headline needs

@@ -48,7 +48,7 @@ const (
 	explainsItself                        // it needs no explanation next to it
 	sumsUp                                // its headline is about the cluster, so it already says what is wrong
 	restless                              // its headline changes without a key, and the rows below must stay where they are
-	framesTree                            // it has the frame of layout_tree.go
+	framesTree                            // it has the frame of layout_tree_frame.go
 	timeless                              // it is about no single moment, so it covers the cluster and the words
 )
 

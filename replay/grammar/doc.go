@@ -28,9 +28,9 @@
 //
 // Then run the tests that walk the table, with your verb as NAME. They try your example, and say what is missing and where it goes:
 //
-//	RAFTSCOPE_TESTS=full go test -run EveryVerb/NAME \
+//	RAFTSCOPE_TESTS=full go test -tags slow -run EveryVerb/NAME \
 //		./replay/grammar ./recorder/strip ./internal/{scenario,sidejobs/explore/random,sidejobs/explore/shrink} ./tui/internal/{prompt,dialog}
-//	go test -run 'EveryVerbHasASentence|EveryFaultHasALabel' ./internal/explain/{narrate,injected}
+//	go test -tags slow -run 'EveryVerbHasASentence|EveryFaultHasALabel' ./internal/explain/{narrate,injected}
 //
 // They ask for these things:
 //

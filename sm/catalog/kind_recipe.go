@@ -50,6 +50,11 @@ package catalog
 //     World.newCall in engine/internal/cluster/client.go.
 //   - Word its label: requestWords in internal/explain/narrate/label.go. Explain its errors:
 //     ErrorOf in internal/explain/facts/call_error.go.
+//   - If raft keeps such calls in a map or a bounded queue, limit those in flight: clientLocks in engine/internal/cluster/client.go.
+//   - Name its end for "break" and "run until": Events in replay/grammar/synonym/synonyms.go.
+//   - Say what it promises: commandInterval.wrongEffect in internal/explain/knownbugs/violation_healthy_cluster.go.
+//   - If it can wait for a disk, list it among the waiters: DiskOperation.readOthers in internal/explain/latency/waiters.go.
+//   - If a lesson can ask for it, give it a word: requests in internal/scenario/lesson/missing.go.
 //
 // For any kind:
 //

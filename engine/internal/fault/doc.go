@@ -16,8 +16,8 @@
 //
 // # Add a fault
 //
-// Any fault begins as a command. Add that first, and run its tests, as replay/grammar/doc.go describes. Then follow the steps for its
-// sort below. When they say "run the lint", run this. It names each switch, map and list that lacks your fault, with its file and line:
+// Any fault begins as a command. Add that as replay/grammar/doc.go describes, and follow the steps for its sort below. When they say
+// "run the lint", run this. It names each switch, map and list that lacks your fault, with its file and line:
 //
 //	go test -tags slow ./internal/lint -run TestClaimsToCover
 //
@@ -31,14 +31,16 @@
 //  1. Add its constant: FaultVerb in replay/grammar/fault.go. If it has options, print them: Fault.String in replay/grammar/fault.go.
 //     Pass them on to the board: ruleOf in engine/internal/cluster/fault.go, and Rule in engine/internal/fault/rule.go.
 //  2. Add the word that recordings use for it, like FaultDuplicated in sm/catalog/text_faults.go.
-//  3. Run the lint. Its places read the options, inject the fault, offer it in the menu of the key x, and explain it.
+//  3. Run the lint. Its places read the options, inject the fault, offer it in the menu of the key x, and explain it. Give its item
+//     a key that does not move the cursor, and say when it is refused: menuBuilder.onThis in tui/internal/dialog/faults_inflight.go.
 //  4. If a delay or an existing [Outcome] is not enough, keep the effect in a field: Op in engine/internal/fault/op.go.
 //  5. Act on that effect. An Op does not have the content of a message, and a message only arrives if its outcome is [Arrived].
 //     For a request, see Network.carryOnce in engine/internal/simnet/deliver.go, and engine/internal/simnet/retransmit.go.
 //     For a response, see Endpoint.answered in engine/internal/simnet/deliver.go.
 //     For a disk, see disk.carry in engine/internal/cluster/disk.go.
 //  6. Let the search inject it: netFamily in internal/sidejobs/explore/random/action_network.go. To count it, give it a constant and a word:
-//     faultKind.String in internal/sidejobs/explore/random/coverage_fault.go.
+//     faultKind.String in internal/sidejobs/explore/random/coverage_fault.go. The tests of the search's runs then need its words too, in
+//     internal/testing/oracle.
 //
 // If it takes by=, let the short forms accept a bare duration: faultRule in replay/grammar/synonym/nodes.go.
 //
@@ -63,7 +65,10 @@
 //   - hasMoreToTell in internal/explain/narrate/reason_waiting.go
 //   - messageFaultWords in internal/explain/narrate/election_votes.go
 //   - ByUser in internal/explain/stuck/operation.go
-//   - lossRemark in tui/internal/pane/tree/caption_message.go
+//
+// Views then call the message dropped. For a word of its own, add a constant like this one, and run the lint again:
+// LackDropped in internal/explain/facts/replication_lack.go. Also change LossWords in internal/explain/latency/bars.go, and
+// MessageLoss.after in internal/explain/latency/blocker_replication.go.
 //
 // # A fault on a node
 //

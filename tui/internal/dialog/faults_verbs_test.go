@@ -17,7 +17,7 @@ func TestEveryVerbOfAFaultIsInTheMenu(t *testing.T) {
 		switch excused := v.NotInMenu != ""; {
 		case v.Class != grammar.FaultClass:
 		case !seen[v.Name] && !excused:
-			t.Errorf("no menu offers %s. Add it to menuBuilder.more in tui/internal/dialog/faults_more.go, or say why not: NotInMenu in its row", v.Name)
+			t.Errorf("no menu offers %s. Add it as engine/internal/fault/doc.go describes, or say why not: NotInMenu in its row", v.Name)
 		case seen[v.Name] && excused:
 			t.Errorf("a menu offers %s. Delete NotInMenu from its row", v.Name)
 		}
