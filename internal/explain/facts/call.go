@@ -44,6 +44,11 @@ func CallDuration(v replay.View, first *replay.Machine, last replay.MachineView)
 	return last.Born() + took - first.Born(), false
 }
 
+// HasRetries reports whether the call of an attempt has another one, or is about to get one.
+func HasRetries(v replay.View, attempt replay.MachineView) bool {
+	return IsRetried(attempt) || v.RetryOf(attempt.Machine).Known()
+}
+
 // LastAttempt returns the newest attempt of a call.
 func LastAttempt(v replay.View, attempt *replay.Machine) replay.MachineView {
 	last := v.Of(attempt)

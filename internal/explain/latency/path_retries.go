@@ -30,6 +30,14 @@ func CallPath(v replay.View, attempt *replay.Machine) []PathStretch {
 	return path
 }
 
+// CallTotals says where the time of a write went, in all its attempts. own is the Path of one of them.
+func CallTotals(v replay.View, attempt *replay.Machine, own []PathStretch) []CauseTotal {
+	if facts.HasRetries(v, v.Of(attempt)) {
+		return Totals(CallPath(v, attempt))
+	}
+	return Totals(own)
+}
+
 // call is sumUp for a write and its retries. It also returns the last attempt.
 func (t *pathTracer) call(first *replay.Machine) (path []PathStretch, last *replay.Machine) {
 	path = t.attempts[:0]

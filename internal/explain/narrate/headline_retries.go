@@ -13,7 +13,7 @@ import (
 
 // callOutcome describes the call that an attempt belongs to. path is that of the attempt, or nil.
 func callOutcome(v replay.View, m replay.MachineView, what string, path []latency.PathStretch) explainedHeadline {
-	if isOnly := !facts.IsRetried(m) && !v.RetryOf(m.Machine).Known(); isOnly {
+	if !facts.HasRetries(v, m) {
 		return ownOutcome(v, m, what, path)
 	}
 

@@ -20,7 +20,7 @@ import (
 type CriticalPath struct {
 	Stretches []latency.PathStretch
 	Waits     []latency.WaitRow
-	Totals    []latency.CauseTotal // the longest first
+	Totals    []latency.CauseTotal // of all attempts of the write, the longest first
 
 	of pathKey
 }
@@ -47,7 +47,7 @@ func (s *Scene) Path(m replay.MachineView) *CriticalPath {
 	}
 	if p.of != of {
 		p.of, p.Stretches = of, latency.Path(s.View, m.Machine)
-		p.Waits, p.Totals = latency.WaitRows(p.Stretches), latency.Totals(p.Stretches)
+		p.Waits, p.Totals = latency.WaitRows(p.Stretches), latency.CallTotals(s.View, m.Machine, p.Stretches)
 		slices.SortStableFunc(p.Totals, func(a, b latency.CauseTotal) int { return cmp.Compare(b.Took, a.Took) })
 	}
 	return p

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftscope/internal/base/human"
+	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/inspect"
 	"raftscope/internal/explain/narrate"
 	"raftscope/internal/explain/states"
@@ -279,6 +280,12 @@ func (p *pageWriter) parts(m replay.MachineView) {
 		return
 	}
 	_, all := p.v.Motion(m)
+	word, isPending := "total", m.Open()
+	if facts.HasRetries(p.v, m) {
+		call := facts.CallOf(p.v, m.Machine)
+		all, isPending = call.Took, call.Pending
+		word = human.Plural(len(call.Attempts), "attempt")
+	}
 	unit, names := unitOf(all), 0
 	texts, total := make([]string, len(parts)), unit.Text(all)
 	for i, x := range parts { // with the digits that the tree has, even if they then do not add up
@@ -309,8 +316,7 @@ func (p *pageWriter) parts(m replay.MachineView) {
 		p.c.Right(end, p.y, theme.Ink, texts[i])
 		p.line()
 	}
-	word := "total"
-	if m.Open() {
+	if isPending {
 		word = "so far"
 	}
 	p.pair(theme.Soft, word, theme.Strong, total+" "+unit.Name)
