@@ -2,6 +2,7 @@ package draw
 
 import (
 	"slices"
+	"strconv"
 
 	"raftscope/internal/explain/logdiff"
 	"raftscope/internal/explain/narrate"
@@ -14,7 +15,7 @@ import (
 // of several moments, it says so, and marks the voters.
 func Logs(moments []replay.View, opt Options) *Scene {
 	moments = slices.SortedStableFunc(slices.Values(moments), func(a, b replay.View) int { return a.Events() - b.Events() })
-	p := logsPicture{Scene: new(Scene), panels: make([]logsPanel, len(moments))}
+	p := logsPicture{Scene: new(Scene), panels: make([]logsPanel, len(moments)), focus: opt.Index}
 	p.read(moments, opt.Nodes)
 	p.arrange()
 	title := opt.title(p.finding())
@@ -22,6 +23,9 @@ func Logs(moments []replay.View, opt Options) *Scene {
 	note := title.More
 	if p.last > 0 {
 		note += " Bold numbers are terms."
+	}
+	if p.focus > 0 && !p.texts {
+		note += " This is about entry " + strconv.FormatUint(p.focus, 10) + "."
 	}
 	y := drawHeading(p.Scene, narrate.Headline{Text: title.Text}, "", note, opt.File) + 14
 	for i := range p.panels {
@@ -46,6 +50,7 @@ type logsPicture struct {
 	*Scene
 	panels []logsPanel
 	names  []string // the nodes, one per row
+	focus  uint64   // see Options.Index
 
 	indexWindow
 	nameW     float64 // room for the names of the nodes

@@ -103,7 +103,7 @@ func (p *logsPicture) measure() (used float64, term uint64) {
 
 // choose leaves out early entries if there is no room for all. Boxes only get too narrow for texts if there
 // is something to see at more indexes than fit otherwise. If a conflict would be left out, the boxes begin
-// there, and the newest entries are left out.
+// there, and the newest entries are left out. If that would leave out the focus, they begin at the focus.
 func (p *logsPicture) choose(room, least float64) {
 	if p.last == 0 {
 		return
@@ -114,6 +114,13 @@ func (p *logsPicture) choose(room, least float64) {
 		wide := max(boxMax, 2*digits+14)
 		news, conflict := p.firstNews()
 		p.before, room = wide, room-wide
+		if p.focus > 0 {
+			news = min(news, p.focus)
+			lastShown := conflict + uint64(max(2, (room-wide)/least)) - 2 // one box is before the conflict
+			if p.focus < conflict || p.focus > lastShown {
+				conflict = p.focus
+			}
+		}
 		p.from = p.last + 1 - min(n, max(fit(boxReadable), min(p.last-news+2, fit(least))))
 		if conflict < p.from {
 			p.after, room = wide, room-wide

@@ -47,13 +47,17 @@ func Messages(ctx context.Context, v replay.View, from, to sm.Time, opt Options)
 	if len(opt.Nodes) == 0 {
 		opt.Nodes = v.Roster()
 	}
-	v, from, to, err := loadPart(ctx, v, from, to)
+	part, from, to, err := loadPart(ctx, v, from, to)
 	if err != nil {
 		return nil, err
 	}
-	p := newMessages(v, from, to, opt)
+	p := newMessages(part, from, to, opt)
 	if at, high := p.clock.timeAt(messagesHigh); high {
-		p = newMessages(v, from, at, opt)
+		p = newMessages(part, from, at, opt)
+	}
+	if later := opt.Moment - beforeFirst; p.To < opt.Moment && from < later {
+		opt.Moment = 0
+		return Messages(ctx, v, later, 0, opt)
 	}
 	p.drawArrows()
 	p.drawLanes()

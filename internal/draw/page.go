@@ -99,6 +99,9 @@ type Options struct {
 	Nodes  []string // the nodes of Messages and Logs, in this order; nil means all
 	Unfold bool     // Tree draws each of many similar steps
 	Depth  int      // the levels of Tree below the root; 0 means all
+
+	Index  uint64  // Logs gives the entry at this index a box, also if that hides an earlier conflict; 0 means none
+	Moment sm.Time // Messages begins right before this time if it would otherwise end before it
 }
 
 // title returns what is above the picture: the finding, unless the user wants another title.

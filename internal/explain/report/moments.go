@@ -34,12 +34,26 @@ func Moments(ctx context.Context, v replay.View, m *replay.Machine) ([]replay.Vi
 	return slices.CompactFunc(all, func(a, b replay.View) bool { return a.Events() == b.Events() }), nil
 }
 
+// IndexOf returns the index of the entry that the Moments of a machine are about, or 0.
+func IndexOf(v replay.View, m *replay.Machine) uint64 {
+	if entry := entryOf(v, m); entry != nil {
+		return facts.IndexOf(entry)
+	}
+	return 0
+}
+
+// entryOf returns the entry of a write, the first one that a truncation has removed, or a removed entry itself. It can be nil.
+func entryOf(v replay.View, m *replay.Machine) *replay.Machine {
+	if v.Of(m).Removed() {
+		return m
+	}
+	entry, _ := beginning(v, m)
+	return entry
+}
+
 // electionAgainst returns the event at which a node without the entry of a machine became the leader that decided its fate.
 func electionAgainst(v replay.View, m *replay.Machine) (event int, ok bool) {
-	entry, _ := beginning(v, m)
-	if v.Of(m).Removed() {
-		entry = m
-	}
+	entry := entryOf(v, m)
 	if entry == nil {
 		return 0, false
 	}

@@ -96,7 +96,7 @@ func pictureOf(ctx context.Context, v replay.View, m *replay.Machine, opt draw.O
 	for _, then := range moments {
 		times = append(times, human.Rounded(then.Now(), 3))
 	}
-	opt.Title = narrate.HeadlineSpelledOut(v, m).Text
+	opt.Title, opt.Index = narrate.HeadlineSpelledOut(v, m).Text, report.IndexOf(v, m)
 	return pagePicture{Shows: "The logs at " + human.JoinAnd(times), scene: draw.Logs(moments, opt)}, nil
 }
 
