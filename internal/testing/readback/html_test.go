@@ -26,6 +26,9 @@ func TestHTML(t *testing.T) {
 		})
 	}
 	t.Run("use", func(t *testing.T) { usePage(t, c) })
+	t.Run("back", func(t *testing.T) { goBack(t, c) })
+	t.Run("results", func(t *testing.T) { closeResults(t, c) })
+	t.Run("narrow", func(t *testing.T) { readNarrowPictures(t, c) })
 	t.Run("no script", func(t *testing.T) { usePageWithoutScript(t, c) })
 	t.Run("hostile", func(t *testing.T) { openHostilePage(t, c) })
 	t.Run("policy", func(t *testing.T) { openTamperedPage(t, c) })
@@ -222,6 +225,71 @@ func usePage(t *testing.T, c *chromium) {
 		c.call(t, "Emulation.setEmulatedMedia", params{"media": look[0], "features": []params{{"name": "prefers-color-scheme", "value": look[1]}}}, nil)
 		c.expect(t, `[getComputedStyle(document.body).backgroundColor, getComputedStyle(document.querySelector(".picture rect")).fill].every((c) => c === `+strconv.Quote(look[2])+`)`)
 	}
+}
+
+// goBack follows links that unfold a tree above the reader, and returns.
+func goBack(t *testing.T, c *chromium) {
+	path, write, entry, truncation := truncationPage(t)
+	link := "#" + pageID(truncation) + " .step p > a.ref"
+	back := `await new Promise((done) => { addEventListener("hashchange", done, {once: true}); history.back(); })`
+	top := "document.querySelector(`" + link + "`).getBoundingClientRect().top"
+	remember := `window.before = ` + top
+	isBack := `Math.abs(` + top + ` - window.before) < 2`
+
+	c.open(t, path, "#"+pageID(truncation))
+	c.eval(t, `document.querySelector("#`+pageID(truncation)+` .step").open = true`, nil)
+	c.eval(t, "document.querySelector(`"+link+"`).href = '#"+pageID(write)+"'", nil)
+	c.eval(t, "document.querySelector(`"+link+"`).scrollIntoView({block: 'center'})", nil)
+	c.eval(t, remember, nil)
+	c.click(t, link)
+	c.expect(t, inSight(pageID(write)))
+	c.eval(t, back, nil)
+	c.expect(t, isBack+" && document.activeElement.matches(`"+link+"`)")
+
+	c.eval(t, `(document.getElementById("`+pageID(write)+`").open = false, scrollBy(0, 100))`, nil)
+	c.eval(t, remember, nil)
+	c.press(t, "/")
+	c.call(t, "Input.insertText", params{"text": entry.Name()}, nil)
+	c.press(t, "Enter")
+	c.expect(t, inSight(pageID(entry)))
+	c.eval(t, back, nil)
+	c.expect(t, isBack)
+}
+
+// closeResults checks that the results of a search never stay in the reader's way.
+func closeResults(t *testing.T, c *chromium) {
+	path, write, _, _ := truncationPage(t)
+	const areOpen = `document.getElementById("results").checkVisibility()`
+	summary := `document.querySelector("#` + pageID(write) + ` > summary")`
+
+	c.open(t, path, "#exec-99999") // the results open, but do not have the focus
+	c.expect(t, areOpen)
+	c.press(t, "Escape")
+	c.expect(t, "!"+areOpen)
+
+	c.press(t, "/")
+	c.call(t, "Input.insertText", params{"text": "set"}, nil)
+	c.expect(t, areOpen)
+	c.eval(t, summary+".focus()", nil)
+	c.expect(t, "!"+areOpen)
+
+	c.press(t, "/", "ArrowDown")
+	c.expect(t, areOpen+` && document.activeElement.matches("#results button")`)
+	c.press(t, "Escape")
+	c.expect(t, "!"+areOpen+" && document.activeElement === "+summary)
+}
+
+// readNarrowPictures checks that pictures scroll instead of shrinking, and only in a narrow window.
+func readNarrowPictures(t *testing.T, c *chromium) {
+	const pictures = `Array.from(document.querySelectorAll(".picture"))`
+	c.open(t, exportPage(t, recording("truncation")), "")
+	c.eval(t, `document.querySelectorAll("details").forEach((e) => e.open = true)`, nil)
+	c.expect(t, pictures+`.length > 2 && `+pictures+`.every((e) => e.scrollWidth <= e.clientWidth)`)
+
+	c.resize(t, 700)
+	defer c.resize(t, 1280)
+	c.expect(t, pictures+`.every((e) => e.scrollWidth >= 0.9 * e.firstElementChild.viewBox.baseVal.width)`)
+	c.expect(t, `document.documentElement.scrollWidth <= innerWidth`)
 }
 
 // usePageWithoutScript is like the preview of a mail.

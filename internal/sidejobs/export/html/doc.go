@@ -20,7 +20,7 @@
 //
 //   - page: the page as a whole, with its assets, texts, links and pictures
 //   - run: the one pass over the run, and the machines that may get a tree
-//   - summary: the headline, the facts, the findings, and where the time of the writes went
+//   - summary: the headline, the facts, the findings, the notes, and where the time of the writes went
 //   - overview: the chart of the whole run, with a lane for each node
 //   - periods: the table of periods
 //   - tree: the trees, with their rows, bars and groups, and which of them fit on the page

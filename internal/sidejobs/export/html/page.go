@@ -5,6 +5,7 @@ import (
 	"context"
 	"html/template"
 	"io"
+	"strings"
 
 	"raftscope/internal/base/human"
 	"raftscope/internal/explain/omission"
@@ -55,7 +56,7 @@ type pageContent struct {
 	Periods     *periodTable
 	AllPeriods  *periodTable // nil if Periods has all rows
 	Findings    []findingLine
-	Notes       []namedValue // by time
+	Notes       []noteLine // by time
 	First       *featuredSection
 	Messages    inlineSVG
 	Logs        *logsSection
@@ -77,6 +78,7 @@ type pageBuilder struct {
 	t       *replay.Timeline
 	from    int // see Source
 	refs    map[sm.ID]*machineRef
+	accused map[sm.ID]bool    // see runScan.accused
 	kindIDs map[string]string // in the glossary, by name
 	read    int               // how many moves, attributes and links the rows of a tree have looked at
 }
@@ -122,10 +124,12 @@ func (b *pageBuilder) summarize(ctx context.Context, c *pageContent, src Source)
 		return nil, report.PickedOperation{}, err
 	}
 	b.describe(c, n, src)
-	for _, note := range src.Notes {
-		c.Notes = append(c.Notes, namedValue{b.moment(note.At), note.Text})
-	}
+	c.Notes = b.noteLines(n.notes)
 	c.Findings = b.findings(n)
+	for i, f := range c.Findings {
+		c.Findings[i].Linked = b.withLinks(strings.Join(f.Texts, " "))
+	}
+	b.accused = n.accused()
 	headline := b.headline(n)
 	c.Headline, c.Subheads = headline[0], headline[1:]
 	pins := b.tables(c, &n.table)
@@ -135,7 +139,7 @@ func (b *pageBuilder) summarize(ctx context.Context, c *pageContent, src Source)
 	c.Rules = b.rules()
 	c.Overview = b.overview(n, pins)
 	c.Logs, c.Times, c.Kinds = b.logs(n), b.latencySection(n), b.glossary()
-	c.Messages = b.messages(n.firstEvent)
+	c.Messages = b.messages(n)
 
 	sorted, err := b.group(ctx, n, c.linked(sm.ID(n.pick.Operation.ID)))
 	return sorted, n.pick, err

@@ -38,10 +38,38 @@
     }
   }
 
-  addEventListener("hashchange", follow);
+  // Back returns to where the reader was. Going somewhere can unfold what is above that, so a place is an element and its distance
+  // from the top of the window. The history can only hold its key.
+  const places = new Map();
+
+  // elementInSight returns one that begins in the window. One that begins higher can grow without moving.
+  function elementInSight() {
+    for (let y = innerHeight / 2; y < innerHeight; y += 16) {
+      const element = document.elementFromPoint(innerWidth / 2, y);
+      if (element?.getBoundingClientRect().top >= 0) return element;
+    }
+    return document.elementFromPoint(innerWidth / 2, innerHeight / 2) ?? document.body;
+  }
+
+  function rememberPlace(link) {
+    const element = link?.closest("main") ? link : elementInSight();
+    const key = Math.random();
+    places.set(key, {element, top: element.getBoundingClientRect().top});
+    history.replaceState(key, "");
+  }
+
+  function returnTo({element, top}) {
+    document.querySelector(".here")?.classList.remove("here");
+    element.focus({preventScroll: true});
+    scrollBy(0, element.getBoundingClientRect().top - top);
+  }
+
+  addEventListener("hashchange", () => places.has(history.state) ? returnTo(places.get(history.state)) : follow());
   addEventListener("click", (event) => {
     if (!event.target.closest("#search")) results.hidden = true;
-    if (event.target.closest("a")?.getAttribute("href") === location.hash) follow(); // the address does not change
+    const link = event.target.closest("a");
+    if (link?.getAttribute("href") === location.hash) follow(); // the address does not change
+    else if (link) rememberPlace(link);
   });
 
   // What kinds and states mean is only in the glossary, to save room. A row gets a copy when it opens.
@@ -110,7 +138,9 @@
     button.append(element("small", "in: " + where));
     button.addEventListener("click", () => {
       results.hidden = true;
-      if (target.id) location.hash = target.id;
+      rememberPlace();
+      const anchor = target.closest("[id]").id; // a line without an id still needs an entry in the history
+      if (location.hash !== "#" + anchor) history.pushState(null, "", "#" + anchor);
       show(target);
     });
     return element("li", button);
@@ -135,6 +165,22 @@
   query.addEventListener("input", search);
   query.addEventListener("focus", search);
 
+  // The results cover a part of the page, so they close when the focus moves there.
+  let focusOnPage;
+  addEventListener("focusin", ({target}) => {
+    if (target.closest("#search")) return;
+    focusOnPage = target;
+    results.hidden = true;
+  });
+
+  function closeSearch() {
+    if (document.activeElement.closest("#search")) {
+      document.activeElement.blur();
+      focusOnPage?.focus({preventScroll: true});
+    }
+    results.hidden = true;
+  }
+
   // Keys
 
   function move(among, from, by) {
@@ -144,10 +190,7 @@
   const isVisible = (summary) => !summary.parentElement.parentElement.closest("details:not([open])");
 
   function searchKey({key, target}) {
-    if (key === "Escape") {
-      query.blur();
-      results.hidden = true;
-    } else if (key === "Enter" && target === query) {
+    if (key === "Enter" && target === query) {
       if (!results.hidden) list.querySelector("button")?.click();
     } else if (key === "ArrowDown" || key === "ArrowUp") {
       move([query, ...list.querySelectorAll("button")], target, key === "ArrowDown" ? 1 : -1);
@@ -175,9 +218,12 @@
   addEventListener("keydown", (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === "/" && event.target !== query) {
-      query.focus();
+      query.focus({preventScroll: true});
       query.select();
       event.preventDefault();
+    } else if (event.key === "Escape") {
+      closeSearch();
+      event.preventDefault(); // the browser would clear the query
     } else if (event.target.closest("#search") ? searchKey(event) : event.target.localName === "summary" && treeKey(event)) {
       event.preventDefault();
     }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftscope/internal/draw"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
 	"raftscope/replay/window"
@@ -57,7 +58,7 @@ func (b *pageBuilder) featuredSection(ctx context.Context, pick report.PickedOpe
 // pictureOf returns a picture that shows more about a machine than its tree: the logs before and after, or the messages.
 func (b *pageBuilder) pictureOf(m *replay.Machine) inlineSVG {
 	if moments, _ := report.Moments(context.Background(), b.v, m); moments != nil { // a page does without what it cannot load
-		return inline(draw.Logs(moments, draw.Options{Title: b.headlineOf(m).Text, Nodes: b.pictureNodes()}))
+		return inline(draw.Logs(moments, draw.Options{Title: b.headlineOf(m).Text, Nodes: b.pictureNodes(), Index: report.IndexOf(b.v, m)}))
 	}
 	if _, took := b.v.Motion(b.v.Of(m)); m.Kind().Model() == catalog.Election && took > 0 {
 		return b.messagesBetween(m.Born(), m.Born()+took, b.pictureOfRun(b.headlineOf(m).Text))
@@ -100,15 +101,31 @@ func (o *firstEventFinder) read(p window.Part) {
 }
 
 // messages returns a picture of the messages in the part of the run in which something went wrong.
-func (b *pageBuilder) messages(o firstEventFinder) inlineSVG {
+func (b *pageBuilder) messages(n *runScan) inlineSVG {
 	if !b.hasCluster() {
 		return ""
 	}
 	var from sm.Time
 	if b.from > 0 { // what went wrong earlier is not on this page
-		from = o.at
+		from = n.firstEvent.at
 	}
-	return b.messagesBetween(from, 0, b.pictureOfRun("The messages between the nodes"))
+	opt := b.pictureOfRun("The messages between the nodes")
+	if worst, ok := n.Outcome.Worst(); ok {
+		opt.Moment = triggerOf(worst, b.v.Now())
+	}
+	return b.messagesBetween(from, 0, opt)
+}
+
+// triggerOf returns the time of the last fault that has led to some harm, or else that of the harm. It is 0 if the harm is only
+// known at the end of the run.
+func triggerOf(x outcome.Item, end sm.Time) (at sm.Time) {
+	for _, e := range x.After {
+		at = max(at, e.At)
+	}
+	if at == 0 && x.From < end {
+		return x.From
+	}
+	return at
 }
 
 // messagesBetween returns the picture of draw.Messages. A page does without it if that time cannot be loaded.

@@ -8,10 +8,12 @@ import (
 	"raftscope/internal/explain/facts"
 	"raftscope/internal/explain/health"
 	"raftscope/internal/explain/history"
+	"raftscope/internal/explain/outcome"
 	"raftscope/internal/explain/periods"
 	"raftscope/internal/explain/report"
 	"raftscope/replay"
 	"raftscope/replay/cond"
+	"raftscope/replay/notes"
 	"raftscope/replay/window"
 	"raftscope/sm"
 	"raftscope/sm/catalog"
@@ -27,6 +29,8 @@ type runScan struct {
 	statuses   *laneStatuses // nil if the page has no overview
 	printed    printedLines
 	firstEvent firstEventFinder
+	noted      scenarioNotes
+	notes      notes.List // the scenario's and the user's
 	machines   int
 
 	pick report.PickedOperation
@@ -48,6 +52,7 @@ func (b *pageBuilder) readRun(ctx context.Context, src Source) (*runScan, error)
 	if err := n.census.finish(ctx, b.v, &n.Outcome); err != nil {
 		return nil, err
 	}
+	n.notes = n.noted.all.With(src.Notes...)
 	if err := b.loadNamed(ctx, n); err != nil {
 		return nil, err
 	}
@@ -64,6 +69,22 @@ func (b *pageBuilder) readRun(ctx context.Context, src Source) (*runScan, error)
 	choice, err := report.Pick(ctx, b.v, &n.Survey)
 	n.pick = choice
 	return n, cmp.Or(err, ctx.Err())
+}
+
+// accused returns the machines whose headline is a violation or a wrong response, however they have ended.
+func (n *runScan) accused() map[sm.ID]bool {
+	all := map[sm.ID]bool{}
+	for _, r := range n.broken {
+		for _, m := range r.involved {
+			all[m.ID()] = true
+		}
+	}
+	for _, x := range n.Outcome.Items {
+		if x.Kind == outcome.NotLinearizable {
+			all[sm.ID(x.Operation.ID)] = true
+		}
+	}
+	return all
 }
 
 // scan gives n the parts of the run. The overview, raft's log and the history also cover the time before the part that the page shows.
@@ -87,6 +108,7 @@ func (b *pageBuilder) scan(ctx context.Context, n *runScan, src Source) error {
 
 		p.From, p.Since, p.Cut = max(p.From, b.from), src.Since, src.Cut && p.Last
 		n.firstEvent.read(p)
+		n.noted.read(p)
 		n.census.read(p)
 		return n.Add(ctx, p)
 	})
@@ -94,7 +116,7 @@ func (b *pageBuilder) scan(ctx context.Context, n *runScan, src Source) error {
 	return err
 }
 
-// loadNamed adds the old machines that the findings name, and the slowest writes, to the builder's view.
+// loadNamed adds the old machines that the findings and the notes name, and the slowest writes, to the builder's view.
 func (b *pageBuilder) loadNamed(ctx context.Context, n *runScan) error {
 	var named []cond.Ref
 	name := func(id sm.ID) {
@@ -102,13 +124,23 @@ func (b *pageBuilder) loadNamed(ctx context.Context, n *runScan) error {
 			named = append(named, cond.Ref{Form: cond.ByID, ID: uint64(id)})
 		}
 	}
+	nameAll := func(refs []cond.Ref) {
+		for _, r := range refs {
+			name(sm.ID(r.ID))
+		}
+	}
+	for _, note := range atMost(notedMax, n.notes) {
+		nameAll(slices.Concat(operationsOf(note), namedIn(note.Text)))
+	}
 	for _, x := range atMost(itemsMax, n.Outcome.Items) {
 		name(sm.ID(x.Operation.ID))
+		nameAll(namedIn(x.Context()))
 		for _, w := range atMost(examplesMax, x.Writes) {
 			name(sm.ID(w.Operation.ID))
 		}
 	}
 	for _, violation := range firstOfEachRule(n.Violations) {
+		nameAll(namedIn(violation.Sentence))
 		for _, id := range violation.Machines {
 			name(id)
 		}

@@ -35,6 +35,7 @@ type rootTraits uint16
 const (
 	isWrite rootTraits = 1 << iota // also an attempt that was retried
 	isLost
+	wasAcknowledged // and is lost
 	gotError
 	isUnanswered
 	isRead
@@ -83,6 +84,7 @@ func traitsOfCourse(v replay.View, machine *replay.Machine) (all rootTraits) {
 		if isLastAttempt() && !facts.ProposesNothing(v, m) {
 			status := v.Status(machine)
 			add(isLost, v.Outcome(machine).IsGone() && facts.ExtentOf(v, m) == facts.WriteLost)
+			add(wasAcknowledged, isLostAfterOK(v, m))
 			add(gotError, status == replay.CallFailed)
 			add(isUnanswered, status != replay.CallOK && status != replay.CallFailed)
 		}
@@ -93,6 +95,11 @@ func traitsOfCourse(v replay.View, machine *replay.Machine) (all rootTraits) {
 		add(isInstalled, m.StateName() == catalog.Done)
 	}
 	return all
+}
+
+// isLostAfterOK reports whether a machine is a write that is gone, although its client was told that it has succeeded.
+func isLostAfterOK(v replay.View, m replay.MachineView) bool {
+	return facts.IsKind(m, catalog.Exec) && v.Status(m.Machine) == replay.CallOK && v.Outcome(m.Machine).IsGone()
 }
 
 // mayChange reports whether later events can change the result of traitsOfCourse, unless something undoes acknowledged writes.

@@ -24,6 +24,8 @@ type findingLine struct {
 	Texts []string
 	Note  string // background, for somebody who is learning raft
 	Links []labeledRef
+
+	Linked linkedText // the Texts, as the page has them
 }
 
 // examplesMax is how many machines a finding names.
@@ -74,11 +76,11 @@ func (b *pageBuilder) outcome(n *runScan) (all []findingLine) {
 
 		f := findingLine{Mark: markOf(x.Kind), Title: clean(x.Harm()), Texts: []string{clean(x.Context())}}
 		if m := b.t.Machine(sm.ID(x.Operation.ID)); m != nil && m.Kind().Model() != catalog.Node {
-			f.Links = []labeledRef{{b.ref(m), b.label(m) + " on " + cleanLabel(m.Node())}}
+			f.Links = []labeledRef{b.linkOn(m)}
 		}
 		for _, w := range atMost(examplesMax, x.Writes) {
 			if m := b.t.Machine(sm.ID(w.Operation.ID)); m != nil && w.Operation != x.Operation {
-				f.Links = append(f.Links, labeledRef{b.ref(m), b.label(m) + " on " + cleanLabel(m.Node())})
+				f.Links = append(f.Links, b.linkOn(m))
 			}
 		}
 		all = append(all, f)
@@ -114,14 +116,6 @@ func (b *pageBuilder) logged() (all []findingLine) {
 		})
 	}
 	return all
-}
-
-// examples links to the first machines of a list.
-func (b *pageBuilder) examples(machines []*replay.Machine, text func(*replay.Machine) string) (links []labeledRef) {
-	for _, m := range atMost(examplesMax, machines) {
-		links = append(links, labeledRef{b.ref(m), text(m)})
-	}
-	return links
 }
 
 // brokenRule is the first violation of a rule.
@@ -192,9 +186,11 @@ func (b *pageBuilder) explained(m *replay.Machine, path []latency.PathStretch) (
 
 // violations returns a finding for each broken rule, the worst first.
 func (b *pageBuilder) violations(n *runScan) (all []findingLine) {
-	on := func(m *replay.Machine) string { return b.label(m) + " on " + cleanLabel(m.Node()) }
 	for _, r := range slices.SortedStableFunc(slices.Values(n.broken), func(x, y brokenRule) int { return cmp.Compare(rankOf(x), rankOf(y)) }) {
-		f := findingLine{Mark: markBad, Links: b.examples(r.involved, on)}
+		f := findingLine{Mark: markBad}
+		for _, m := range r.involved {
+			f.Links = append(f.Links, b.linkOn(m))
+		}
 		clause := "something went wrong"
 		if i := rankOf(r); i >= 0 {
 			clause = breaches[i].clause
@@ -203,7 +199,7 @@ func (b *pageBuilder) violations(n *runScan) (all []findingLine) {
 		}
 		text, reason := narrate.SpelledOut(r.Violation).Sentence, r.Violation.Reason
 		if reason.Cause == catalog.ForbiddenMove && len(r.involved) > 0 {
-			text = on(r.involved[len(r.involved)-1]) + " " + reason.SpelledOut
+			text = f.Links[len(f.Links)-1].Text + " " + reason.SpelledOut
 			if reason.Move == (catalog.Move{From: catalog.Applied, To: catalog.Truncated}) {
 				clause = "a node removed an entry that it had already applied"
 			}

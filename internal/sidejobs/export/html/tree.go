@@ -26,10 +26,12 @@ const (
 type machineTree struct {
 	Ref      *machineRef
 	Root     *treeRow
+	Mark     signClass // of what the headline says
 	Headline string
 	Explain  string
 	Steps    []report.StoryStep
 	Parts    []chartBar // of a write's time
+	Attempts int        // of that write
 	Picture  inlineSVG
 	Axis     timeAxis
 	LeftOut  string // what is outside the story
@@ -40,7 +42,10 @@ type machineTree struct {
 func (b *pageBuilder) tree(root *replay.Machine, featured bool) *machineTree {
 	path := latency.Path(b.v, root)
 	h, why := b.explained(root, path)
-	t := &machineTree{Ref: b.ref(root), Headline: clean(h.Text), Explain: sentences(h.More, why), Parts: partsOf(latency.Totals(path))}
+	t := &machineTree{Ref: b.ref(root), Mark: b.fateOf(b.v.Of(root)), Headline: clean(h.Text), Explain: sentences(h.More, why)}
+	if t.Parts = partsOf(latency.CallTotals(b.v, root, path)); len(t.Parts) > 0 {
+		t.Attempts = len(facts.CallOf(b.v, root).Attempts)
+	}
 	events := storyEvents
 	if featured {
 		events, t.Picture = b.v.Events(), b.pictureOf(root)
@@ -67,6 +72,28 @@ func (b *pageBuilder) tree(root *replay.Machine, featured bool) *machineTree {
 	}
 	t.Root.detach()
 	return t
+}
+
+// fateOf returns the mark before the headline of a tree. That headline is about the whole call, and not only about the attempt
+// at the root.
+func (b *pageBuilder) fateOf(root replay.MachineView) signClass {
+	if b.accused[root.ID()] {
+		return markBad
+	}
+	if !catalog.IsCall(root.Kind().Model()) {
+		mark, _ := b.ending(root)
+		return mark
+	}
+
+	call := facts.CallOf(b.v, root.Machine)
+	mark, _ := b.ending(call.Last())
+	switch {
+	case facts.IsRetried(call.Last()):
+		return markOpen
+	case mark == markGood && (len(call.Applied) > 1 || facts.IsStale(b.v, call.Last())):
+		return markBad
+	}
+	return mark
 }
 
 // detach lets go of the timeline that a row and those below it were made from.

@@ -35,7 +35,7 @@ type treeCandidate struct {
 // turns, so that a thousand failed writes do not crowd out the elections.
 func newCandidate(r treeRoot, g *treeGroup, isLinked bool) *treeCandidate {
 	const last = 1 << 30
-	c := &treeCandidate{treeRoot: r, group: g, place: g.total, round: g.total}
+	c := &treeCandidate{treeRoot: r, group: g, place: g.own, round: g.own}
 	switch {
 	case isLinked:
 		c.round = -1

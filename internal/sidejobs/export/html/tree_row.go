@@ -92,6 +92,9 @@ func (r *treeRow) leaves(node string) bool {
 
 // ending says how a machine ended, and why if that is bad.
 func (b *pageBuilder) ending(m replay.MachineView) (signClass, string) {
+	if isLostAfterOK(b.v, m) {
+		return markBad, "acknowledged, and then lost"
+	}
 	switch ending, why := latency.EndingOf(b.v, m); ending {
 	case latency.BarLost:
 		return markBad, cleanLabel(why)
