@@ -122,6 +122,52 @@ func sameLines(t *testing.T, what, whole, inParts string) {
 	}
 }
 
+// omissionsLike matches some sentences, which may be wrapped, or a list of omissions in JSON that has no others.
+func omissionsLike(sentence string) *regexp.Regexp {
+	item := `\{ "kind": "unchecked", "text": "(` + sentence + `)" \}`
+	return regexp.MustCompile(strings.ReplaceAll(` "omissions": \[( `+item+`,?)+ \],| (`+sentence+`)`, " ", `\s+`))
+}
+
+const uncheckedReadsText = `The reads are unchecked here\. raftscope check judges them\.`
+
+var (
+	uncheckedReads = omissionsLike(uncheckedReadsText)
+	uncheckedKeys  = omissionsLike(uncheckedReadsText + `|Linearizability is not checked for [^."]*\.`)
+)
+
+// withoutUnchecked removes what two outputs say about reads that are not checked. A long run must say that of all its reads. A whole
+// run checks them, and only names the keys for which it cannot.
+func withoutUnchecked(whole, inParts string) (_, _ string) {
+	if !uncheckedReads.MatchString(inParts) {
+		return whole, inParts
+	}
+	return uncheckedKeys.ReplaceAllString(whole, ""), uncheckedReads.ReplaceAllString(inParts, "")
+}
+
+func TestOnlyUncheckedReadsMayDiffer(t *testing.T) {
+	const (
+		reads = " The reads are unchecked here. raftscope check judges them."
+		key   = " Linearizability is not checked for key x:\nit was set back."
+		item  = `{ "kind": "unchecked", "text": "The reads are unchecked here. raftscope check judges them." }`
+	)
+	for _, c := range []struct {
+		whole, inParts string
+		isAllowed      bool
+	}{
+		{"", reads, true},
+		{key, reads, true},
+		{"", ` "omissions": [ ` + item + ` ],`, true},
+		{key, "", false},
+		{"", reads + " The recording is cut.", false},
+		{"", ` "omissions": [ ` + item + `, { "kind": "cut" } ],`, false},
+		{" The response to get x is not linearizable.", reads, false},
+	} {
+		if whole, inParts := withoutUnchecked("ok."+c.whole, "ok."+c.inParts); (whole == inParts) != c.isAllowed {
+			t.Errorf("%q in place of %q is allowed: %t", c.inParts, c.whole, !c.isAllowed)
+		}
+	}
+}
+
 var changesInJSON = regexp.MustCompile(`"text": "there (is|was) no leader.*`) // the reason may be from before --from
 
 func TestSlowInParts(t *testing.T) {
@@ -143,7 +189,8 @@ func TestSlowInParts(t *testing.T) {
 				}
 				return s
 			}
-			sameLines(t, line, mask(whole[i]), mask(inParts[i]))
+			want, got := withoutUnchecked(whole[i], inParts[i])
+			sameLines(t, line, mask(want), mask(got))
 		}
 	})
 }
@@ -259,7 +306,8 @@ func TestReportInParts(t *testing.T) {
 		whole := printed(t, lines, path)
 		windowtest.Tiny(t, size)
 		for i, page := range printed(t, lines, path) {
-			sameLines(t, lines[i], whole[i], page)
+			want, got := withoutUnchecked(whole[i], page)
+			sameLines(t, lines[i], want, got)
 		}
 	})
 }
