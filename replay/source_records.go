@@ -23,7 +23,7 @@ type Records struct {
 	Arrivals      bool // when a message reaches its receiver, and when an operation gets its turn on the disk
 	Faults        bool // every cut, freeze, wrong address and restart. Otherwise, a link that looks intact may not be
 	FSMResults    bool // what each node's FSM returns for an entry. The result of a write is then the FSM's error
-	ProcessPauses bool // when a node's process stands still, although no command has frozen it
+	ProcessPauses bool // when a node's process is paused, although no command has frozen it
 	LogsAsFound   bool // the log that a node finds when it starts. Its files may have changed while it was down
 
 	// What the events may lack.

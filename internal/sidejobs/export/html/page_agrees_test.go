@@ -101,7 +101,7 @@ func TestPageOfLostWritesAgreesWithItsHeadline(t *testing.T) {
 
 	lost := groupOf(t, p, "Acknowledged writes that were lost")
 	if want := strconv.Itoa(lost.Total()) + " acknowledged writes were lost."; c.Headline != want || lost.Above() == 0 {
-		t.Errorf("the headline is %q, and the list has %d writes, of which %d are above", c.Headline, lost.Total(), lost.Above())
+		t.Errorf("the headline is %q, and the list has %d writes, with %d in earlier lists", c.Headline, lost.Total(), lost.Above())
 	}
 	for _, tree := range slices.Concat(lost.Trees, groupOf(t, p, "Involved in a violation").Trees) {
 		if tree.Mark != markBad {
